@@ -192,7 +192,7 @@ class KeyRotationIT {
       }
       own.node(0).start().awaitReady();
     }
-    encryptAgain(0);
+    completeReencryption();
     // A node whose primary key is the old one does not return to it.
     encryptAgain(1);
 
@@ -216,7 +216,7 @@ class KeyRotationIT {
     assertThat(use(1, oldKey).path("role").asText()).isEqualTo("EARLIER");
     assertThat(use(1, oldKey).path("mayBeRetired").asBoolean()).isFalse();
     passTimeOfKeys("1 HOUR");
-    encryptAgain(0);
+    completeReencryption();
     assertThat(tablesOf(0, oldKey)).containsExactly("idempotency_record");
     assertThat(use(1, oldKey).path("mayBeRetired").asBoolean()).isFalse();
     command.run("encryption", "remove", "encryption", Long.toString(oldKey));
@@ -238,7 +238,7 @@ class KeyRotationIT {
 
       execute("DELETE FROM idempotency_record WHERE encryption_key = " + oldKey);
       passTimeOfKeys("1 DAY");
-      encryptAgain(0);
+      completeReencryption();
       assertThat(use(0, oldKey).path("mayBeRetired").asBoolean()).isTrue();
       command.run("hashing", "remove", "hashing", Long.toString(oldHashKey));
       management.execute(operation("deploy", "deployment", "restante.ear"));
@@ -357,6 +357,25 @@ class KeyRotationIT {
     try (Management management = own.management(node)) {
       Timers.trigger(management, "encrypt bodies with the current key");
     }
+  }
+
+  /**
+   * Runs the re-encryption on node 0, and waits for the end of all passes. A triggered run skips a
+   * table if a scheduled run is working on it. The locking read waits for a batch of that run.
+   */
+  private static void completeReencryption() {
+    encryptAgain(0);
+    await()
+        .atMost(Duration.ofSeconds(60))
+        .until(
+            () -> {
+              boolean ended = number("SELECT SUM(in_pass) FROM encryption_key_use FOR UPDATE") == 0;
+              if (!ended) {
+                // The scheduled run may have skipped the row that this read has locked.
+                encryptAgain(0);
+              }
+              return ended;
+            });
   }
 
   /** Makes the re-encryption of this sequence wait until {@link #continueReencryption}. */
