@@ -2,6 +2,9 @@ package io.restante.queue;
 
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Identifiers;
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 
 /**
@@ -42,6 +45,21 @@ public record ReceiveRequest(String requestId, int maxMessages, int maxBytes, Du
     }
     if (lease == null) {
       throw new ValidationFailedException("leaseSeconds", "is required");
+    }
+  }
+
+  /** Returns a hash of all fields but the request id. A retry must have the same one. */
+  public byte[] fingerprint() {
+    try {
+      return MessageDigest.getInstance("SHA-256")
+          .digest(
+              ByteBuffer.allocate(Integer.BYTES + Integer.BYTES + Long.BYTES)
+                  .putInt(maxMessages)
+                  .putInt(maxBytes)
+                  .putLong(lease.toMillis())
+                  .array());
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException(e);
     }
   }
 }

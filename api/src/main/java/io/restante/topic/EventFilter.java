@@ -31,6 +31,11 @@ public record EventFilter(List<String> types, List<String> keys) {
     return types.isEmpty() && keys.isEmpty();
   }
 
+  /** Returns true if the filter names keys, and none of them is a prefix. */
+  public boolean hasExactKeys() {
+    return !keys.isEmpty() && keys.stream().noneMatch(key -> key.endsWith(ANY));
+  }
+
   /** Returns true if the group gets an event with this type and key. */
   public boolean matches(String type, String key) {
     return matches(types, type) && matches(keys, key);

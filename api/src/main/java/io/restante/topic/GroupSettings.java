@@ -1,6 +1,7 @@
 package io.restante.topic;
 
 import io.restante.error.ValidationFailedException;
+import io.restante.queue.QueueOrdering;
 import io.restante.queue.RetryPolicy;
 import java.time.Duration;
 import java.util.Objects;
@@ -9,6 +10,7 @@ import java.util.Objects;
  * The settings of a consumer group.
  *
  * @param filter selects the events that the group gets
+ * @param ordering whether the group delivers the events of a key one after another
  * @param parkedHead what the group does after an event became a dead letter
  * @param maxWindow the greatest number of events that are delivered from the oldest unfinished one
  *     on
@@ -19,6 +21,7 @@ import java.util.Objects;
  */
 public record GroupSettings(
     EventFilter filter,
+    QueueOrdering ordering,
     ParkedEvent parkedHead,
     int maxWindow,
     int maxDeadLetters,
@@ -28,7 +31,14 @@ public record GroupSettings(
   /** The settings of a group that is created without any. */
   public static final GroupSettings DEFAULT =
       new GroupSettings(
-          EventFilter.ALL, ParkedEvent.CONTINUE, 10_000, 1_000, 5, 300, RetryPolicy.DEFAULT);
+          EventFilter.ALL,
+          QueueOrdering.COMPETING,
+          ParkedEvent.CONTINUE,
+          10_000,
+          1_000,
+          5,
+          300,
+          RetryPolicy.DEFAULT);
 
   /**
    * @throws ValidationFailedException if a setting is out of bounds
@@ -37,10 +47,20 @@ public record GroupSettings(
     Objects.requireNonNull(filter);
     Objects.requireNonNull(parkedHead);
     Objects.requireNonNull(retry);
+    Objects.requireNonNull(ordering);
+    if (parkedHead == ParkedEvent.BLOCK && ordering != QueueOrdering.STRICT_PER_KEY) {
+      throw new ValidationFailedException(
+          "parkedHead", "can be BLOCK only with ordering STRICT_PER_KEY");
+    }
     requireWithin("maxWindow", maxWindow, 100_000);
     requireWithin("maxDeadLetters", maxDeadLetters, 100_000);
     requireWithin("maxAttempts", maxAttempts, 1_000);
     requireWithin("maxLeaseSeconds", maxLeaseSeconds, 43_200);
+  }
+
+  /** Returns true if the group delivers the events of a key one after another. */
+  public boolean isStrict() {
+    return ordering == QueueOrdering.STRICT_PER_KEY;
   }
 
   /**
@@ -49,7 +69,8 @@ public record GroupSettings(
    * @throws ValidationFailedException if the length is out of bounds
    */
   public Duration requireLease(Duration length) {
-    if (length.compareTo(Duration.ofSeconds(1)) < 0
+    if (length == null
+        || length.compareTo(Duration.ofSeconds(1)) < 0
         || length.compareTo(Duration.ofSeconds(maxLeaseSeconds)) > 0) {
       throw new ValidationFailedException("leaseSeconds", "must be 1 to " + maxLeaseSeconds);
     }

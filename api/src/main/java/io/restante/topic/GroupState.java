@@ -16,6 +16,7 @@ import java.time.Instant;
  * @param unfinished the number of events that were delivered and are not finished
  * @param deadLetters the number of dead letters
  * @param lag the events above the checkpoint
+ * @param idle why the group delivers nothing, or null if its consumers can receive events
  * @param createdAt the time at which the group was created
  */
 public record GroupState(
@@ -29,13 +30,14 @@ public record GroupState(
     long unfinished,
     long deadLetters,
     Lag lag,
+    Idle idle,
     Instant createdAt) {
   /**
    * The events above the checkpoint of a group.
    *
-   * @param events their number. Events that the filter excludes, or that are finished behind an
-   *     unfinished one, count too
-   * @param bytes their total size
+   * @param events the number of events that are not finished. With a filter it is an upper bound,
+   *     because events that were not examined count too
+   * @param bytes the total size of all events above the checkpoint
    * @param seconds the age of the first of them, or 0 if there is none
    */
   public record Lag(long events, long bytes, long seconds) {}

@@ -2,6 +2,10 @@ package io.restante.topic;
 
 import io.restante.access.Caller;
 import io.restante.error.RestanteException;
+import io.restante.queue.DeliverySettlement;
+import io.restante.queue.MessageState;
+import io.restante.queue.ReceiveRequest;
+import io.restante.queue.Settlement;
 import jakarta.ejb.EJBTransactionRequiredException;
 import jakarta.ejb.Local;
 import java.util.List;
@@ -17,9 +21,10 @@ import java.util.List;
  *       when this transaction commits. Without a transaction, the call has one of its own.
  *   <li><b>Locks.</b> {@link #publish} locks the topic until the transaction ends, and other
  *       producers wait for that. So publish late in the transaction, but before calls that use a
- *       queue. {@link #publishAtCommit} locks the topic only while the transaction commits.
+ *       group or a queue. {@link #receive} and {@link #settle} lock the group until the transaction
+ *       ends. {@link #publishAtCommit} locks the topic only while the transaction commits.
  *   <li><b>Grants.</b> The caller needs the same capabilities as over REST: {@code topic:publish}
- *       to publish, and {@code topic:read} to read.
+ *       to publish, {@code topic:read} to read, and {@code group:consume} to receive and settle.
  * </ul>
  *
  * <p>A refused call throws a {@link RestanteException}, which marks the transaction for rollback.
@@ -46,8 +51,8 @@ public interface Topics {
    * commit, not for the rest of the transaction. If an event is refused, the transaction is rolled
    * back, and its commit fails.
    *
-   * <p>The transaction must not use queues: they would be locked before the topic, and two such
-   * transactions could block each other.
+   * <p>The transaction must not use groups or queues: they would be locked before the topic, and
+   * two such transactions could block each other.
    *
    * @param events 1 to 100 events
    * @throws EJBTransactionRequiredException if the caller has no transaction
@@ -62,4 +67,26 @@ public interface Topics {
    *     STORAGE_DAMAGED} if an event cannot be decrypted
    */
   EventPage read(Caller caller, TopicAddress topic, EventQuery query);
+
+  /**
+   * Leases the next events of a group. Does not wait for new events. If the transaction is rolled
+   * back, the attempt does not count. So receive outside the transaction that processes an event.
+   *
+   * @throws RestanteException {@code DISPATCH_PAUSED} if the group or the topic is paused; {@code
+   *     HISTORY_UNAVAILABLE} if events were removed that the group needs; {@code RECOVERY_REQUIRED}
+   *     if an administrator must repair the group or the topic
+   */
+  List<EventDelivery> receive(Caller caller, GroupAddress group, ReceiveRequest request);
+
+  /**
+   * Settles a delivery. If it is acknowledged in the transaction of its effect, both commit or
+   * neither does.
+   *
+   * @return the new state of the event in the group
+   * @throws RestanteException {@code TOKEN_INVALID} if the token is of another group, generation or
+   *     caller; {@code STALE_LEASE} if the event is finished or was leased again; {@code
+   *     LEASE_EXPIRED} if the lease has expired
+   */
+  MessageState settle(
+      Caller caller, GroupAddress group, Settlement settlement, DeliverySettlement delivery);
 }

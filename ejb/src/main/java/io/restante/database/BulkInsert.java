@@ -10,6 +10,8 @@ import java.time.ZoneOffset;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.hibernate.Session;
 
 /**
@@ -29,6 +31,15 @@ public record BulkInsert<T>(String sql, Binder<T> binder) {
                 table,
                 String.join(", ", columns),
                 String.join(", ", Collections.nCopies(columns.size(), "?"))),
+        binder);
+  }
+
+  /** Returns the same insert, which updates these columns if the row exists. */
+  public BulkInsert<T> orUpdate(String... columns) {
+    return new BulkInsert<>(
+        Stream.of(columns)
+            .map(column -> column + " = VALUES(" + column + ")")
+            .collect(Collectors.joining(", ", sql + " ON DUPLICATE KEY UPDATE ", "")),
         binder);
   }
 

@@ -9,9 +9,6 @@ import io.restante.pipeline.RequestSize;
 import io.restante.queue.message.Leased;
 import io.restante.queue.store.MessageBodies;
 import io.restante.resource.ResourceId;
-import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -107,7 +104,7 @@ record ReceiveCommand(
     }
     if (earlier.isEmpty()) {
       receipt()
-          .map(key -> new QueueReceipt(key, fingerprint(), page.leased(), locked.now()))
+          .map(key -> new QueueReceipt(key, request.fingerprint(), page.leased(), locked.now()))
           .ifPresent(queues::store);
     }
     return new Received(page.leased(), null, 0, false);
@@ -118,24 +115,10 @@ record ReceiveCommand(
   }
 
   private List<DeliveryTokens.Content> deliveries(QueueReceipt receipt) {
-    if (!receipt.isOf(fingerprint())) {
+    if (!receipt.isOf(request.fingerprint())) {
       throw new RestanteException(
           ErrorCode.CONFLICT, "You have used this requestId with other parameters. Use a new one.");
     }
     return receipt.deliveries();
-  }
-
-  private byte[] fingerprint() {
-    try {
-      return MessageDigest.getInstance("SHA-256")
-          .digest(
-              ByteBuffer.allocate(Integer.BYTES + Integer.BYTES + Long.BYTES)
-                  .putInt(request.maxMessages())
-                  .putInt(request.maxBytes())
-                  .putLong(request.lease().toMillis())
-                  .array());
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException(e);
-    }
   }
 }

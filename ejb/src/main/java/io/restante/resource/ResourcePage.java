@@ -1,6 +1,7 @@
 package io.restante.resource;
 
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * A page of a list.
@@ -11,5 +12,9 @@ import java.util.List;
 public record ResourcePage<T>(List<T> items, long total, String nextCursor) {
   public boolean hasMore() {
     return nextCursor != null;
+  }
+
+  public <R> ResourcePage<R> map(Function<T, R> item) {
+    return new ResourcePage<>(items.stream().map(item).toList(), total, nextCursor);
   }
 }

@@ -4,7 +4,6 @@ import io.restante.body.EncryptedBody;
 import io.restante.body.PageMemory;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
-import io.restante.error.ValidationFailedException;
 import io.restante.pipeline.Decision;
 import io.restante.topic.store.EventEncryption;
 import io.restante.topic.store.EventTotals;
@@ -85,11 +84,7 @@ public class TopicReader {
    */
   public PublishedEvent event(TopicEntry entry, long position) {
     TopicCounters topic = topics.counters(entry.id()).orElseThrow(NotFoundException::new);
-    if (position < 1 || position >= topic.nextPosition()) {
-      throw new ValidationFailedException(
-          "position", "must be at most " + (topic.nextPosition() - 1));
-    }
-    topic.requireRetained(position);
+    topic.requireEvent("position", position);
     JpaEventStore.Range range =
         new JpaEventStore.Range(entry.id(), position, position + 1, null, null);
     return decrypt(entry.id(), events.read(range, 1, PageMemory.FREE)).stream()

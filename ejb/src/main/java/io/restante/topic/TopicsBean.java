@@ -7,6 +7,11 @@ import io.restante.command.CommandTransaction;
 import io.restante.database.RefusedBeforeStart;
 import io.restante.database.TransactionRetry;
 import io.restante.pipeline.Decision;
+import io.restante.queue.DeliverySettlement;
+import io.restante.queue.MessageState;
+import io.restante.queue.ReceiveRequest;
+import io.restante.queue.Settlement;
+import io.restante.topic.group.GroupService;
 import jakarta.annotation.Resource;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
@@ -28,6 +33,7 @@ import java.util.Optional;
 public class TopicsBean implements Topics {
   @Inject private TopicCommands commands;
   @Inject private TopicReader reader;
+  @Inject private GroupService groups;
   @Inject private CommandTransaction transaction;
   @Inject private TransactionRetry retry;
 
@@ -51,6 +57,17 @@ public class TopicsBean implements Topics {
   @Override
   public EventPage read(Caller caller, TopicAddress topic, EventQuery query) {
     return retry.call(() -> reader.page(commands.requireReader(caller, topic), query));
+  }
+
+  @Override
+  public List<EventDelivery> receive(Caller caller, GroupAddress group, ReceiveRequest request) {
+    return retry.call(() -> groups.receiveWithCaller(caller, group, request));
+  }
+
+  @Override
+  public MessageState settle(
+      Caller caller, GroupAddress group, Settlement settlement, DeliverySettlement delivery) {
+    return retry.call(() -> groups.settleWithCaller(caller, group, settlement, delivery));
   }
 
   private AllItems<PublishReceipt> command(Caller caller, List<OutgoingEvent> events) {

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.restante.test.group.ModelGroup.Event;
-import io.restante.test.group.ModelGroup.Filter;
+import io.restante.test.group.ModelEvents.Event;
+import io.restante.test.group.ModelEvents.Filter;
 import io.restante.test.group.ModelGroup.Lease;
 import io.restante.test.group.ModelGroup.Settings;
 import io.restante.test.group.RestGroup.Delivery;
@@ -38,7 +38,7 @@ class GroupModelIT {
 
   private static final int STEPS = Soak.size(250, 3_000);
   private static final Duration LEASE = Duration.ofSeconds(10);
-  private static final Duration RETRY = Duration.ofSeconds(1);
+  
 
   private static final List<String> TYPES = List.of("added", "changed");
   private static final List<String> KEYS = Arrays.asList("a1", "a2", "b1", null);
@@ -62,14 +62,13 @@ class GroupModelIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"3, 100000, false, 1", "2, 4, false, 2", "2, 100000, true, 3"})
-  void groupsBehaveLikeTheModel(int maxAttempts, int maxWindow, boolean pauses, long seed) {
+  @CsvSource({"2, 100000, CONTINUE, false, 1", "2, 4, PAUSE, false, 2", "1, 100000, CONTINUE, true, 3", "2, 100000, BLOCK, true, 4"}) void groupsBehaveLikeTheModel(int maxAttempts, int maxWindow, String parkedHead, boolean strict, long seed) {
     Instant start = Instant.now().truncatedTo(ChronoUnit.SECONDS);
     StoppedClock.at(start);
     Run run =
         new Run(
             RestTopic.in(domain, Map.of()),
-            new Settings(maxAttempts, maxWindow, pauses, RETRY),
+            new Settings(maxAttempts, maxWindow, parkedHead, strict),
             new Random(seed),
             start);
     for (int step = 0; step < STEPS; step++) {
@@ -84,7 +83,7 @@ class GroupModelIT {
 
   private static final class Run {
     private final RestTopic realTopic;
-    private final ModelGroup.Topic topic = new ModelGroup.Topic();
+    private final ModelEvents topic = new ModelEvents();
     private final Random random;
     private final List<Pair> groups;
     private final List<String> log = new ArrayList<>();
@@ -108,8 +107,8 @@ class GroupModelIT {
               "filter", filter.fields(),
               "maxAttempts", settings.maxAttempts(),
               "maxWindow", settings.maxWindow(),
-              "parkedHead", settings.pauses() ? "PAUSE" : "CONTINUE",
-              "retryBaseMillis", settings.retry().toMillis());
+              "parkedHead", settings.parkedHead(), "ordering", settings.strict() ? "STRICT_PER_KEY" : "COMPETING",
+              "retryBaseMillis", ModelGroup.RETRY.toMillis());
       return new Pair(
           RestGroup.of(realTopic, fields),
           new ModelGroup(topic, settings, filter, now),
@@ -122,17 +121,17 @@ class GroupModelIT {
         resume();
         redriveOrDiscard();
       }
-      switch (random.nextInt(12)) {
+      switch (random.nextInt(14)) {
         case 0, 1 -> publish();
         case 2, 3, 4 -> receive();
         case 5, 6, 7, 8, 9 -> settle();
-        case 10 -> moveClock();
+        case 10 -> moveClock(); case 11 -> replay(); case 12 -> redriveOrDiscard();
         default -> administer();
       }
       groups.forEach(this::compare);
     }
 
-    private void administer() {
+    private void administer() { assertThat(group.real().check()).as("%s", log).isEmpty();
       switch (random.nextInt(8)) {
         case 0, 1, 2 -> purge();
         case 3 -> seek();
@@ -214,32 +213,19 @@ class GroupModelIT {
 
     /**
      * Moves the clock. If the last lease of an event has expired, the event becomes a dead letter
-     * by the task, also if the group is paused. The receives of this method are too small for any
-     * event.
+     * by the task, also if the group is paused.
      */
     private void moveClock() {
       now = now.plusMillis(100L * (1 + random.nextInt(80)));
       StoppedClock.at(now);
       log.add("move the clock to " + now);
       Timers.trigger("park events without attempts left");
-      for (Pair pair : groups) {
-        pair.model().moveClock(now);
-        await()
-            .atMost(Duration.ofMinutes(1))
-            .untilAsserted(
-                () -> {
-                  pair.real().receive(Map.of("maxBytes", 1));
-                  compare(pair);
-                });
-      }
+      groups.forEach(pair -> pair.model().moveClock(now));
     }
 
     /** Purges up to a position of which the model knows whether a group needs it. */
     private void purge() {
-      boolean force = random.nextInt(3) == 0 && canRestart(groups);
-      if (force) {
-        groups.forEach(this::discardAll);
-      }
+      boolean force = random.nextInt(3) == 0 ;
       long through = topic.first() - 1 + random.nextInt(5);
       List<ModelGroup> models = groups.stream().map(Pair::model).toList();
       if (models.stream()
@@ -247,7 +233,7 @@ class GroupModelIT {
         return;
       }
       List<Pair> needing =
-          groups.stream().filter(pair -> pair.model().lowestCheckpoint() < through).toList();
+          groups.stream().filter(pair -> pair.model().needs(through)).toList();
 
       Reply reply = realTopic.purge(Map.of("through", through, "force", force));
 
@@ -262,19 +248,14 @@ class GroupModelIT {
 
     /** A group that lost events delivers nothing until a seek. */
     private void continueAfterLoss(Pair pair) {
-      pair.real().resume().expect(200);
-      requireSame("receive", pair.real().receive(Map.of()), "HISTORY_UNAVAILABLE");
+      assertThat(pair.real().idle().path("why").asText()).isEqualTo("HISTORY_LOST"); requireSame("receive", pair.real().receive(Map.of()), pair.model().isPaused() ? "DISPATCH_PAUSED" : "HISTORY_UNAVAILABLE");
       pair.real().seek("BEGINNING").expect(200);
       restart(pair, topic.first() - 1, pair.model().filter());
     }
 
     private void seek() {
-      if (!canRestart(List.of(group))) {
-        return;
-      }
+      
       long after = Math.max(0, topic.first() - 3 + random.nextInt(20));
-      discardAll(group);
-
       Reply reply = group.real().seek(Map.of("after", after));
 
       String wanted = topic.placeAfter(after);
@@ -287,10 +268,9 @@ class GroupModelIT {
     /** Changes the filter. The group continues at its checkpoint, which the answer contains. */
     private void changeFilter() {
       Filter filter = any(FILTERS);
-      if (filter.equals(group.model().filter()) || !canRestart(List.of(group))) {
+      if (filter.equals(group.model().filter()) ) {
         return;
       }
-      discardAll(group);
       group.real().pause().expect(200);
 
       Map<String, Object> fields =
@@ -306,10 +286,15 @@ class GroupModelIT {
       restart(group, checkpoint, filter);
     }
 
-    /** Returns true if the effect of a new generation on the dead letters is specified. */
-    private static boolean canRestart(List<Pair> pairs) {
-      return pairs.stream().noneMatch(pair -> pair.model().hasRedriven());
-    }
+    /** Compares the states of some events, and replays them. */
+private void replay() {
+long from = Math.max(topic.first(), group.model().lowestIssued() + 1 - random.nextInt(12));
+for (long position = from; position <= Math.min(from + 2, topic.last()); position++) {
+log("replay " + position);
+String state = group.model().state(position);
+assertThat(group.real().event(position).text("state")).as("%s", log).isIn(state == null ? List.of("NEW", "FILTERED") : List.of(state));
+Reply reply = group.real().replay(Map.of("positions", List.of(position)));
+assertThat(reply.text(reply.status() == 200 ? "replayed" : "code")).as("%s", log).isEqualTo(group.model().replay(position)); } }
 
     private void restart(Pair pair, long checkpoint, Filter filter) {
       pair.real().resume().expect(200);
@@ -328,7 +313,7 @@ class GroupModelIT {
     }
 
     private void redriveOrDiscard() {
-      List<Long> redrivable = group.model().redrivable();
+      List<Long> redrivable = group.model().deadLetters();
       if (redrivable.isEmpty() || random.nextInt(3) == 0) {
         discardAll(group);
       } else {
@@ -364,7 +349,7 @@ class GroupModelIT {
           .isBetween(model.lowestIssued(), model.highestIssued());
       assertThat(
               List.of(
-                  state.path("unfinished").asInt(-1),
+                  state.path("unfinished").asInt(-1), state.path("deadLetters").asInt(-1),
                   state.path("generation").asInt(),
                   state.path("paused").asBoolean(),
                   state.path("lag").path("events").asLong(-1),
@@ -372,16 +357,12 @@ class GroupModelIT {
           .as("%s %s", pair.real().name(), log)
           .isEqualTo(
               List.of(
-                  model.unfinished(),
+                  model.rows(), model.allDeadLetters(),
                   model.generation(),
                   model.isPaused(),
-                  topic.last() - checkpoint,
+                  model.unfinished() + topic.last() - state.path("issued").asLong(),
                   topic.after(checkpoint).mapToLong(Event::bytes).sum()));
-      if (!model.hasRedriven()) {
-        assertThat(state.path("deadLetters").asInt(-1))
-            .as("dead letters %s", log)
-            .isEqualTo(model.deadLetters().size());
-      }
+      
     }
 
     private void requireSame(String what, Reply reply, String wanted) {

@@ -1,6 +1,12 @@
 package io.restante.test.group;
 
+import java.util.TreeSet;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
 import java.time.Duration;
+import io.restante.test.group.ModelEvents.Event;
+import io.restante.test.group.ModelEvents.Filter;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -20,84 +26,18 @@ import java.util.stream.Stream;
  */
 final class ModelGroup {
 
-  static final String OK = "OK";
-
-  /** An event of the topic. Its key is null if it has none. */
-  record Event(long position, String type, String key, int bytes) {}
-
-  /** The topic, which several groups share. */
-  static final class Topic {
-    private final List<Event> events = new ArrayList<>();
-    private long first = 1;
-
-    long first() {
-      return first;
-    }
-
-    long last() {
-      return events.size();
-    }
-
-    void publish(String type, String key, int bytes) {
-      events.add(new Event(last() + 1, type, key, bytes));
-    }
-
-    void purge(long through) {
-      first = through + 1;
-    }
-
-    /** Returns the events after a position, also those that were removed. */
-    Stream<Event> after(long position) {
-      return events.stream().skip(position);
-    }
-
-    /** Returns {@link #OK}, or the error code of a seek to the place after a position. */
-    String placeAfter(long position) {
-      if (position > last()) {
-        return "VALIDATION_FAILED";
-      }
-      return position + 1 < first ? "HISTORY_UNAVAILABLE" : OK;
-    }
-  }
-
-  /** A filter by exact values and prefixes. An empty list accepts every event. */
-  record Filter(List<String> types, List<String> keys) {
-
-    /** Returns the filter for the body of a request. */
-    Map<String, List<String>> fields() {
-      Map<String, List<String>> fields = new HashMap<>(Map.of("types", types, "keys", keys));
-      fields.values().removeIf(List::isEmpty);
-      return fields;
-    }
-
-    boolean accepts(Event event) {
-      return accepts(types, event.type()) && accepts(keys, event.key());
-    }
-
-    private static boolean accepts(List<String> patterns, String value) {
-      return patterns.isEmpty()
-          || (value != null && patterns.stream().anyMatch(pattern -> matches(pattern, value)));
-    }
-
-    private static boolean matches(String pattern, String value) {
-      return pattern.endsWith("*")
-          ? value.startsWith(pattern.substring(0, pattern.length() - 1))
-          : value.equals(pattern);
-    }
-  }
+  static final String OK = "OK"; static final Duration RETRY = Duration.ofSeconds(1);
 
   /**
    * The settings that the test chooses.
-   *
-   * @param pauses true if the group pauses after a dead letter
    */
-  record Settings(int maxAttempts, int maxWindow, boolean pauses, Duration retry) {}
+record Settings(int maxAttempts, int maxWindow, String parkedHead, boolean strict) {}
 
   /** A lease, as its token names it. */
   record Lease(long position, int number, int generation) {}
 
   /**
-   * An event that was delivered and is not finished.
+   * An event that was examined and is not finished.
    *
    * @param lease the number of its last lease
    * @param until the end of a lease or of a delay
@@ -110,18 +50,24 @@ final class ModelGroup {
 
     /** Returns true if the event can be leased: it is ready, or its lease or delay is over. */
     boolean isAvailable(Instant now) {
-      return !state.equals("DEAD_LETTERED") && !until.isAfter(now);
+      return !state.equals("DEAD_LETTERED") && !state.equals("WAITING") && !until.isAfter(now);
     }
   }
 
-  private final Topic topic;
+  private final ModelEvents topic;
   private final Settings settings;
   private final TreeMap<Long, Unfinished> unfinished = new TreeMap<>();
 
   /** The dead letters, with true for those that were redriven and are not finished. */
   private final Map<Long, Boolean> deadLetters = new TreeMap<>();
 
-  private Filter filter;
+  /** Unfinished events that were finished before. They do not hold the checkpoint. */
+private final Set<Long> repeated = new HashSet<>();
+
+/** Those of them that were replayed, and that the topic must keep. */
+private final TreeSet<Long> replayed = new TreeSet<>();
+
+private Filter filter;
   private Instant now;
   private boolean paused;
   private int generation = 1;
@@ -129,7 +75,7 @@ final class ModelGroup {
   private long checkpoint;
   private long issued;
 
-  ModelGroup(Topic topic, Settings settings, Filter filter, Instant now) {
+  ModelGroup(ModelEvents topic, Settings settings, Filter filter, Instant now) {
     this.topic = topic;
     this.settings = settings;
     this.filter = filter;
@@ -148,16 +94,38 @@ final class ModelGroup {
     return generation;
   }
 
-  int unfinished() {
-    return unfinished.size();
-  }
+  int unfinished() { return unfinished.size(); }
+
+/** Returns the number of rows. Of the events of a key that were never finished, only one has a row. */
+int rows() { return repeated.size() + (int) neverFinished().map(this::orderKey).distinct().count(); }
+
+boolean needs(long through) { return checkpoint < through || replayed.floor(through) != null; }
+
+/** Returns the state of an event, or null if the model does not know whether it was examined. */
+String state(long position) {
+Unfinished event = unfinished.get(position);
+if (event != null) { return event.isAvailable(now) ? "READY" : event.state(); }
+if (deadLetters.containsKey(position)) { return "DEAD_LETTERED"; }
+if (position > issued) { return position > highestIssued() ? "NEW" : null; }
+return filter.accepts(topic.at(position)) ? "ACKED" : "FILTERED"; }
+
+private Stream<Long> neverFinished() { return unfinished.keySet().stream().filter(position -> !repeated.contains(position)); }
+
+private Long oldest() { return neverFinished().findFirst().orElse(null); }
+
+private Object orderKey(long position) { String key = topic.at(position).key(); return settings.strict() && key != null ? key : position; }
+
+/** Returns the first other unfinished event with the same key. */
+private Optional<Long> rival(long position) { return unfinished.keySet().stream().filter(other -> other != position && orderKey(other).equals(orderKey(position))).findFirst(); }
+
+private void add(long position) { unfinished.put(position, new Unfinished(rival(position).isPresent() ? "WAITING" : "READY", 0, 0, now)); }
 
   long lowestCheckpoint() {
     return checkpoint;
   }
 
   long highestCheckpoint() {
-    return unfinished.higherKey(checkpoint) == null ? highestIssued() : checkpoint;
+    return oldest() == null ? highestIssued() : checkpoint;
   }
 
   long lowestIssued() {
@@ -177,16 +145,14 @@ final class ModelGroup {
     return deadLetters.keySet().stream().filter(position -> !deadLetters.get(position)).toList();
   }
 
-  boolean hasRedriven() {
-    return deadLetters.containsValue(true);
-  }
+  int allDeadLetters() { return deadLetters.size(); }
 
   void pause() {
     paused = true;
   }
 
   String resume() {
-    if (unfinished.values().stream().anyMatch(event -> event.state().equals("DEAD_LETTERED"))) {
+    if (settings.parkedHead().equals("PAUSE") && unfinished.values().stream().anyMatch(event -> event.state().equals("DEAD_LETTERED"))) {
       return "CONFLICT";
     }
     paused = false;
@@ -198,8 +164,8 @@ final class ModelGroup {
     List<Lease> page = new ArrayList<>();
     int bytes = 0;
     for (long position : candidates()) {
-      boolean last = isLastAttempt(position);
-      bytes += topic.events.get((int) position - 1).bytes();
+      if (position > issued && page.size() < most && rival(position).isPresent()) { add(position); issued = position; moveCheckpoint(); continue; } boolean last = isLastAttempt(position);
+      bytes += topic.at(position).bytes();
       if (page.size() == most
           || bytes > mostBytes
           || (last && !page.isEmpty())
@@ -227,12 +193,12 @@ final class ModelGroup {
 
   /** Returns true if the event was delivered before and has only one attempt left. */
   private boolean isLastAttempt(long position) {
-    return unfinished.containsKey(position) && attempts(position) + 1 >= settings.maxAttempts();
+    return unfinished.containsKey(position) && attempts(position) > 0 && attempts(position) + 1 >= settings.maxAttempts();
   }
 
   /** Counts the events that were delivered, from the oldest unfinished one on. */
   private boolean isWindowFull() {
-    Long oldest = unfinished.higherKey(checkpoint);
+    Long oldest = oldest();
     return oldest != null
         && topic
                 .after(oldest - 1)
@@ -251,7 +217,7 @@ final class ModelGroup {
   }
 
   private void moveCheckpoint() {
-    Long oldest = unfinished.higherKey(checkpoint);
+    Long oldest = oldest();
     checkpoint = oldest == null ? issued : oldest - 1;
   }
 
@@ -287,7 +253,7 @@ final class ModelGroup {
           park(position);
           return "DEAD_LETTERED";
         }
-        Duration delay = settings.retry().multipliedBy(1L << (event.attempts() - 1));
+        Duration delay = RETRY.multipliedBy(1L << (event.attempts() - 1));
         unfinished.put(position, event.become("SCHEDULED", now.plus(delay)));
         return "SCHEDULED";
       }
@@ -304,35 +270,31 @@ final class ModelGroup {
   }
 
   private void finish(long position) {
-    unfinished.remove(position);
+    if (unfinished.remove(position) != null) { rival(position).ifPresent(next -> unfinished.put(next, new Unfinished("READY", 0, 0, now))); } repeated.remove(position); replayed.remove(position);
     deadLetters.remove(position);
     moveCheckpoint();
   }
 
   private void park(long position) {
-    if (settings.pauses()) {
-      unfinished.computeIfPresent(position, (p, event) -> event.become("DEAD_LETTERED", now));
-      paused = true;
+    if (!settings.parkedHead().equals("CONTINUE")) {
+      unfinished.computeIfPresent(position, (p, event) -> event.become("DEAD_LETTERED", now)); paused |= settings.parkedHead().equals("PAUSE");
     } else {
       finish(position);
     }
     deadLetters.put(position, false);
   }
 
-  /**
-   * Returns the dead letters that the test may redrive. It leaves out those that the group has not
-   * passed yet, because their effect on the checkpoint is not specified.
-   */
-  List<Long> redrivable() {
-    return deadLetters().stream()
-        .filter(position -> settings.pauses() || position <= checkpoint)
-        .toList();
-  }
-
   void redrive(long position) {
-    deadLetters.put(position, true);
-    unfinished.put(position, new Unfinished("READY", 0, 0, now));
-  }
+deadLetters.put(position, true);
+replayed.remove(position);
+if (unfinished.replace(position, new Unfinished("READY", 0, 0, now)) == null) { repeated.add(position); add(position); } }
+
+/** Returns the number of replayed events, or an error code. */
+String replay(long position) {
+if (deadLetters.containsKey(position)) { return "CONFLICT"; }
+if (!"ACKED".equals(state(position))) { return "0"; }
+repeated.add(position); replayed.add(position); add(position);
+return "1"; }
 
   void discard(List<Long> positions) {
     positions.forEach(this::finish);
@@ -342,7 +304,7 @@ final class ModelGroup {
   void restart(long position, Filter wanted) {
     filter = wanted;
     generation++;
-    unfinished.clear();
+    unfinished.clear(); repeated.clear(); replayed.clear(); deadLetters.keySet().removeIf(dead -> dead > position); deadLetters.replaceAll((dead, redriven) -> false);
     checkpoint = position;
     issued = position;
   }

@@ -96,7 +96,9 @@ class ContradictoryRowIT {
       topic_bounds: max_groups = 0; max_groups = 100001
       topic_group_bounds: max_window = 0; max_window = 100001; max_dead_letters = 0; max_attempts = 0
       topic_group_bounds: max_lease_seconds = 0; retry_max_millis = 0; retry_factor = 0
-      topic_group_parked_head: parked_head = 'BLOCK'; parked_head = 'pause'
+      topic_group_ordering: ordering = 'SOME'
+      topic_busy_key_counts: head = 0; waiting = -1; passed_over = -1; oldest = 0, passed_over = 1
+      topic_group_parked_head: parked_head = 'BLOCK', ordering = 'COMPETING'; parked_head = 'pause'
       topic_group_retry_jitter: retry_jitter = 'SOME'
       topic_progress_pause: pause = 'X'
       topic_progress_sound: checkpoint = -1; checkpoint = issued + 1; unfinished = -1; next_fence = 0

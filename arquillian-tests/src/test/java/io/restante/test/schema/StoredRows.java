@@ -41,8 +41,7 @@ final class StoredRows {
     fillMailbox(mailbox, sender);
     fillQueue(queue);
     RestTopic topic = RestTopic.in(fixture, Map.of());
-    topic.publishAll(List.of("e1", "e2"));
-    RestGroup group = RestGroup.of(topic, Map.of("maxAttempts", 1));
+    RestGroup group = RestGroup.of(topic, Map.of("maxAttempts", 1, "ordering", "STRICT_PER_KEY")); group.publishWithKeys("e1", "e2");
     group.settle("nack", group.lease(1).get(0)).expect(200);
     group.receive(Map.of("requestId", "r1")).expect(200);
     topicId = Rows.count("SELECT id FROM topic WHERE domain_id = ?", domainId);
@@ -106,7 +105,7 @@ final class StoredRows {
       case "node" -> "name = '" + domain + "'";
       case "outbox" -> "subject_type = 'queue' AND subject_id = " + queueId;
       case "queue_message" -> "state = 2 AND queue_id = " + queueId;
-      case "topic_delivery", "topic_receipt" ->
+      case "topic_delivery", "topic_busy_key", "topic_receipt" ->
           "group_id = (SELECT id FROM topic_group WHERE topic_id = %d)".formatted(topicId);
       default -> {
         if (table.startsWith("topic_")) {

@@ -1,5 +1,7 @@
 package io.restante.test.topic;
 
+import java.util.function.Predicate;
+import java.util.concurrent.Callable;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -38,13 +40,7 @@ record PatientPublisher(RestTopic topic, int number) {
       int first = published.size();
       int events = 1 + random.nextInt(4);
       JsonNode answer =
-          await()
-              .pollInSameThread()
-              .pollDelay(Duration.ZERO)
-              .pollInterval(PAUSE)
-              .atMost(PATIENCE)
-              .ignoreExceptionsInstanceOf(UncheckedIOException.class)
-              .until(() -> publish(first, events), PatientPublisher::isPublished)
+          repeat(() -> publish(first, events))
               .json();
       (events == 1 ? List.of(answer) : answer.path("items"))
           .forEach(event -> published.add(Published.of(event)));
@@ -52,7 +48,14 @@ record PatientPublisher(RestTopic topic, int number) {
     return published;
   }
 
-  private Reply publish(int first, int events) {
+  /** Repeats a request until all of it has succeeded. */
+static Reply repeat(Callable<Reply> request) { return repeat(request, PatientPublisher::isPublished); }
+
+/** Repeats a request until it has an answer that meets the condition. */
+static Reply repeat(Callable<Reply> request, Predicate<Reply> condition) {
+return await().pollInSameThread().pollDelay(Duration.ZERO).pollInterval(PAUSE).atMost(PATIENCE).ignoreExceptionsInstanceOf(UncheckedIOException.class).until(request, condition); }
+
+private Reply publish(int first, int events) {
     Map<String, String> key = Map.of("key", "k" + number);
     return events == 1
         ? topic.publish(id(first), key)

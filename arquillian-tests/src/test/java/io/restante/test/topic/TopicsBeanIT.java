@@ -1,5 +1,11 @@
 package io.restante.test.topic;
 
+import io.restante.topic.GroupAddress;
+import java.time.Duration;
+import io.restante.queue.ReceiveRequest;
+import io.restante.queue.DeliverySettlement;
+import io.restante.queue.Settlement;
+import io.restante.test.group.RestGroup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -70,14 +76,14 @@ class TopicsBeanIT {
   static WebArchive deployment() {
     MailboxFixture domain = MailboxFixture.newDomain();
     for (int i = 0; i < TOPICS; i++) {
-      RestTopic.named(domain, "topic" + i).put(Map.of()).expect(201);
+      RestTopic.named(domain, "topic" + i).put(Map.of()).expect(201); RestGroup.named(RestTopic.named(domain, "topic" + i), "billing").put(Map.of()).expect(201);
     }
     String properties =
         String.join(
             "\n",
             "domain=" + domain.domain(),
             "producer=" + domain.principal(domain.grant("topic:publish", "topics/*")).id(),
-            "reader=" + domain.principal(domain.grant("topic:read", "topics/*")).id());
+            "consumer=" + domain.principal(domain.grant("group:consume", "topics/*")).id(), "reader=" + domain.principal(domain.grant("topic:read", "topics/*")).id());
     return InsideServer.archive(TopicsBeanIT.class, Bookings.class, Together.class)
         .addAsResource(new StringAsset(properties), RESOURCE);
   }
@@ -249,7 +255,25 @@ class TopicsBeanIT {
         .isInstanceOf(EJBTransactionRequiredException.class);
   }
 
-  @Test
+  @Test void acknowledgementCommitsWithItsEffectAndOnlyOnce() throws Exception {
+Caller consumer = new Caller(fixture.getProperty("consumer"));
+GroupAddress group = new GroupAddress(topic, "billing");
+ReceiveRequest request = new ReceiveRequest(null, 1, 1_000, Duration.ofMinutes(1));
+publish("e1");
+DeliverySettlement delivery = new DeliverySettlement(topics.receive(consumer, group, request).get(0).token(), null, null);
+Runnable process = () -> { bookings.book(booking); topics.settle(consumer, group, Settlement.ACK, delivery); };
+
+transaction.begin(); process.run(); transaction.rollback();
+transaction.begin(); process.run(); transaction.commit();
+
+assertThat(bookings.count(booking)).isEqualTo(1);
+assertRefused(ErrorCode.NOT_FOUND, () -> topics.receive(consumer, new GroupAddress(topic, "none"), request));
+assertRefused(ErrorCode.FORBIDDEN, () -> topics.receive(reader(), group, request));
+transaction.begin();
+assertRefused(ErrorCode.STALE_LEASE, () -> topics.settle(consumer, group, Settlement.ACK, delivery));
+assertThat(transaction.getStatus()).isEqualTo(Status.STATUS_MARKED_ROLLBACK); }
+
+@Test
   void callersWithoutTheGrantAreRefused() throws Exception {
     List<OutgoingEvent> events = List.of(event("e1", "1"));
     assertRefused(ErrorCode.FORBIDDEN, () -> topics.publish(reader(), events));

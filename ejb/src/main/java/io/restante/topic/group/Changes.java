@@ -20,12 +20,4 @@ record Changes(
         new ArrayList<>(),
         new ArrayList<>());
   }
-
-  void include(Changes other) {
-    added.addAll(other.added);
-    changed.addAll(other.changed);
-    removed.addAll(other.removed);
-    parked.addAll(other.parked);
-    forgotten.addAll(other.forgotten);
-  }
 }

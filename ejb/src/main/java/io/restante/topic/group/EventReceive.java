@@ -1,32 +1,24 @@
 package io.restante.topic.group;
 
-import io.restante.body.EncryptedBody;
 import io.restante.error.ErrorCode;
-import io.restante.error.RestanteException;
 import io.restante.keys.MissingKeyException;
 import io.restante.queue.ReceiveRequest;
-import io.restante.topic.EventFilter;
-import io.restante.topic.PublishedEvent;
+import io.restante.topic.group.store.EventRun;
 import io.restante.topic.group.store.UnfinishedEvent;
-import io.restante.topic.store.JpaEventStore;
 import io.restante.topic.store.StoredEvent;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.function.Function;
-import java.util.stream.Collectors;
+import java.util.Objects;
 
 /**
  * One receive of a locked group. It leases events that are available again, and then new events of
  * the topic, each by ascending position.
  */
 final class EventReceive {
-  /** The greatest size of all events that one transaction leases. No receive may ask for more. */
-  static final long MOST_BYTES = ReceiveRequest.MAX_BYTES;
 
-  private static final int MOST_DUE = 256;
   private static final int MOST_EXAMINED = 10_000;
   private static final int EXAMINED_AT_ONCE = 1_000;
 
@@ -36,11 +28,14 @@ final class EventReceive {
   private final ReceiveRequest request;
   private final Duration lease;
   private final List<LeasedEvent> leased = new ArrayList<>();
+
+  /** The events to lease next, each with its row in the topic, or with null if that is missing. */
+  private final Map<UnfinishedEvent, StoredEvent> chosen = new LinkedHashMap<>();
+
   private long bytes;
+  private int examined;
   private boolean ended;
-  private boolean lacksKey;
   private boolean postponed;
-  private boolean unfinished;
 
   EventReceive(LockedGroups groups, LockedGroup group, String holder, ReceiveRequest request) {
     this.groups = groups;
@@ -53,193 +48,135 @@ final class EventReceive {
   /**
    * The result of a receive.
    *
-   * @param postponed whether it got nothing because the transaction has no more memory for events
-   * @param unfinished whether it got nothing because it would have to examine too many events
+   * @param postponed whether it got nothing because the transaction has no more memory for events.
+   *     The caller must repeat the receive
+   * @param hasMore whether another receive may find events that this one has not examined
    */
-  record Page(List<LeasedEvent> leased, boolean postponed, boolean unfinished) {
+  record Page(List<LeasedEvent> leased, boolean postponed, boolean hasMore) {
+
+    static final Page POSTPONED = new Page(List.of(), true, true);
+
     static Page of(List<LeasedEvent> leased) {
       return new Page(leased, false, false);
     }
   }
 
   Page run() {
-    // Acknowledged events of this transaction must not count for the window any more.
-    groups.flush();
-    leaseAgain();
-    leaseNew();
+    groups.readDue(group);
+    chooseAvailable();
+    leaseChosen();
+    int limit = request.maxMessages() - leased.size();
+    while (wantsNewEvent()
+        && group.window().issued() + 1 < group.topicEnd()
+        && examined < MOST_EXAMINED) {
+      chooseNew(groups.cache().next(group, limit));
+      leaseChosen();
+      limit = Math.min(4 * limit, EXAMINED_AT_ONCE);
+    }
+    if (postponed && leased.isEmpty()) {
+      return Page.POSTPONED;
+    }
     return new Page(
-        leased, postponed && leased.isEmpty(), unfinished && !ended && leased.isEmpty());
+        leased, false, !ended && (examined >= MOST_EXAMINED || !group.events().knowsAllDue()));
   }
 
-  private void leaseAgain() {
-    List<UnfinishedEvent> due =
-        groups
-            .beans()
-            .unfinished()
-            .due(group.checkpointKey().groupId(), group.firstDue(), group.now(), MOST_DUE);
-    due.forEach(group::present);
-    group.beginDueAt(due.size() < MOST_DUE ? group.now() : due.get(due.size() - 1).dueAt());
-    unfinished = due.size() == MOST_DUE;
+  private boolean wantsNewEvent() {
+    return !ended
+        && !group.isPaused()
+        && group.hasRoom()
+        && leased.size() + chosen.size() < request.maxMessages();
+  }
+
+  /**
+   * Chooses events with rows. An event is alone at its last attempt, so that no other event can
+   * make it fail.
+   */
+  private void chooseAvailable() {
     List<UnfinishedEvent> available =
-        group.known().stream()
+        group.events().all().stream()
             .filter(event -> event.isAvailable(group.now()))
             .filter(group::applyDueTransition)
             .limit(request.maxMessages())
             .toList();
-    Map<Long, StoredEvent> events =
-        groups
-            .beans()
-            .events()
-            .at(group.topicId(), available.stream().map(UnfinishedEvent::position).toList())
-            .stream()
-            .collect(Collectors.toMap(StoredEvent::position, Function.identity()));
-    List<UnfinishedEvent> fitting = new ArrayList<>();
+    Map<Long, StoredEvent> events = groups.cache().stored(group.topicId(), available);
     for (UnfinishedEvent event : available) {
       StoredEvent stored = events.get(event.position());
-      boolean last = event.attempts() > 0 && event.attempts() + 1 == group.settings().maxAttempts();
-      if (ended || (last && !fitting.isEmpty()) || (stored != null && !fits(stored))) {
+      boolean last = event.attempts() > 0 && event.attempts() + 1 >= group.settings().maxAttempts();
+      if (ended || (last && !chosen.isEmpty()) || (stored != null && !fits(stored))) {
         ended = true;
-        break;
+        return;
       }
-      fitting.add(event);
+      chosen.put(event, stored);
       ended = last;
     }
-    Map<Long, EncryptedBody> bodies =
-        groups
-            .beans()
-            .events()
-            .bodies(group.topicId(), fitting.stream().map(UnfinishedEvent::position).toList());
-    fitting.forEach(
-        event -> lease(event, events.get(event.position()), bodies.get(event.position())));
   }
 
-  private void leaseNew() {
-    EventFilter filter = group.settings().filter();
-    int examined = 0;
-    while (!ended
-        && leased.size() < request.maxMessages()
-        && group.room() > 0
-        && group.issued() + 1 < group.topicEnd()
-        && examined < MOST_EXAMINED) {
-      long wanted = Math.min(request.maxMessages() - leased.size(), group.room());
-      int limit = filter.selectsAll() ? (int) wanted : EXAMINED_AT_ONCE;
-      List<JpaEventStore.Found> found =
-          groups
-              .beans()
-              .events()
-              .read(
-                  new JpaEventStore.Range(
-                      group.topicId(), group.issued() + 1, group.topicEnd(), null, null),
-                  limit,
-                  filter.selectsAll() ? MOST_BYTES / limit : -1);
-      boolean complete = take(found, wanted);
-      examined += found.size();
-      unfinished |= examined >= MOST_EXAMINED;
-      if (complete && found.size() < limit) {
-        group.examine(group.topicEnd() - 1);
+  /** Examines events, and chooses those that the filter selects and whose keys are free. */
+  private void chooseNew(EventRun run) {
+    long issued = group.window().issued();
+    List<StoredEvent> selected =
+        run.events().stream()
+            .filter(event -> event.position() > issued && group.selects(event))
+            .toList();
+    examined += run.events().size();
+    KeyOrder order = group.order();
+    order.read(selected);
+    for (StoredEvent event : selected) {
+      if (!wantsNewEvent() || (order.isFree(event) && !fits(event))) {
+        group.examine(event.position() - 1);
+        return;
+      }
+      if (order.isFree(event)) {
+        chosen.put(group.take(event), event);
+      } else if (order.passesOver(event)) {
+        order.passOver(event);
+      } else {
+        // Only replayed or redriven events keep the key busy, and they do not hold the checkpoint.
+        group.take(event);
       }
     }
+    group.examine(run.end() - 1);
   }
 
-  /**
-   * Leases those of the next events that the filter selects, as far as they fit. Returns true if
-   * all of them were examined.
-   */
-  private boolean take(List<JpaEventStore.Found> found, long wanted) {
-    EventFilter filter = group.settings().filter();
-    List<JpaEventStore.Found> taken = new ArrayList<>();
-    long examined = group.issued();
-    boolean complete = true;
-    for (JpaEventStore.Found each : found) {
-      StoredEvent event = each.event();
-      if (filter.matches(event.type(), event.key())) {
-        boolean enough = taken.size() == wanted;
-        ended = !enough && !fits(event);
-        if (enough || ended) {
-          complete = false;
-          break;
-        }
-        taken.add(each);
-      }
-      examined = event.position();
-    }
-    Map<Long, EncryptedBody> missing =
-        groups
-            .beans()
-            .events()
-            .bodies(
-                group.topicId(),
-                taken.stream()
-                    .filter(each -> each.body() == null)
-                    .map(each -> each.event().position())
-                    .toList());
-    for (JpaEventStore.Found each : taken) {
-      long position = each.event().position();
-      lease(
-          group.take(position),
-          each.event(),
-          Optional.ofNullable(each.body()).orElseGet(() -> missing.get(position)));
-    }
-    if (examined > group.issued()) {
-      group.examine(examined);
-    }
-    return complete;
-  }
-
-  /** Returns true if the event fits into the response and into memory, and counts its bytes. */
+  /** Counts the bytes of an event. If it exceeds the response or the memory, ends the receive. */
   private boolean fits(StoredEvent event) {
-    if (bytes + event.bytes() > request.maxBytes()) {
-      return false;
-    }
-    if (event.bytes() > groups.room()) {
-      postponed = true;
-      return false;
-    }
     bytes += event.bytes();
-    groups.addLeased(event.bytes());
-    return true;
+    boolean tooLarge = bytes > request.maxBytes();
+    postponed = !tooLarge && !groups.cache().reserve(event.bytes());
+    ended = tooLarge || postponed;
+    return !ended;
   }
 
   /**
-   * Leases an event. If its content is missing or damaged, it becomes a dead letter. If this node
-   * lacks its key, it and all later ones stay available for other nodes.
+   * Leases the chosen events. If the content of one is missing or damaged, it becomes a dead
+   * letter. If this node lacks its encryption key, it and all later ones stay available for other
+   * nodes.
    *
    * @throws MissingKeyException if this node lacks the key of the first event
    */
-  private void lease(UnfinishedEvent event, StoredEvent stored, EncryptedBody body) {
-    if (lacksKey) {
-      return;
-    }
+  private void leaseChosen() {
+    groups
+        .cache()
+        .readContents(group.topicId(), chosen.values().stream().filter(Objects::nonNull).toList());
     try {
-      Optional<PublishedEvent> content =
-          stored == null ? Optional.empty() : decrypt(groups, stored, body);
-      if (content.isPresent()) {
-        leased.add(new LeasedEvent(group.lease(event, holder, lease), content.get()));
-      } else {
-        group.park(event, ErrorCode.STORAGE_DAMAGED.name());
-      }
+      chosen.forEach(this::lease);
     } catch (MissingKeyException missing) {
       if (leased.isEmpty()) {
         throw missing;
       }
-      lacksKey = true;
       ended = true;
     }
+    chosen.clear();
   }
 
-  /**
-   * Returns the content of an event, or nothing if it is damaged.
-   *
-   * @throws MissingKeyException if this node lacks its key
-   */
-  static Optional<PublishedEvent> decrypt(
-      LockedGroups groups, StoredEvent event, EncryptedBody body) {
-    try {
-      return Optional.of(groups.beans().encryption().decrypt(event, body));
-    } catch (MissingKeyException missing) {
-      throw missing;
-    } catch (RestanteException damaged) {
-      return Optional.empty();
+  private void lease(UnfinishedEvent event, StoredEvent stored) {
+    if (!group.isPaused()) {
+      groups
+          .cache()
+          .content(stored)
+          .ifPresentOrElse(
+              content -> leased.add(new LeasedEvent(group.lease(event, holder, lease), content)),
+              () -> group.park(event, ErrorCode.STORAGE_DAMAGED.name()));
     }
   }
 }

@@ -10,7 +10,8 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * A command that changes events of one group in the caller's transaction.
+ * A command that changes events of one group. Administrators run it in their own transaction.
+ * Maintenance tasks run it in a batch, where it does not wait for a locked group.
  *
  * @param positions the events that it may change
  */
@@ -31,5 +32,10 @@ public record GroupChange<T>(
   @Override
   public T execute(UnitOfWork work) {
     return change.apply(LockedGroups.of(work).group(group));
+  }
+
+  @Override
+  public boolean waitsForLocks() {
+    return false;
   }
 }

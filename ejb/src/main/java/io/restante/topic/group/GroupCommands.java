@@ -8,7 +8,6 @@ import io.restante.idempotency.StoredReplay;
 import io.restante.pipeline.Decision;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.MessageState;
-import io.restante.queue.ReceiveRequest;
 import io.restante.queue.Settlement;
 import io.restante.topic.EventDelivery;
 import io.restante.topic.GroupAddress;
@@ -17,7 +16,6 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 
 /** The factory of commands for groups. It checks grants, finds the groups, and decrypts tokens. */
 @ApplicationScoped
@@ -27,16 +25,6 @@ public class GroupCommands {
   @Inject private AccessControl access;
   @Inject private GroupDirectory directory;
   @Inject private GroupTokens tokens;
-
-  ReceiveEventsCommand receive(
-      Caller caller,
-      GroupAddress group,
-      ReceiveRequest request,
-      boolean waits,
-      BooleanSupplier present) {
-    return new ReceiveEventsCommand(
-        requireConsumer(caller, group), caller.principalId(), request, waits, present);
-  }
 
   SettleEventsCommand settle(
       Caller caller,
@@ -55,10 +43,32 @@ public class GroupCommands {
         replay);
   }
 
+  /** Returns a command for all deliveries of a page token. */
+  SettleEventsCommand settlePage(
+      Caller caller, GroupAddress address, Settlement settlement, DeliverySettlement page) {
+    GroupEntry group = requireConsumer(caller, address);
+    return new SettleEventsCommand(
+        group,
+        settlement,
+        tokens.decryptPage(group, caller.principalId(), page.token()).stream()
+            .map(token -> new SettleEventsCommand.Item(token, page, null))
+            .toList(),
+        Optional.empty());
+  }
+
+  /** Returns the token for all deliveries of a receive, or null if it has none. */
+  String pageToken(ReceiveEventsCommand command, ReceiveEventsCommand.Received received) {
+    List<LeasedEvent> page = received.page().leased();
+    return page.isEmpty()
+        ? null
+        : tokens.encryptPage(
+            command.group(), command.principalId(), page, received.progress().generation());
+  }
+
   /** Returns the deliveries of a receive, with their tokens. */
   List<EventDelivery> deliveries(
       ReceiveEventsCommand command, ReceiveEventsCommand.Received received) {
-    return received.leased().stream()
+    return received.page().leased().stream()
         .map(
             leased ->
                 new EventDelivery(
@@ -67,7 +77,7 @@ public class GroupCommands {
                         command.group(),
                         command.principalId(),
                         leased.lease(),
-                        received.generation()),
+                        received.progress().generation()),
                     leased.lease().fence(),
                     leased.lease().attempts(),
                     leased.lease().dueAt()))
@@ -84,7 +94,7 @@ public class GroupCommands {
     return new SettleEventsCommand.Item(token.result(), wanted.result(), token.refusal());
   }
 
-  private GroupEntry requireConsumer(Caller caller, GroupAddress group) {
+  GroupEntry requireConsumer(Caller caller, GroupAddress group) {
     access.require(caller, Capability.GROUP_CONSUME, group.domain(), group.resource());
     return directory.require(group);
   }

@@ -1,9 +1,14 @@
 package io.restante.topic.group;
 
 import io.restante.topic.GroupAddress;
+import io.restante.topic.group.store.EventRun;
 import io.restante.topic.group.store.GroupEntry;
 import io.restante.topic.group.store.JpaGroupStore;
 import io.restante.topic.group.store.JpaUnfinishedStore;
+import io.restante.topic.group.store.StoredGroup;
+import io.restante.topic.store.JpaEventStore;
+import io.restante.topic.store.JpaTopicStore;
+import io.restante.topic.store.TopicCounters;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -24,6 +29,8 @@ public class GroupReader {
   @Inject private JpaGroupStore store;
   @Inject private JpaUnfinishedStore unfinished;
   @Inject private EventReceipts receipts;
+  @Inject private JpaTopicStore topics;
+  @Inject private JpaEventStore events;
   @Inject private Clock clock;
 
   public Optional<GroupEntry> find(GroupAddress address) {
@@ -38,6 +45,24 @@ public class GroupReader {
   /** Returns groups with events that have failed for good, because their last lease has expired. */
   public List<Long> withExhausted() {
     return unfinished.groupsWithExhausted(clock.instant());
+  }
+
+  /**
+   * Returns running groups with a filter and with events to examine, which had no receive for some
+   * time.
+   */
+  public List<StoredGroup> idleWithFilter(long afterId, Duration idle, int limit) {
+    return store.idleWithFilter(afterId, clock.instant().minus(idle), limit);
+  }
+
+  /**
+   * Returns the events after a position. Reads the end of the topic first, so it misses none (ADR
+   * 2).
+   */
+  public EventRun eventsAfter(long topicId, long position, int limit) {
+    long end = topics.counters(topicId).map(TopicCounters::nextPosition).orElse(position + 1);
+    return EventRun.read(
+        events, new JpaEventStore.Range(topicId, position + 1, end, null, null), limit);
   }
 
   /** Deletes up to {@code limit} old receipts. Returns how many. */

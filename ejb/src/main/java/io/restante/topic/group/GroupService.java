@@ -1,7 +1,9 @@
 package io.restante.topic.group;
 
 import io.restante.access.Caller;
+import io.restante.command.AllItems;
 import io.restante.command.CommandBus;
+import io.restante.command.CommandTransaction;
 import io.restante.idempotency.Answer;
 import io.restante.idempotency.Replay;
 import io.restante.notification.Arrivals;
@@ -13,6 +15,7 @@ import io.restante.queue.ReceiveRequest;
 import io.restante.queue.Settlement;
 import io.restante.topic.EventDelivery;
 import io.restante.topic.GroupAddress;
+import io.restante.topic.group.store.GroupEntry;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.concurrent.ManagedExecutorService;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -26,16 +29,26 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 
 /**
- * The operations of consumers of a group, for remote callers. Each is answered after its commit.
+ * The operations of consumers of a group. A remote caller is answered after the commit of a shared
+ * batch. An application on the server uses its own transaction.
  */
 @ApplicationScoped
 public class GroupService {
   @Inject private GroupCommands commands;
   @Inject private CommandBus bus;
   @Inject private Arrivals arrivals;
+  @Inject private SelectedArrivals selected;
+  @Inject private CommandTransaction transaction;
   @Inject private Clock clock;
 
   @Resource private ManagedExecutorService executor;
+
+  /**
+   * The result of a receive.
+   *
+   * @param pageToken settles all deliveries at once; null if there are none
+   */
+  public record Deliveries(List<EventDelivery> items, String pageToken) {}
 
   /** A receive, which is repeated until it gets events or its time is over. */
   private record Poll(
@@ -57,7 +70,7 @@ public class GroupService {
    * @param client returns false if the client has disconnected
    * @param authentication fails if the client's token became invalid while the request waited
    */
-  public CompletionStage<List<EventDelivery>> receive(
+  public CompletionStage<Deliveries> receive(
       Caller caller,
       GroupAddress group,
       ReceiveRequest request,
@@ -66,7 +79,8 @@ public class GroupService {
       Runnable authentication) {
     return poll(
         new Poll(
-            caller, group, request, System.nanoTime() + wait.toNanos(), client, authentication));
+            caller, group, request, System.nanoTime() + wait.toNanos(), client, authentication),
+        null);
   }
 
   /** Settles deliveries. Each has its own result. */
@@ -81,47 +95,111 @@ public class GroupService {
             caller, group, settlement, deliveries, replay.map(r -> r.on(group.resource(), false))));
   }
 
-  private CompletionStage<List<EventDelivery>> poll(Poll poll) {
-    Duration left = poll.left();
+  /** Settles the deliveries of a page token that the caller still holds. Returns their number. */
+  public CompletionStage<Answer<Integer>> settlePage(
+      Caller caller,
+      GroupAddress group,
+      Settlement settlement,
+      DeliverySettlement page,
+      Optional<Replay<Integer>> replay) {
+    return bus.run(
+        new SettlePageCommand(
+            commands.settlePage(caller, group, settlement, page),
+            replay.map(r -> r.on(group.resource(), false))));
+  }
+
+  /** Leases events in the caller's transaction. */
+  public List<EventDelivery> receiveWithCaller(
+      Caller caller, GroupAddress group, ReceiveRequest request) {
+    ReceiveEventsCommand command =
+        new ReceiveEventsCommand(
+            commands.requireConsumer(caller, group),
+            caller.principalId(),
+            request,
+            false,
+            () -> true,
+            null);
+    return commands.deliveries(command, transaction.runWithCaller(command));
+  }
+
+  /** Settles a delivery in the caller's transaction. */
+  public MessageState settleWithCaller(
+      Caller caller, GroupAddress group, Settlement settlement, DeliverySettlement delivery) {
+    SettleEventsCommand command =
+        commands.settle(
+            caller, group, settlement, List.of(Decision.of(delivery)), Optional.empty());
+    return transaction.runWithCaller(new AllItems<>(command)).get(0);
+  }
+
+  private CompletionStage<Deliveries> poll(Poll poll, Excluded excluded) {
+    boolean waits = !poll.left().isZero();
     poll.authentication().run();
     if (!poll.client().getAsBoolean()) {
-      return CompletableFuture.completedStage(List.of());
+      return CompletableFuture.completedStage(new Deliveries(List.of(), null));
     }
+    GroupEntry entry = commands.requireConsumer(poll.caller(), poll.group());
     ReceiveEventsCommand command =
-        commands.receive(
-            poll.caller(), poll.group(), poll.request(), !left.isZero(), poll.client());
-    // New events arrive in the topic. Events that can be leased again arrive in the group.
-    Arrivals.Waiter topic = arrivals.listen(command.group().topic());
-    Arrivals.Waiter group = arrivals.listen(command.group().resource());
-    return bus.run(command)
-        .whenComplete(
-            (answer, failure) -> {
-              if (answer == null || !answer.outcome().leased().isEmpty()) {
-                topic.leave();
-                group.leave();
-              }
-            })
+        new ReceiveEventsCommand(
+            entry, poll.caller().principalId(), poll.request(), waits, poll.client(), excluded);
+    Listeners listeners = new Listeners(entry);
+    return CompletableFuture.completedStage(command)
+        .thenCompose(bus::run)
         .thenCompose(
             answer -> {
               ReceiveEventsCommand.Received received = answer.outcome();
-              if (!received.leased().isEmpty() || (left.isZero() && !received.postponed())) {
-                topic.leave();
-                group.leave();
-                return CompletableFuture.completedStage(commands.deliveries(command, received));
+              if (!received.page().leased().isEmpty() || !(waits || received.page().postponed())) {
+                return CompletableFuture.completedStage(
+                    new Deliveries(
+                        commands.deliveries(command, received),
+                        commands.pageToken(command, received)));
               }
-              Duration pause = pause(left, received);
-              return topic
-                  .await(received.topicEnd(), pause)
-                  .applyToEither(group.await(received.arrivals(), pause), nothing -> null)
-                  .thenComposeAsync(
-                      nothing -> {
-                        topic.leave();
-                        group.leave();
-                        return poll(poll);
-                      },
-                      executor)
+              return listeners
+                  .await(received, pause(poll.left(), received))
+                  .thenComposeAsync(examined -> poll(poll, examined), executor)
                   .exceptionallyCompose(LongPolls::unavailableIfStopping);
-            });
+            })
+        .whenComplete((deliveries, failure) -> listeners.leave());
+  }
+
+  /** New events arrive in the topic. Events that can be leased again arrive in the group. */
+  private final class Listeners {
+
+    private final Arrivals.Waiter topic;
+    private final Arrivals.Waiter group;
+
+    private Listeners(GroupEntry entry) {
+      topic = arrivals.listen(entry.topic());
+      group = arrivals.listen(entry.resource());
+    }
+
+    /** Completes when another receive may get events, with the events that it can skip. */
+    private CompletionStage<Excluded> await(
+        ReceiveEventsCommand.Received received, Duration pause) {
+      CompletionStage<Void> changed = group.await(received.progress().arrivals(), pause);
+      Excluded examined = received.examined();
+      if (examined != null && examined.filter().selectsAll()) {
+        return changed
+            .runAfterEither(topic.await(examined.through() + 1, pause), this::leave)
+            .thenApply(nothing -> null);
+      }
+      topic.leave();
+      if (examined == null) {
+        return changed.thenApply(nothing -> null);
+      }
+      SelectedArrivals.Wait wait = selected.await(received.progress().topicId(), examined);
+      return changed.applyToEither(
+          wait.arrival,
+          nothing -> {
+            wait.arrival.complete(null);
+            leave();
+            return wait.excluded;
+          });
+    }
+
+    private void leave() {
+      topic.leave();
+      group.leave();
+    }
   }
 
   /**
@@ -129,7 +207,7 @@ public class GroupService {
    * not wait if there are more events to examine.
    */
   private Duration pause(Duration left, ReceiveEventsCommand.Received received) {
-    if (received.postponed() || received.unfinished()) {
+    if (received.page().hasMore()) {
       return Duration.ZERO;
     }
     if (received.nextDue() == null) {

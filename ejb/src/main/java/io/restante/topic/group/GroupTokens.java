@@ -8,6 +8,9 @@ import io.restante.topic.group.store.UnfinishedEvent;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * The tokens of deliveries. A token is encrypted for one group and one principal, so no other
@@ -16,6 +19,7 @@ import java.nio.ByteBuffer;
 @ApplicationScoped
 class GroupTokens {
   private static final int BYTES = 3 * Long.BYTES;
+  private static final String PAGE = "page of ";
 
   private Keys keys;
 
@@ -46,15 +50,49 @@ class GroupTokens {
    * @throws RestanteException TOKEN_INVALID if it is not a token of this group and principal
    */
   Content decrypt(GroupEntry group, String principalId, String token) {
-    ByteBuffer bytes =
-        keys.decryptText(token, purpose(group, principalId))
-            .map(ByteBuffer::wrap)
-            .orElseThrow(
-                () ->
-                    new RestanteException(
-                        ErrorCode.TOKEN_INVALID,
-                        "The token is not valid for this group and caller."));
+    ByteBuffer bytes = ByteBuffer.wrap(decrypt(token, purpose(group, principalId)));
     return new Content(bytes.getLong(), bytes.getLong(), bytes.getLong());
+  }
+
+  /**
+   * Returns one token for all deliveries of a receive, whose fences are consecutive. It has the
+   * generation, the first fence, and the distance of each position to the one before.
+   */
+  String encryptPage(
+      GroupEntry group, String principalId, List<LeasedEvent> page, long generation) {
+    StringBuilder text = new StringBuilder(generation + " " + page.get(0).lease().fence());
+    long before = 0;
+    for (LeasedEvent event : page) {
+      text.append(' ')
+          .append(Long.toString(event.lease().position() - before, Character.MAX_RADIX));
+      before = event.lease().position();
+    }
+    return keys.encryptToText(
+        text.toString().getBytes(StandardCharsets.US_ASCII), PAGE + purpose(group, principalId));
+  }
+
+  /** Returns the deliveries of a page token. Fails like {@link #decrypt}. */
+  List<Content> decryptPage(GroupEntry group, String principalId, String token) {
+    String[] numbers =
+        new String(decrypt(token, PAGE + purpose(group, principalId)), StandardCharsets.US_ASCII)
+            .split(" ", -1);
+    long generation = Long.parseLong(numbers[0]);
+    long fence = Long.parseLong(numbers[1]);
+    long position = 0;
+    List<Content> page = new ArrayList<>();
+    for (int i = 2; i < numbers.length; i++) {
+      position += Long.parseLong(numbers[i], Character.MAX_RADIX);
+      page.add(new Content(position, fence++, generation));
+    }
+    return page;
+  }
+
+  private byte[] decrypt(String token, String purpose) {
+    return keys.decryptText(token, purpose)
+        .orElseThrow(
+            () ->
+                new RestanteException(
+                    ErrorCode.TOKEN_INVALID, "The token is not valid for this group and caller."));
   }
 
   private static String purpose(GroupEntry group, String principalId) {

@@ -3,6 +3,7 @@ package io.restante.topic.group;
 import io.restante.command.Mark;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
+import io.restante.queue.DeliverySettlement;
 import io.restante.queue.MessageState;
 import io.restante.queue.RetryJitter;
 import io.restante.queue.Settlement;
@@ -11,93 +12,102 @@ import io.restante.topic.ParkedEvent;
 import io.restante.topic.group.store.DeadEvent;
 import io.restante.topic.group.store.GroupProgress;
 import io.restante.topic.group.store.GroupProgress.Pause;
-import io.restante.topic.group.store.JpaGroupStore;
+import io.restante.topic.group.store.JpaUnfinishedStore;
+import io.restante.topic.group.store.StoredGroup;
 import io.restante.topic.group.store.UnfinishedEvent;
+import io.restante.topic.group.store.Window;
+import io.restante.topic.store.StoredEvent;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collection;
 import java.util.List;
-import java.util.random.RandomGenerator;
+import java.util.Map;
+import java.util.Optional;
 
 /**
- * A locked group of a transaction, with the unfinished events that its commands need. All changes
- * of unfinished events go through this class, which updates the counters.
+ * A locked group of a transaction. All transitions of its events are methods of this class, which
+ * updates the counters.
  */
 public final class LockedGroup {
-  private static final String EXHAUSTED = "ATTEMPTS_EXHAUSTED";
-  private static final Duration RETRY_AFTER = Duration.ofSeconds(30);
 
-  private final JpaGroupStore.Locked locked;
+  private static final String EXHAUSTED = "ATTEMPTS_EXHAUSTED";
+
+  /** Receives without events store their time only this often, so most of them write nothing. */
+  private static final Duration RECEIVE_PRECISION = Duration.ofSeconds(10);
+
+  private final LockedGroupsFactory beans;
+  private final StoredGroup stored;
   private final GroupSettings settings;
-  private final RandomGenerator random;
   private final Instant now;
-  private final long groupId;
   private final KnownEvents events;
+  private final KeyOrder order;
+
   private Pause pause;
-  private long checkpoint;
-  private long issued;
+  private Window window;
   private long unfinished;
-  private long delivered;
-  private long oldestNumber;
   private long nextFence;
-  private Instant firstDue;
   private long deadLetters;
   private long arrivals;
+  private Instant receivedAt;
   private boolean modified;
-  private boolean finishedOldest;
 
-  LockedGroup(JpaGroupStore.Locked locked, RandomGenerator random, Instant now) {
-    this.locked = locked;
-    this.settings = locked.group().settings();
-    this.random = random;
+  LockedGroup(LockedGroupsFactory beans, StoredGroup stored, Instant now) {
+    this.beans = beans;
+    this.stored = stored;
+    this.settings = stored.group().settings();
     this.now = now;
-    this.groupId = locked.progress().groupId();
-    this.events = new KnownEvents(groupId);
-    restore(locked.progress());
+    this.events = new KnownEvents(stored.progress(), now);
+    this.order = new KeyOrder(beans, this);
+    restore(stored.progress());
   }
 
   private void restore(GroupProgress progress) {
     pause = progress.pause();
-    checkpoint = progress.checkpoint();
-    issued = progress.issued();
+    window = progress.window();
     unfinished = progress.unfinished();
-    delivered = progress.delivered();
-    oldestNumber = progress.oldestNumber();
     nextFence = progress.nextFence();
-    firstDue = progress.firstDue();
     deadLetters = progress.deadLetters();
     arrivals = progress.arrivals();
+    receivedAt = progress.receivedAt();
   }
 
   GroupProgress progress() {
     return new GroupProgress(
-        groupId,
-        locked.progress().topicId(),
-        locked.progress().generation(),
+        id(),
+        topicId(),
+        stored.progress().generation(),
         pause,
-        checkpoint,
-        issued,
+        window,
         unfinished,
-        delivered,
-        oldestNumber,
         nextFence,
-        firstDue,
+        events.firstDue(),
         deadLetters,
         arrivals,
-        locked.progress().inconsistentSince());
+        receivedAt,
+        stored.progress().inconsistentSince());
   }
 
+  /** Adds all that a settlement changes to a mark. Keys change only later, in {@link #advance}. */
   void mark(Mark mark) {
     GroupProgress kept = progress();
-    boolean wasModified = modified;
-    boolean hadFinished = finishedOldest;
     events.mark(mark);
-    mark.restore(
-        () -> {
-          restore(kept);
-          modified = wasModified;
-          finishedOldest = hadFinished;
-        });
+    mark.restore(() -> restore(kept));
+  }
+
+  /** Returns the group as it was when it was locked. */
+  StoredGroup stored() {
+    return stored;
+  }
+
+  long id() {
+    return stored.progress().groupId();
+  }
+
+  long topicId() {
+    return stored.progress().topicId();
+  }
+
+  long topicEnd() {
+    return stored.nextPosition();
   }
 
   GroupSettings settings() {
@@ -108,70 +118,113 @@ public final class LockedGroup {
     return now;
   }
 
-  long topicId() {
-    return locked.progress().topicId();
+  KnownEvents events() {
+    return events;
   }
 
-  long generation() {
-    return locked.progress().generation();
+  KeyOrder order() {
+    return order;
   }
 
-  /** Returns the next position of the topic, as it was when the group was locked. */
-  long topicEnd() {
-    return locked.nextPosition();
-  }
-
-  long issued() {
-    return issued;
-  }
-
-  long arrivals() {
-    return arrivals;
-  }
-
-  Instant firstDue() {
-    return firstDue;
+  Window window() {
+    return window;
   }
 
   boolean isModified() {
     return modified;
   }
 
-  /**
-   * Requires consistent counters.
-   *
-   * @throws RestanteException RECOVERY_REQUIRED if they are inconsistent
-   */
-  void requireConsistent() {
-    locked.progress().requireConsistent();
+  boolean isPaused() {
+    return pause != null;
   }
 
-  /**
-   * Requires that the group can deliver events.
-   *
-   * @throws RestanteException DISPATCH_PAUSED if the group or the topic is paused;
-   *     HISTORY_UNAVAILABLE if events after the checkpoint were removed
-   */
-  void requireDelivering() {
-    if (pause != null || locked.topicPaused()) {
-      throw new RestanteException(
-          ErrorCode.DISPATCH_PAUSED,
-          pause == Pause.DEAD_LETTER
-              ? "The group is paused because of a dead letter. Redrive or discard it."
-              : "The group or its topic is paused. Repeat the request later.",
-          RETRY_AFTER);
-    }
-    if (checkpoint + 1 < locked.firstPosition()) {
-      throw new RestanteException(
-          ErrorCode.HISTORY_UNAVAILABLE,
-          "Events after position %d were removed before the group finished them. Move it by a seek."
-              .formatted(checkpoint));
-    }
+  boolean hasRoom() {
+    return window.room(settings.maxWindow()) > 0;
   }
 
-  /** Parks events whose last lease has expired. Returns how many events were due. */
-  public int expire(List<UnfinishedEvent> due) {
-    due.forEach(this::present);
+  boolean selects(StoredEvent event) {
+    return event.matches(settings.filter());
+  }
+
+  /** Begins a receive, or fails as {@link StoredGroup#requireDelivering} does. */
+  void beginReceive() {
+    stored.requireDelivering(pause);
+    modified |= receivedAt.plus(RECEIVE_PRECISION).isBefore(now);
+    receivedAt = now;
+  }
+
+  /** Marks all events up to a position as examined. */
+  void examine(long position) {
+    modified |= position > window.issued();
+    window = window.examine(position);
+  }
+
+  /** Moves past events that the filter excludes. Returns false if the group must not move. */
+  public boolean skip(Excluded excluded) {
+    boolean valid =
+        excluded.generation() == stored.progress().generation()
+            && excluded.after() <= window.issued()
+            && !isPaused()
+            && !stored.hasLostEvents();
+    if (valid) {
+      examine(excluded.through());
+    }
+    return valid;
+  }
+
+  /** Gives a row to an event that the group gets for the first time. */
+  UnfinishedEvent take(StoredEvent event) {
+    window = window.add(event.position());
+    return add(row(event, window.delivered()));
+  }
+
+  UnfinishedEvent lease(UnfinishedEvent event, String holder, Duration length) {
+    return change(event.lease(holder, nextFence++, now.plus(length)));
+  }
+
+  /** Settles a delivery. Returns the new state of its event. */
+  MessageState settle(GroupTokens.Content token, Settlement settlement, DeliverySettlement how) {
+    if (token.generation() != stored.progress().generation()) {
+      throw new RestanteException(
+          ErrorCode.TOKEN_INVALID, "The group was moved since this delivery. Receive again.");
+    }
+    UnfinishedEvent event =
+        events.requireLeased(token.position(), token.fence(), now, "Stop processing the event.");
+    return switch (settlement) {
+      case ACK -> {
+        finish(event);
+        yield MessageState.ACKED;
+      }
+      case NACK -> fail(event, how.reason());
+      case RENEW -> {
+        change(event.renew(now.plus(settings.requireLease(how.lease()))));
+        yield MessageState.LEASED;
+      }
+      case RELEASE -> {
+        change(event.release(now));
+        notifyConsumers();
+        yield MessageState.READY;
+      }
+    };
+  }
+
+  /** Ends a failed attempt: schedules the next one, or parks the event after the last one. */
+  private MessageState fail(UnfinishedEvent event, String reason) {
+    if (event.attempts() >= settings.maxAttempts()) {
+      park(event, reason == null ? EXHAUSTED : reason);
+      return MessageState.DEAD_LETTERED;
+    }
+    change(event.schedule(now, settings.retry().randomDelay(event.attempts(), beans.random())));
+    // Waiting consumers must know when the event can be leased again.
+    notifyConsumers();
+    return MessageState.SCHEDULED;
+  }
+
+  /** Parks up to {@code limit} events whose last lease has expired. Returns how many were due. */
+  public int expire(int limit) {
+    List<UnfinishedEvent> due =
+        beans.unfinished().exhausted(id(), now, settings.maxAttempts(), limit);
+    due.forEach(events::present);
     due.stream()
         .map(event -> events.find(event.position()))
         .filter(event -> event != null && event.isAvailable(now))
@@ -179,70 +232,9 @@ public final class LockedGroup {
     return due.size();
   }
 
-  /** Adds an event as it was read, unless this transaction knows it already. */
-  void present(UnfinishedEvent read) {
-    events.present(read);
-  }
-
-  /** Returns the known events, by ascending position. */
-  Collection<UnfinishedEvent> known() {
-    return events.all();
-  }
-
-  /**
-   * Settles a delivery. Returns the new state of its event.
-   *
-   * @param length the length of the lease, for RENEW
-   * @param reason the reason of the consumer for NACK, or null
-   */
-  MessageState settle(
-      GroupTokens.Content token, Settlement settlement, Duration length, String reason) {
-    if (token.generation() != generation()) {
-      throw new RestanteException(
-          ErrorCode.TOKEN_INVALID, "The group was moved since this delivery. Receive again.");
-    }
-    UnfinishedEvent event = events.find(token.position());
-    if (event == null || event.fence() != token.fence() || event.state() != MessageState.LEASED) {
-      throw new RestanteException(
-          ErrorCode.STALE_LEASE, "The event is finished, or was leased again.");
-    }
-    if (event.isAvailable(now)) {
-      throw new RestanteException(
-          ErrorCode.LEASE_EXPIRED, "The lease has expired. The event is delivered again.");
-    }
-    switch (settlement) {
-      case ACK -> finish(event);
-      case NACK -> fail(event, reason);
-      case RENEW -> change(event.renew(now.plus(settings.requireLease(length))));
-      case RELEASE -> {
-        change(event.release(now));
-        arrivals++;
-      }
-    }
-    UnfinishedEvent after = events.find(token.position());
-    if (settlement == Settlement.ACK) {
-      return MessageState.ACKED;
-    }
-    return after == null ? MessageState.DEAD_LETTERED : after.state();
-  }
-
-  /** Ends a failed attempt: schedules the next one, or parks the event after the last one. */
-  private void fail(UnfinishedEvent event, String reason) {
-    if (event.attempts() >= settings.maxAttempts()) {
-      park(event, reason == null ? EXHAUSTED : reason);
-    } else {
-      change(event.schedule(now, settings.retry().randomDelay(event.attempts(), random)));
-      // Waiting consumers must know when the event can be leased again.
-      arrivals++;
-    }
-  }
-
-  /**
-   * Applies the transition of an event whose lease or delay is over. Returns true if the event can
-   * be leased now.
-   */
+  /** Applies the transition of an event that is due. Returns true if it can be leased now. */
   boolean applyDueTransition(UnfinishedEvent event) {
-    boolean expired = event.state() == MessageState.LEASED;
+    boolean expired = event.state() == UnfinishedEvent.State.LEASED;
     boolean delayed = settings.retry().jitter() == RetryJitter.FULL;
     if (expired && (delayed || event.attempts() >= settings.maxAttempts())) {
       fail(event, null);
@@ -254,92 +246,121 @@ public final class LockedGroup {
   /** Makes an event a dead letter. */
   void park(UnfinishedEvent event, String reason) {
     events.park(DeadEvent.create(topicId(), event, reason, now));
-    boolean full = deadLetters >= settings.maxDeadLetters();
-    if (!event.redriven()) {
+    if (!event.hasDeadLetter()) {
       deadLetters++;
     }
-    if (settings.parkedHead() == ParkedEvent.PAUSE || full) {
-      change(event.hold());
+    if (settings.parkedHead() == ParkedEvent.PAUSE || deadLetters > settings.maxDeadLetters()) {
+      change(event.hold(UnfinishedEvent.State.PAUSING));
       pause = Pause.DEAD_LETTER;
+    } else if (settings.parkedHead() == ParkedEvent.BLOCK) {
+      change(event.hold(UnfinishedEvent.State.BLOCKING));
     } else {
       remove(event);
     }
   }
 
-  /** Ends the work on an event: it is acknowledged, or its dead letter is discarded. */
-  void finish(UnfinishedEvent event) {
-    remove(event);
-    if (event.redriven() || event.state() == MessageState.DEAD_LETTERED) {
-      forget(event.position());
+  /** Finishes dead letters without a delivery. Returns their number. */
+  public int discard(List<DeadEvent> dead) {
+    for (DeadEvent each : dead) {
+      Optional.ofNullable(events.find(each.position())).ifPresent(this::remove);
+      forget(each.position());
     }
+    return dead.size();
   }
 
-  /** Removes a dead letter from the list. */
-  void forget(long position) {
-    events.forget(position);
-    deadLetters--;
-    modified = true;
+  /** Makes dead letters available again, except those whose event is lost. Returns how many. */
+  public int redrive(List<DeadEvent> dead) {
+    Map<Long, StoredEvent> found =
+        beans.events().at(topicId(), dead.stream().map(DeadEvent::position).toList());
+    order.read(found.values());
+    for (DeadEvent each : dead) {
+      if (found.containsKey(each.position())) {
+        redrive(each.redrive(), found.get(each.position()));
+      }
+    }
+    return found.size();
   }
 
-  /** Finishes a dead letter without a delivery. */
-  public void discard(DeadEvent dead) {
-    UnfinishedEvent held = events.find(dead.position());
+  private void redrive(DeadEvent redriven, StoredEvent event) {
+    UnfinishedEvent held = events.find(event.position());
     if (held == null) {
-      forget(dead.position());
+      add(row(event, 0).redrive(redriven, now));
     } else {
-      finish(held);
+      change(held.redrive(redriven, now));
     }
+    events.park(redriven);
+    notifyConsumers();
   }
 
-  /** Makes a dead letter available again. */
-  public void redrive(DeadEvent dead) {
-    UnfinishedEvent held = events.find(dead.position());
-    if (held == null) {
-      unfinished++;
+  /** Makes those of the events available again that the group has finished. Returns how many. */
+  public int replay(List<StoredEvent> wanted) {
+    order.read(wanted);
+    List<StoredEvent> finished =
+        wanted.stream()
+            .filter(event -> event.position() <= window.issued() && selects(event))
+            .filter(event -> events.find(event.position()) == null && !order.passesOver(event))
+            .toList();
+    for (StoredEvent event : finished) {
+      add(row(event, 0));
+      if (window.replayFrom() == 0 || event.position() < window.replayFrom()) {
+        window = window.withReplayFrom(event.position());
+      }
+      notifyConsumers();
     }
-    change(UnfinishedEvent.redrive(dead, held == null ? 0 : held.number(), now));
-    events.park(dead.redrive());
+    return finished.size();
+  }
+
+  /** Makes an event available that has waited for its key. */
+  void makeReady(UnfinishedEvent waiting) {
+    events.present(waiting);
+    change(waiting.ready(now));
+    notifyConsumers();
+  }
+
+  void notifyConsumers() {
     arrivals++;
   }
 
-  /** Returns how many new events the window allows. */
-  long room() {
-    return oldestNumber == 0
-        ? settings.maxWindow()
-        : settings.maxWindow() - (delivered - oldestNumber + 1);
+  /**
+   * Moves keys and checkpoint past finished events. All changes must be stored before. A group that
+   * has lost events does not move, because it could pass them without notice.
+   *
+   * @param store stores further changes
+   */
+  void advance(Runnable store) {
+    List<UnfinishedEvent> finished = events.takeFinished();
+    if (stored.hasLostEvents()) { return; }
+UnfinishedEvent first = events.find(window.replayFrom());
+// A redriven event is a dead letter, and outlives a purge as such.
+if (includes(finished, window.replayFrom()) || (first != null && first.redrives() > 0)) { window = window.withReplayFrom(beans.unfinished().replayed(id(), window.replayFrom()).map(UnfinishedEvent::position).orElse(0L)); }
+    boolean wasFull = !hasRoom();
+    if (settings.isStrict() && !finished.isEmpty()) {
+      order.advance(finished);
+      store.run();
+    }
+    
+    if (includes(finished, window.checkpoint() + 1)) {
+      window =
+          beans.unfinished().oldest(id(), window.checkpoint())
+              .map(oldest -> window.beginAt(oldest.position(), oldest.number()))
+              .orElseGet(window::finishAll);
+    }
+    
+    if (wasFull && hasRoom()) {
+      notifyConsumers();
+    }
   }
 
-  /** Examines the next event of the topic, which the group gets. */
-  UnfinishedEvent take(long position) {
-    examine(position);
-    delivered++;
+  private static boolean includes(List<UnfinishedEvent> events, long position) { return events.stream().anyMatch(event -> event.position() == position); }
+
+private UnfinishedEvent row(StoredEvent event, long number) {
+    return UnfinishedEvent.create(
+        new UnfinishedEvent.Key(id(), event.position()), order.keyOf(event), number, now);
+  }
+
+  private UnfinishedEvent add(UnfinishedEvent event) {
     unfinished++;
-    if (oldestNumber == 0) {
-      oldestNumber = delivered;
-      checkpoint = position - 1;
-    }
-    UnfinishedEvent event =
-        UnfinishedEvent.create(new UnfinishedEvent.Key(groupId, position), delivered, now);
-    events.put(event);
-    return event;
-  }
-
-  /** Marks all events up to a position as examined. */
-  void examine(long position) {
-    issued = position;
-    if (oldestNumber == 0) {
-      checkpoint = position;
-    }
-    modified = true;
-  }
-
-  UnfinishedEvent lease(UnfinishedEvent event, String holder, Duration length) {
-    return change(event.lease(holder, nextFence++, now.plus(length)));
-  }
-
-  /** Stores that all events which are due earlier were read. */
-  void beginDueAt(Instant from) {
-    firstDue = from;
+    return change(order.add(event));
   }
 
   private UnfinishedEvent change(UnfinishedEvent event) {
@@ -348,48 +369,22 @@ public final class LockedGroup {
     return event;
   }
 
+  private void finish(UnfinishedEvent event) {
+    remove(event);
+    if (event.hasDeadLetter()) {
+      forget(event.position());
+    }
+  }
+
   private void remove(UnfinishedEvent event) {
     events.remove(event.position());
     unfinished--;
-    finishedOldest |= event.position() == checkpoint + 1;
     modified = true;
   }
 
-  /** Returns the changes that are not stored yet, and regards them as stored. */
-  Changes takeChanges() {
-    for (UnfinishedEvent event : events.all()) {
-      if (event.dueAt() != null && event.dueAt().isBefore(firstDue)) {
-        firstDue = event.dueAt();
-      }
-    }
-    return events.takeChanges();
-  }
-
-  /** Returns true if the first unfinished event is finished, so that the checkpoint must move. */
-  boolean hasFinishedOldest() {
-    return finishedOldest;
-  }
-
-  UnfinishedEvent.Key checkpointKey() {
-    return new UnfinishedEvent.Key(groupId, checkpoint);
-  }
-
-  /**
-   * Moves the checkpoint.
-   *
-   * @param position the position of the first unfinished event above the checkpoint
-   * @param number its number
-   */
-  void moveTo(long position, long number) {
-    checkpoint = position - 1;
-    oldestNumber = number;
-    finishedOldest = false;
-  }
-
-  /** Moves the checkpoint to the last examined event, because no event above it is unfinished. */
-  void moveToIssued() {
-    checkpoint = issued;
-    oldestNumber = 0;
-    finishedOldest = false;
+  private void forget(long deadLetter) {
+    events.forget(deadLetter);
+    deadLetters--;
+    modified = true;
   }
 }

@@ -6,10 +6,13 @@ import io.restante.command.UnitOfWork;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.resource.ResourceKind;
+import io.restante.topic.GroupAddress;
+import io.restante.topic.group.store.DeadEvent;
 import io.restante.topic.group.store.GroupEntry;
-import io.restante.topic.group.store.JpaGroupStore;
-import io.restante.topic.group.store.JpaUnfinishedStore.Oldest;
+import io.restante.topic.group.store.StoredGroup;
 import io.restante.topic.group.store.UnfinishedEvent;
+import io.restante.topic.store.StoredEvent;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -19,7 +22,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -30,17 +32,18 @@ public final class LockedGroups implements Participant {
   private final LockedGroupsFactory beans;
   private final UnitOfWork work;
   private final Map<Long, LockedGroup> groups = new TreeMap<>();
-  private final Map<Long, Long> arrivals = new HashMap<>();
+  private final Map<Long, GroupAddress> addresses = new HashMap<>();
+  private final EventCache cache;
   private final Set<UnfinishedEvent.Key> expectedEvents = new HashSet<>();
   private final Set<EventReceipt.Key> expectedReceipts = new HashSet<>();
   private final Map<EventReceipt.Key, EventReceipt> receipts = new HashMap<>();
   private final List<EventReceipt> newReceipts = new ArrayList<>();
-  private List<JpaGroupStore.Locked> locked = List.of();
-  private long leasedBytes;
+  private List<StoredGroup> locked = List.of();
 
   LockedGroups(LockedGroupsFactory beans, UnitOfWork work) {
     this.beans = beans;
     this.work = work;
+    this.cache = new EventCache(beans.events(), beans.encryption());
   }
 
   /** Returns the groups of a unit of work. */
@@ -68,11 +71,8 @@ public final class LockedGroups implements Participant {
 
   @Override
   public void read() {
-    for (JpaGroupStore.Locked group : locked) {
-      long id = group.progress().groupId();
-      groups.put(id, new LockedGroup(group, beans.random(), work.now()));
-      arrivals.put(id, group.progress().arrivals());
-    }
+    locked.forEach(
+        group -> groups.put(group.progress().groupId(), new LockedGroup(beans, group, work.now())));
     present(expectedEvents);
     beans
         .receipts()
@@ -84,7 +84,7 @@ public final class LockedGroups implements Participant {
   void present(Set<UnfinishedEvent.Key> keys) {
     beans.unfinished().find(keys).stream()
         .filter(event -> groups.containsKey(event.key().groupId()))
-        .forEach(event -> groups.get(event.key().groupId()).present(event));
+        .forEach(event -> groups.get(event.key().groupId()).events().present(event));
   }
 
   /**
@@ -98,12 +98,13 @@ public final class LockedGroups implements Participant {
     if (group == null) {
       throw new NotFoundException();
     }
-    group.requireConsistent();
+    group.stored().progress().requireConsistent();
+    addresses.put(entry.id(), entry.address());
     return group;
   }
 
-  LockedGroupsFactory beans() {
-    return beans;
+  EventCache cache() {
+    return cache;
   }
 
   Optional<EventReceipt> receipt(EventReceipt.Key key) {
@@ -115,13 +116,27 @@ public final class LockedGroups implements Participant {
     newReceipts.add(receipt);
   }
 
-  /** Returns how many bytes of events this transaction may still lease. */
-  long room() {
-    return EventReceive.MOST_BYTES - leasedBytes;
+  /**
+   * Reads the events of a group that can be leased again, also those that earlier commands have
+   * made available.
+   */
+  void readDue(LockedGroup group) {
+    KnownEvents events = group.events();
+    if (events.hasFinished() || (group.isModified() && !events.knowsAllDue())) {
+      flush();
+    }
+    if (!events.knowsAllDue()) {
+      events.readDue(beans.unfinished(), work.now());
+    }
   }
 
-  void addLeased(long bytes) {
-    leasedBytes += bytes;
+  /** Returns when the next event of a group can be leased again that cannot be leased now. */
+  Optional<Instant> nextDue(LockedGroup group) {
+    if (group.progress().unfinished() == 0) {
+      return Optional.empty();
+    }
+    flush();
+    return beans.unfinished().nextDue(group.id(), work.now());
   }
 
   @Override
@@ -135,11 +150,16 @@ public final class LockedGroups implements Participant {
   }
 
   /** Stores the changes of unfinished events, and moves the checkpoints behind finished ones. */
-  void flush() {
+  private void flush() {
+    storeEvents();
+    groups.values().forEach(group -> group.advance(this::storeEvents));
+  }
+
+  private void storeEvents() {
     Changes changes = new Changes();
     groups.values().stream()
         .filter(LockedGroup::isModified)
-        .forEach(group -> changes.include(group.takeChanges()));
+        .forEach(group -> group.events().moveChangesTo(changes));
     beans.unfinished().delete(changes.removed());
     beans.unfinished().insert(changes.added());
     beans.unfinished().update(changes.changed());
@@ -148,23 +168,21 @@ public final class LockedGroups implements Participant {
     changes.forgotten().stream()
         .collect(Collectors.groupingBy(key -> groups.get(key.groupId()).topicId()))
         .forEach(beans.dead()::deleteRemoved);
-    List<LockedGroup> moving =
-        groups.values().stream().filter(LockedGroup::hasFinishedOldest).toList();
-    if (!moving.isEmpty()) {
-      Map<Long, Oldest> oldest =
-          beans
-              .unfinished()
-              .oldest(moving.stream().map(LockedGroup::checkpointKey).toList())
-              .stream()
-              .collect(Collectors.toMap(Oldest::groupId, Function.identity()));
-      for (LockedGroup group : moving) {
-        Oldest first = oldest.get(group.checkpointKey().groupId());
-        if (first == null) {
-          group.moveToIssued();
-        } else {
-          group.moveTo(first.position(), first.number());
-        }
-      }
+    changes.parked().stream()
+        .filter(dead -> !dead.redriven())
+        .collect(Collectors.groupingBy(DeadEvent::topicId))
+        .forEach(this::publishReferences);
+  }
+
+  /** Adds references to new dead letters to the outbox. */
+  private void publishReferences(long topicId, List<DeadEvent> parked) {
+    Map<Long, StoredEvent> events =
+        beans.events().at(topicId, parked.stream().map(DeadEvent::position).toList());
+    for (DeadEvent dead : parked) {
+      StoredEvent event = events.get(dead.position());
+      work.add(
+          dead.reference(addresses.get(dead.groupId()), event == null ? null : event.eventId())
+              .intent(work.now()));
     }
   }
 
@@ -172,14 +190,12 @@ public final class LockedGroups implements Participant {
   public void write() {
     flush();
     List<LockedGroup> modified = groups.values().stream().filter(LockedGroup::isModified).toList();
+    modified.forEach(group -> group.order().write());
     beans.groups().save(modified.stream().map(LockedGroup::progress).toList());
     beans.receipts().insert(newReceipts);
     newReceipts.clear();
-    groups.forEach(
-        (id, group) -> {
-          if (group.arrivals() > arrivals.get(id)) {
-            work.notifyConsumers(ResourceKind.GROUP.resource(id));
-          }
-        });
+    modified.stream()
+        .filter(group -> group.progress().arrivals() > group.stored().progress().arrivals())
+        .forEach(group -> work.notifyConsumers(ResourceKind.GROUP.resource(group.id())));
   }
 }

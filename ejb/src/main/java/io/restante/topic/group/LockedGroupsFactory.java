@@ -3,6 +3,7 @@ package io.restante.topic.group;
 import io.restante.command.ParticipantFactory;
 import io.restante.command.UnitOfWork;
 import io.restante.resource.ResourceKind;
+import io.restante.topic.group.store.JpaBusyKeyStore;
 import io.restante.topic.group.store.JpaDeadEventStore;
 import io.restante.topic.group.store.JpaGroupStore;
 import io.restante.topic.group.store.JpaUnfinishedStore;
@@ -21,6 +22,7 @@ class LockedGroupsFactory implements ParticipantFactory {
   @Inject private JpaGroupStore groups;
   @Inject private JpaUnfinishedStore unfinished;
   @Inject private JpaDeadEventStore dead;
+  @Inject private JpaBusyKeyStore keys;
   @Inject private EventReceipts receipts;
   @Inject private JpaEventStore events;
   @Inject private EventEncryption encryption;
@@ -45,6 +47,10 @@ class LockedGroupsFactory implements ParticipantFactory {
 
   JpaDeadEventStore dead() {
     return dead;
+  }
+
+  JpaBusyKeyStore keys() {
+    return keys;
   }
 
   EventReceipts receipts() {

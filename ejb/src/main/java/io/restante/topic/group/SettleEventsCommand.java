@@ -75,7 +75,6 @@ record SettleEventsCommand(
     if (item.refusal() != null) {
       throw item.refusal();
     }
-    return locked.settle(
-        item.token(), settlement, item.delivery().lease(), item.delivery().reason());
+    return locked.settle(item.token(), settlement, item.delivery());
   }
 }

@@ -14,6 +14,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -195,15 +197,23 @@ public class JpaEventStore {
             limit);
   }
 
-  /** Returns the events at these positions, removed ones included. */
-  public List<StoredEvent> at(long topicId, Collection<Long> positions) {
+  /** Returns the first events of a range, without their bodies. */
+  public List<StoredEvent> withoutBodies(Range range, int limit) {
+    return read(range, limit, -1).stream().map(Found::event).toList();
+  }
+
+  /** Returns the events at these positions, removed ones included, by position. */
+  public Map<Long, StoredEvent> at(long topicId, Collection<Long> positions) {
     return positions.isEmpty()
-        ? List.of()
-        : AT.list(
-            entities,
-            StoredEvent::read,
-            JsonList.of(positions, (position, json) -> json.write(position)),
-            topicId);
+        ? Map.of()
+        : AT
+            .list(
+                entities,
+                StoredEvent::read,
+                JsonList.of(Set.copyOf(positions), (position, json) -> json.write(position)),
+                topicId)
+            .stream()
+            .collect(Collectors.toMap(StoredEvent::position, Function.identity()));
   }
 
   /** Returns the bodies that exist, by their positions. */

@@ -2,6 +2,7 @@ package io.restante.topic.store;
 
 import io.restante.database.BulkInsert;
 import io.restante.database.Row;
+import io.restante.topic.EventFilter;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.List;
@@ -51,6 +52,10 @@ public record StoredEvent(
 
   public long position() {
     return totals.position();
+  }
+
+  public boolean matches(EventFilter filter) {
+    return filter.matches(type, key);
   }
 
   /** Sets the parameters of an insert with {@link #COLUMNS}. */

@@ -131,6 +131,19 @@ public record TopicCounters(
   }
 
   /**
+   * Requires that a position is in the retained part of the topic.
+   *
+   * @throws ValidationFailedException if the topic has no such position yet
+   * @throws RestanteException HISTORY_UNAVAILABLE if the event was removed
+   */
+  public void requireEvent(String field, long position) {
+    if (position < 1 || position >= nextPosition) {
+      throw new ValidationFailedException(field, "must be at most " + (nextPosition - 1));
+    }
+    requireRetained(position);
+  }
+
+  /**
    * Requires that the event at a position is not removed.
    *
    * @throws RestanteException HISTORY_UNAVAILABLE if it is

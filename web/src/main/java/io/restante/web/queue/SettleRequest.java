@@ -18,7 +18,7 @@ public record SettleRequest(List<Item> items) {
    * @param reason only for a nack: why the attempt failed
    */
   public record Item(String token, Integer leaseSeconds, String reason) {
-    private DeliverySettlement toDelivery(Settlement settlement) {
+    public DeliverySettlement toDelivery(Settlement settlement) {
       if (leaseSeconds != null && settlement != Settlement.RENEW) {
         throw new ValidationFailedException(
             "leaseSeconds", "must be absent unless a lease is renewed");

@@ -23,9 +23,7 @@ import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiConsumer;
-import java.util.function.Function;
-import java.util.stream.Collectors;
+import java.util.function.BiFunction;
 
 /** The dead letters of groups: lists, redrives and discards. A change locks the group. */
 @Stateless
@@ -69,8 +67,7 @@ public class DeadEvents {
     List<DeadEvent> found = store.page(group.id(), after, null, true, limit + 1);
     List<DeadEvent> taken = found.subList(0, Math.min(limit, found.size()));
     Map<Long, StoredEvent> stored =
-        events.at(group.topicId(), taken.stream().map(DeadEvent::position).toList()).stream()
-            .collect(Collectors.toMap(StoredEvent::position, Function.identity()));
+        events.at(group.topicId(), taken.stream().map(DeadEvent::position).toList());
     return new Page(
         taken.stream().map(dead -> new Item(dead, stored.get(dead.position()))).toList(),
         taken.size() == found.size()
@@ -93,7 +90,7 @@ public class DeadEvents {
       GroupAddress address,
       Selection selection,
       String action,
-      BiConsumer<LockedGroup, DeadEvent> change) {
+      BiFunction<LockedGroup, List<DeadEvent>, Integer> change) {
     access.require(caller, Capability.DEADLETTER_REDRIVE, address.domain(), address.resource());
     GroupEntry group =
         groups
@@ -107,19 +104,17 @@ public class DeadEvents {
                 .filter(dead -> !dead.redriven())
                 .toList();
     List<DeadEvent> taken = found.subList(0, Math.min(selection.max(), found.size()));
-    transaction.runWithCaller(
-        new GroupChange<>(
-            group,
-            taken.stream().map(DeadEvent::position).toList(),
-            locked -> {
-              taken.forEach(dead -> change.accept(locked, dead));
-              return null;
-            }));
+    int changed =
+        transaction.runWithCaller(
+            new GroupChange<>(
+                group,
+                taken.stream().map(DeadEvent::position).toList(),
+                locked -> change.apply(locked, taken)));
     audit.record(
         AuditEntry.of(caller.principalId(), action)
             .in(address.domain())
             .on(address.resource())
-            .withDetail(taken.size() + " events"));
-    return new Changed(taken.size(), found.size() > taken.size());
+            .withDetail(changed + " events"));
+    return new Changed(changed, changed > 0 && found.size() > taken.size());
   }
 }

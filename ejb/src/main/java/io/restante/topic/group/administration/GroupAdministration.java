@@ -13,6 +13,7 @@ import io.restante.resource.Change;
 import io.restante.resource.ResourceLists;
 import io.restante.resource.ResourcePage;
 import io.restante.resource.ResourceQuery;
+import io.restante.topic.EventStatus;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.GroupSettings;
 import io.restante.topic.GroupStart;
@@ -26,6 +27,7 @@ import io.restante.topic.group.store.GroupProgress.Pause;
 import io.restante.topic.group.store.JpaDeadEventStore;
 import io.restante.topic.group.store.JpaGroupStore;
 import io.restante.topic.group.store.JpaUnfinishedStore;
+import io.restante.topic.group.store.StoredGroup;
 import io.restante.topic.group.store.UnfinishedEvent;
 import io.restante.topic.store.EventTotals;
 import io.restante.topic.store.JpaEventStore;
@@ -50,6 +52,9 @@ public class GroupAdministration {
   @Inject private JpaGroupStore store;
   @Inject private JpaUnfinishedStore unfinished;
   @Inject private JpaDeadEventStore dead;
+  @Inject private GroupRestart restart;
+  @Inject private GroupReplay replay;
+  @Inject private GroupDiagnosis diagnosis;
   @Inject private ResourceLists lists;
   @Inject private JpaTopicStore topics;
   @Inject private JpaEventStore events;
@@ -63,7 +68,8 @@ public class GroupAdministration {
    *
    * @param settings returns the new settings for the present ones, or for the default
    * @param start where a new group begins; null for the beginning
-   * @param expectedGeneration the generation that the group must have to change its filter, or null
+   * @param expectedGeneration the generation that the group must have to change its filter or
+   *     ordering, or null
    */
   public Change<GroupState> put(
       Caller caller,
@@ -111,26 +117,30 @@ public class GroupAdministration {
       TopicCounters topic,
       UnaryOperator<GroupSettings> settings,
       Long expectedGeneration) {
-    JpaGroupStore.Locked locked = lock(entry);
+    StoredGroup locked = lock(entry);
+    GroupProgress progress = locked.progress();
     Group group = store.group(entry.id()).orElseThrow(NotFoundException::new);
     GroupSettings wanted = settings.apply(group.settings());
-    if (!wanted.filter().equals(group.settings().filter())) {
-      GroupProgress progress = locked.progress();
+    if (!wanted.filter().equals(group.settings().filter())
+        || wanted.ordering() != group.settings().ordering()) {
       if (expectedGeneration == null) {
         throw new RestanteException(
-            ErrorCode.CONFLICT, "A change of the filter needs expectedGeneration.");
+            ErrorCode.CONFLICT, "A change of the filter or the ordering needs expectedGeneration.");
       }
       requireGeneration(progress, expectedGeneration);
       if (progress.pause() == null) {
         throw new RestanteException(
-            ErrorCode.CONFLICT, "Pause the group before you change its filter.");
+            ErrorCode.CONFLICT, "Pause the group before you change its filter or ordering.");
       }
-      if (progress.checkpoint() + 1 < topic.firstPosition()) {
+      if (progress.window().needsAfter() + 1 < topic.firstPosition()) {
         throw new RestanteException(
             ErrorCode.HISTORY_UNAVAILABLE,
             "Events after the checkpoint were removed. Move the group by a seek first.");
       }
-      restart(progress, progress.checkpoint(), true);
+      restart.run(progress, progress.checkpoint(), true);
+    } else if (wanted.maxWindow() > group.settings().maxWindow()) {
+      // Notifies consumers that wait for room in the window.
+      store.save(List.of(progress.withPause(progress.pause())));
     }
     group.apply(wanted);
   }
@@ -151,7 +161,9 @@ public class GroupAdministration {
   public ResourcePage<GroupState> list(Caller caller, TopicAddress topic, ResourceQuery query) {
     access.require(caller, Capability.TOPIC_READ, topic.domain(), topic.resource());
     long topicId = topics.find(topic).orElseThrow(NotFoundException::new).id();
-    return lists.page(caller, new GroupList(topic, topicId, clock.instant()), query);
+    return lists
+        .page(caller, new GroupList(topic, topicId), query)
+        .map(group -> diagnosis.state(topic, group));
   }
 
   /** Pauses a group: it delivers nothing. Present leases can still be settled. */
@@ -173,7 +185,7 @@ public class GroupAdministration {
   public GroupState resume(Caller caller, GroupAddress address) {
     requireManager(caller, address);
     GroupProgress progress = lock(require(address)).progress();
-    if (unfinished.hasHoldingDeadLetter(progress.groupId())) {
+    if (unfinished.pausing(progress.groupId()).isPresent()) {
       throw new RestanteException(
           ErrorCode.CONFLICT,
           "The group is paused because of a dead letter. Redrive or discard it first.");
@@ -195,9 +207,28 @@ public class GroupAdministration {
     TopicCounters topic = lockTopic(address);
     GroupProgress progress = lock(require(address)).progress();
     requireGeneration(progress, expectedGeneration);
-    restart(progress, place(address, topic, to), !resume);
+    restart.run(progress, place(address, topic, to), !resume);
     record(caller, "group.seek", address);
     return state(address);
+  }
+
+  /** Delivers finished events again. Checkpoint, generation and tokens stay as they are. */
+  public Replayed replay(Caller caller, GroupAddress address, ReplaySelection selection) {
+    requireManager(caller, address);
+    selection.validate();
+    TopicCounters topic = lockTopic(address);
+    GroupEntry entry = require(address);
+    Replayed replayed = replay.run(topic, entry, lock(entry), selection);
+    audit.record(
+        entry(caller, "group.replay", address).withDetail(replayed.replayed() + " events"));
+    return replayed;
+  }
+
+  /** Returns the committed state of an event in a group. */
+  @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
+  public EventStatus status(Caller caller, GroupAddress address, long position) {
+    requireManager(caller, address);
+    return diagnosis.status(store.read(require(address).id()), position);
   }
 
   /** Deletes a group with its dead letters. */
@@ -216,12 +247,6 @@ public class GroupAdministration {
     dead.deleteRemoved(entry.topicId(), deadLetters);
     directory.forget(address);
     record(caller, "group.delete", address);
-  }
-
-  private void restart(GroupProgress progress, long checkpoint, boolean paused) {
-    unfinished.deleteAll(progress.groupId());
-    long left = dead.restart(progress.groupId(), checkpoint);
-    store.save(List.of(progress.restart(checkpoint, paused, left, clock.instant())));
   }
 
   /** Returns the position after which a group begins. */
@@ -246,12 +271,7 @@ public class GroupAdministration {
     }
     if (start.group() != null) {
       GroupAddress other = new GroupAddress(address.topic(), start.group());
-      long checkpoint =
-          store
-              .find(other)
-              .flatMap(entry -> store.progress(entry.id()))
-              .map(GroupProgress::checkpoint)
-              .orElseThrow(NotFoundException::new);
+      long checkpoint = store.read(require(other).id()).progress().checkpoint();
       topic.requireAfter(checkpoint);
       return checkpoint;
     }
@@ -278,15 +298,14 @@ public class GroupAdministration {
     return store.find(address).orElseThrow(NotFoundException::new);
   }
 
-  private JpaGroupStore.Locked lock(GroupEntry entry) {
-    JpaGroupStore.Locked locked = store.lock(entry.id()).orElseThrow(NotFoundException::new);
+  private StoredGroup lock(GroupEntry entry) {
+    StoredGroup locked = store.lock(entry.id()).orElseThrow(NotFoundException::new);
     locked.progress().requireConsistent();
     return locked;
   }
 
   private GroupState state(GroupAddress address) {
-    GroupEntry entry = require(address);
-    return store.state(entry.id(), row -> GroupList.read(address, row, clock.instant()));
+    return diagnosis.state(address.topic(), store.read(require(address).id()));
   }
 
   private void requireManager(Caller caller, GroupAddress address) {
@@ -295,7 +314,10 @@ public class GroupAdministration {
   }
 
   private void record(Caller caller, String action, GroupAddress address) {
-    audit.record(
-        AuditEntry.of(caller.principalId(), action).in(address.domain()).on(address.resource()));
+    audit.record(entry(caller, action, address));
+  }
+
+  private static AuditEntry entry(Caller caller, String action, GroupAddress address) {
+    return AuditEntry.of(caller.principalId(), action).in(address.domain()).on(address.resource());
   }
 }

@@ -11,14 +11,11 @@ import io.restante.topic.GroupAddress;
 import io.restante.topic.TopicAddress;
 import io.restante.topic.group.store.GroupEntry;
 import io.restante.topic.group.store.GroupProgress;
-import io.restante.topic.group.store.JpaDeadEventStore;
 import io.restante.topic.group.store.JpaGroupStore;
-import io.restante.topic.group.store.JpaUnfinishedStore;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
-import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -42,8 +39,9 @@ class JpaGroupCountStore implements CountedResources<GroupTotals> {
           """);
 
   /**
-   * The first unfinished event above the checkpoint must have the next position. The others are
-   * redriven dead letters.
+   * The first unfinished event above the checkpoint must have the next position. Replayed and
+   * redriven events, with the number 0, can be anywhere. Each busy key must match the rows of its
+   * events. Neither holds in a group that has lost events, because it does not move.
    */
   private static final Sql COUNT =
       new Sql(
@@ -53,15 +51,20 @@ class JpaGroupCountStore implements CountedResources<GroupTotals> {
             (SELECT COUNT(*) FROM topic_delivery x WHERE x.group_id = p.group_id),
             (SELECT COUNT(*) FROM topic_dead_letter x WHERE x.group_id = p.group_id),
             (SELECT COALESCE(MAX(x.fence) + 1, 1) FROM topic_delivery x WHERE x.group_id = p.group_id),
-            COALESCE((SELECT MIN(x.position) FROM topic_delivery x
-              WHERE x.group_id = p.group_id AND x.position > p.checkpoint), p.issued + 1)
-              <> p.checkpoint + 1
-              OR EXISTS (SELECT 1 FROM topic_delivery x
-                WHERE x.group_id = p.group_id AND x.position <= p.checkpoint AND x.number > 0)
+            %s + 1 >= (SELECT c.first_position FROM topic_counter c WHERE c.topic_id = p.topic_id) AND (
+              COALESCE((SELECT MIN(x.position) FROM topic_delivery x
+                WHERE x.group_id = p.group_id AND x.number > 0), p.issued + 1) <> p.checkpoint + 1
+              OR (SELECT COUNT(x.event_key) FROM topic_delivery x WHERE x.group_id = p.group_id)
+                <> (SELECT COALESCE(SUM(b.waiting + 1), 0) FROM topic_busy_key b WHERE b.group_id = p.group_id)
+              OR EXISTS (SELECT 1 FROM topic_delivery x LEFT JOIN topic_busy_key b
+                  ON b.group_id = x.group_id AND b.event_key = x.event_key
+                WHERE x.group_id = p.group_id AND x.event_key IS NOT NULL AND (b.head IS NULL
+                  OR (b.head = x.position) = (x.state = 3) OR (b.oldest = x.position) <> (x.number > 0))))
             FROM topic_progress p JOIN topic_group g ON g.id = p.group_id
               JOIN topic t ON t.id = g.topic_id JOIN domain d ON d.id = t.domain_id
             WHERE p.group_id = ?
-          """);
+          """
+              .formatted(JpaGroupStore.NEEDS_AFTER));
 
   private static final Sql REPAIR =
       new Sql(
@@ -78,14 +81,21 @@ class JpaGroupCountStore implements CountedResources<GroupTotals> {
   private static final Sql SKIP =
       new Sql("UPDATE topic_progress SET next_fence = next_fence + ?, generation = generation + 1");
 
+  /** The first position of an empty topic jumps, too. Groups at its end have lost nothing. */
+  private static final Sql FOLLOW_EMPTY_TOPICS =
+      new Sql(
+          """
+          UPDATE topic_progress p JOIN topic_counter c ON c.topic_id = p.topic_id
+            SET p.checkpoint = c.first_position - 1, p.issued = c.first_position - 1
+            WHERE c.first_position = c.next_position AND p.checkpoint + 1 + ? = c.first_position
+          """);
+
   private static final Sql COUNT_MARKED =
       new Sql("SELECT COUNT(*) FROM topic_progress p WHERE p.inconsistent_since IS NOT NULL");
 
   @PersistenceContext private EntityManager entities;
   @Inject private JpaGroupStore store;
-  @Inject private JpaUnfinishedStore unfinished;
-  @Inject private JpaDeadEventStore dead;
-  @Inject private Clock clock;
+  @Inject private GroupRestart restart;
 
   @Override
   public ResourceKind kind() {
@@ -154,20 +164,17 @@ class JpaGroupCountStore implements CountedResources<GroupTotals> {
    */
   @Override
   public void repair(long id, GroupTotals totals) {
-    GroupProgress progress = store.progress(id).orElseThrow(NotFoundException::new);
-    unfinished.deleteAll(id);
-    long left = dead.restart(id, progress.checkpoint());
-    store.save(
-        List.of(
-            progress.restart(
-                progress.checkpoint(), progress.pause() != null, left, clock.instant())));
+    GroupProgress progress = store.read(id).progress();
+    restart.run(progress, progress.checkpoint(), progress.pause() != null);
     REPAIR.execute(entities, totals.nextFence(), id);
   }
 
   /** Delivery tokens of earlier receives become invalid, because the generations rise. */
   @Override
   public int skipSequences(long skipped) {
-    return SKIP.execute(entities, skipped);
+    int groups = SKIP.execute(entities, skipped);
+    FOLLOW_EMPTY_TOPICS.execute(entities, skipped);
+    return groups;
   }
 
   @Override

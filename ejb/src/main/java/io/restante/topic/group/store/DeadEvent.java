@@ -2,6 +2,8 @@ package io.restante.topic.group.store;
 
 import io.restante.database.BulkInsert;
 import io.restante.database.Row;
+import io.restante.outbox.DeadLetterReference;
+import io.restante.topic.GroupAddress;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -13,6 +15,7 @@ import java.util.List;
  * @param firstAt when the event was leased for the first time
  * @param lastAt when it became a dead letter
  * @param redriven whether it can be leased again
+ * @param redrives how often it was redriven
  */
 public record DeadEvent(
     long topicId,
@@ -22,7 +25,11 @@ public record DeadEvent(
     int attempts,
     Instant firstAt,
     Instant lastAt,
-    boolean redriven) {
+    boolean redriven,
+    int redrives) {
+  /** The kind of its references. The name of the broker's queue ends with it. */
+  public static final String KIND = "group";
+
   static final List<String> COLUMNS =
       List.of(
           "topic_id",
@@ -32,7 +39,8 @@ public record DeadEvent(
           "attempts",
           "first_at",
           "last_at",
-          "redriven");
+          "redriven",
+          "redrives");
 
   static DeadEvent read(Row row) throws SQLException {
     return new DeadEvent(
@@ -43,7 +51,8 @@ public record DeadEvent(
         row.integer(),
         row.instant(),
         row.instant(),
-        row.flag());
+        row.flag(),
+        row.integer());
   }
 
   /** Returns a new dead letter for an event that failed for good. */
@@ -56,12 +65,33 @@ public record DeadEvent(
         event.attempts(),
         event.firstAt(),
         now,
-        false);
+        false,
+        event.redrives());
   }
 
   /** Returns this dead letter, which can be leased again. */
   public DeadEvent redrive() {
-    return new DeadEvent(topicId, position, groupId, reason, attempts, firstAt, lastAt, true);
+    return new DeadEvent(
+        topicId, position, groupId, reason, attempts, firstAt, lastAt, true, redrives + 1);
+  }
+
+  /** Returns the generation of its reference: 1 until the first redrive, as in queues. */
+  public int generation() {
+    return redrives + 1;
+  }
+
+  /** Returns the reference that administrators of the broker see. */
+  public DeadLetterReference reference(GroupAddress group, String eventId) {
+    return new DeadLetterReference(
+        KIND,
+        group.domain(),
+        group.resource(),
+        eventId,
+        groupId,
+        generation(),
+        reason,
+        attempts,
+        firstAt);
   }
 
   void bindTo(PreparedStatement row) throws SQLException {
@@ -73,5 +103,6 @@ public record DeadEvent(
     row.setObject(6, BulkInsert.utc(firstAt));
     row.setObject(7, BulkInsert.utc(lastAt));
     row.setBoolean(8, redriven);
+    row.setInt(9, redrives);
   }
 }

@@ -1,6 +1,7 @@
 package io.restante.topic.group.store;
 
 import io.restante.database.Row;
+import io.restante.queue.QueueOrdering;
 import io.restante.queue.RetryJitter;
 import io.restante.queue.RetryPolicy;
 import io.restante.topic.EventFilter;
@@ -10,6 +11,7 @@ import jakarta.json.Json;
 import jakarta.json.JsonArray;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonReader;
+import jakarta.json.JsonReaderFactory;
 import jakarta.json.JsonString;
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
@@ -23,6 +25,7 @@ import java.io.StringReader;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 
 /**
  * A consumer group and its settings. It changes only under the lock of its {@link GroupProgress}.
@@ -37,6 +40,7 @@ public class Group {
           "name",
           "created_at",
           "filter",
+          "ordering",
           "parked_head",
           "max_window",
           "max_dead_letters",
@@ -46,6 +50,9 @@ public class Group {
           "retry_max_millis",
           "retry_factor",
           "retry_jitter");
+
+  /** Each call of {@code Json} searches the class path for a provider, which takes too long. */
+  private static final JsonReaderFactory JSON = Json.createReaderFactory(Map.of());
 
   @Id
   @GeneratedValue(strategy = GenerationType.IDENTITY)
@@ -61,6 +68,9 @@ public class Group {
   private Instant createdAt;
 
   private String filter;
+
+  @Enumerated(EnumType.STRING)
+  private QueueOrdering ordering;
 
   @Enumerated(EnumType.STRING)
   @Column(name = "parked_head")
@@ -107,6 +117,7 @@ public class Group {
     name = row.text();
     createdAt = row.instant();
     filter = row.text();
+    ordering = QueueOrdering.valueOf(row.text());
     parkedHead = ParkedEvent.valueOf(row.text());
     maxWindow = row.integer();
     maxDeadLetters = row.integer();
@@ -137,6 +148,7 @@ public class Group {
   public GroupSettings settings() {
     return new GroupSettings(
         filter(filter),
+        ordering,
         parkedHead,
         maxWindow,
         maxDeadLetters,
@@ -147,6 +159,7 @@ public class Group {
 
   public final void apply(GroupSettings settings) {
     filter = json(settings.filter());
+    ordering = settings.ordering();
     parkedHead = settings.parkedHead();
     maxWindow = settings.maxWindow();
     maxDeadLetters = settings.maxDeadLetters();
@@ -158,7 +171,7 @@ public class Group {
     retryJitter = settings.retry().jitter();
   }
 
-  private static String json(EventFilter filter) {
+  static String json(EventFilter filter) {
     return Json.createObjectBuilder()
         .add("types", Json.createArrayBuilder(filter.types()))
         .add("keys", Json.createArrayBuilder(filter.keys()))
@@ -167,7 +180,7 @@ public class Group {
   }
 
   private static EventFilter filter(String json) {
-    try (JsonReader reader = Json.createReader(new StringReader(json))) {
+    try (JsonReader reader = JSON.createReader(new StringReader(json))) {
       JsonObject object = reader.readObject();
       return new EventFilter(
           texts(object.getJsonArray("types")), texts(object.getJsonArray("keys")));

@@ -4,8 +4,6 @@ import io.restante.database.JsonList;
 import io.restante.database.Row;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
-import io.restante.topic.GroupAddress;
-import io.restante.topic.GroupState;
 import jakarta.json.stream.JsonGenerator;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -16,29 +14,23 @@ import java.util.List;
  * The row of a group in table {@code topic_progress}: how far the group has come. It changes only
  * under the lock of its row, in the transaction that changes the unfinished events.
  *
- * @param checkpoint all events up to this position are finished or excluded by the filter. If there
- *     are unfinished events above it, the first of them has the next position
- * @param issued all events up to this position were examined
- * @param unfinished the number of unfinished events, redriven ones included
- * @param delivered how many events above the checkpoint were ever leased
- * @param oldestNumber the number of the first unfinished event above the checkpoint, or 0
+ * @param unfinished the number of rows in {@code topic_delivery}
  * @param firstDue no unfinished event is due earlier
  * @param arrivals rises when an event can be leased again
+ * @param receivedAt the time of the last receive, or of the creation of the group
  */
 public record GroupProgress(
     long groupId,
     long topicId,
     long generation,
     Pause pause,
-    long checkpoint,
-    long issued,
+    Window window,
     long unfinished,
-    long delivered,
-    long oldestNumber,
     long nextFence,
     Instant firstDue,
     long deadLetters,
     long arrivals,
+    Instant receivedAt,
     Instant inconsistentSince) {
   public static final List<String> COLUMNS =
       List.of(
@@ -48,13 +40,15 @@ public record GroupProgress(
           "pause",
           "checkpoint",
           "issued",
-          "unfinished",
           "delivered",
           "oldest_number",
+          "replay_from",
+          "unfinished",
           "next_fence",
           "first_due",
           "dead_letters",
           "arrivals",
+          "received_at",
           "inconsistent_since");
 
   private static final Duration REPAIR_RETRY_AFTER = Duration.ofMinutes(1);
@@ -75,15 +69,13 @@ public record GroupProgress(
         topicId,
         generation,
         pause == null ? null : Pause.valueOf(pause),
-        row.number(),
-        row.number(),
-        row.number(),
-        row.number(),
+        new Window(row.number(), row.number(), row.number(), row.number(), row.number()),
         row.number(),
         row.number(),
         row.instant(),
         row.number(),
         row.number(),
+        row.instant(),
         row.instant());
   }
 
@@ -101,22 +93,23 @@ public record GroupProgress(
     }
   }
 
-  /** Returns the same progress with another pause, or null for none. */
+  /**
+   * Returns the same progress with another pause, or null for none. Waiting consumers then receive
+   * again.
+   */
   public GroupProgress withPause(Pause newPause) {
     return new GroupProgress(
         groupId,
         topicId,
         generation,
         newPause,
-        checkpoint,
-        issued,
+        window,
         unfinished,
-        delivered,
-        oldestNumber,
         nextFence,
         firstDue,
         deadLetters,
         arrivals + 1,
+        receivedAt,
         inconsistentSince);
   }
 
@@ -133,42 +126,30 @@ public record GroupProgress(
         topicId,
         generation + 1,
         paused ? Pause.ADMINISTRATOR : null,
-        newCheckpoint,
-        newCheckpoint,
-        0,
-        delivered,
+        new Window(newCheckpoint, newCheckpoint, window.delivered(), 0, 0),
         0,
         nextFence,
         now,
         leftDeadLetters,
         arrivals + 1,
+        receivedAt,
         inconsistentSince);
   }
 
-  public GroupState state(GroupAddress address, Group group, GroupState.Lag lag) {
-    return new GroupState(
-        address,
-        group.settings(),
-        pause != null,
-        inconsistentSince != null,
-        generation,
-        checkpoint,
-        issued,
-        unfinished,
-        deadLetters,
-        lag,
-        group.createdAt());
+  public long checkpoint() {
+    return window.checkpoint();
   }
 
   void writeTo(JsonGenerator json) {
     json.writeStartArray().write(groupId).write(generation);
     JsonList.write(json, pause == null ? null : pause.name())
-        .write(checkpoint)
-        .write(issued)
+        .write(window.checkpoint())
+        .write(window.issued())
         .write(unfinished)
-        .write(delivered)
-        .write(oldestNumber)
+        .write(window.delivered())
+        .write(window.oldestNumber())
         .write(nextFence);
-    JsonList.write(json, firstDue).write(deadLetters).write(arrivals).writeEnd();
+    JsonList.write(json, firstDue).write(deadLetters).write(arrivals).write(window.replayFrom());
+    JsonList.write(json, receivedAt).writeEnd();
   }
 }

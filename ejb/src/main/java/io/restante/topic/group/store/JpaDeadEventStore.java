@@ -8,8 +8,8 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 
 /** Table {@code topic_dead_letter}. It is written under the lock of the group. */
 @ApplicationScoped
@@ -18,14 +18,8 @@ public class JpaDeadEventStore {
       "SELECT " + Sql.columns("x", DeadEvent.COLUMNS) + " FROM topic_dead_letter x";
 
   private static final BulkInsert<DeadEvent> STORE =
-      new BulkInsert<>(
-          "INSERT INTO topic_dead_letter (%s) VALUES (%s) ON DUPLICATE KEY UPDATE"
-                  .formatted(
-                      String.join(", ", DeadEvent.COLUMNS),
-                      String.join(", ", Collections.nCopies(DeadEvent.COLUMNS.size(), "?")))
-              + " reason = VALUES(reason), attempts = VALUES(attempts), last_at = VALUES(last_at),"
-              + " redriven = VALUES(redriven)",
-          DeadEvent::bindTo);
+      BulkInsert.into("topic_dead_letter", DeadEvent.COLUMNS, DeadEvent::bindTo)
+          .orUpdate("reason", "attempts", "last_at", "redriven", "redrives");
 
   private static final Sql DELETE =
       new Sql(
@@ -132,7 +126,7 @@ public class JpaDeadEventStore {
     return AT.list(
         entities,
         DeadEvent::read,
-        JsonList.of(positions, (position, json) -> json.write(position)),
+        JsonList.of(Set.copyOf(positions), (position, json) -> json.write(position)),
         groupId);
   }
 }

@@ -5,6 +5,7 @@ import io.restante.database.Row;
 import io.restante.database.RowLock;
 import io.restante.database.Sql;
 import io.restante.error.NotFoundException;
+import io.restante.topic.EventFilter;
 import io.restante.topic.GroupAddress;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.persistence.EntityManager;
@@ -23,50 +24,30 @@ import java.util.TreeSet;
  */
 @ApplicationScoped
 public class JpaGroupStore {
-  /** Reads the range of the topic in subselects, which lock nothing and do not wait. */
-  private static final RowLock<Locked> LOCK =
+  private static final String GROUP =
+      " STRAIGHT_JOIN topic_group r FORCE INDEX (PRIMARY) ON r.id = p.group_id";
+
+  private static final RowLock<StoredGroup> LOCK =
       new RowLock<>(
-          Sql.columns("p", GroupProgress.COLUMNS)
-              + ", "
-              + Sql.columns("g", Group.COLUMNS)
-              + ", (SELECT c.first_position FROM topic_counter c WHERE c.topic_id = p.topic_id)"
-              + ", (SELECT c.next_position FROM topic_counter c WHERE c.topic_id = p.topic_id)"
-              + ", (SELECT t.paused FROM topic t WHERE t.id = p.topic_id)",
-          "topic_progress p",
-          "p.group_id",
-          " STRAIGHT_JOIN topic_group g FORCE INDEX (PRIMARY) ON g.id = p.group_id",
-          row ->
-              new Locked(
-                  GroupProgress.read(row), new Group(row), row.number(), row.number(), row.flag()));
+          StoredGroup.COLUMNS, "topic_progress p", "p.group_id", GROUP, StoredGroup::read);
 
-  /**
-   * The columns of a group {@code r}, its progress {@code p}, and the number, the size and the
-   * first time of the events above its checkpoint, with the counters {@code c} of the topic.
-   */
-  public static final String STATE =
-      Sql.columns("r", Group.COLUMNS)
-          + ", "
-          + Sql.columns("p", GroupProgress.COLUMNS)
-          + ", c.total_events - "
-          + before("total_events", "removed_events")
-          + ", c.total_bytes - "
-          + before("total_bytes", "removed_bytes")
-          + ", (SELECT e.published_at FROM topic_event e FORCE INDEX (PRIMARY)"
-          + " WHERE e.topic_id = r.topic_id AND e.position > p.checkpoint"
-          + " AND e.position >= c.first_position ORDER BY e.position LIMIT 1)";
-
-  private static final Sql OF_GROUP =
+  private static final Sql IDLE =
       new Sql(
           "SELECT "
-              + STATE
-              + " FROM topic_group r JOIN topic_progress p ON p.group_id = r.id"
-              + " JOIN topic_counter c ON c.topic_id = r.topic_id WHERE r.id = ?");
+              + StoredGroup.COLUMNS
+              + " FROM topic_progress p FORCE INDEX (PRIMARY)"
+              + GROUP
+              + " WHERE p.group_id > ? AND p.received_at <= ? AND p.pause IS NULL AND r.filter <> ?"
+              + " AND p.issued + 1 < (SELECT c.next_position FROM topic_counter c"
+              + " WHERE c.topic_id = p.topic_id) ORDER BY p.group_id LIMIT ?");
 
-  private static final Sql PROGRESS =
+  private static final Sql READ =
       new Sql(
           "SELECT "
-              + String.join(", ", GroupProgress.COLUMNS)
-              + " FROM topic_progress WHERE group_id = ?");
+              + StoredGroup.COLUMNS
+              + " FROM topic_progress p"
+              + GROUP
+              + " WHERE p.group_id = ?");
 
   private static final Sql EXISTING =
       new Sql(
@@ -77,7 +58,8 @@ public class JpaGroupStore {
       new Sql(
           "INSERT INTO topic_progress (group_id, topic_id, generation, checkpoint, issued,"
               + " unfinished, delivered, oldest_number, next_fence, first_due, dead_letters,"
-              + " arrivals) VALUES (?, ?, 1, ?, ?, 0, 0, 0, 1, ?, 0, 0)");
+              + " arrivals, replay_from, received_at)"
+              + " VALUES (?, ?, 1, ?, ?, 0, 0, 0, 1, ?, 0, 0, 0, ?)");
 
   private static final Sql SAVE =
       new Sql(
@@ -94,19 +76,31 @@ public class JpaGroupStore {
             next_fence BIGINT PATH '$[8]',
             first_due DATETIME(3) PATH '$[9]',
             dead_letters BIGINT PATH '$[10]',
-            arrivals BIGINT PATH '$[11]')) k
+            arrivals BIGINT PATH '$[11]',
+            replay_from BIGINT PATH '$[12]',
+            received_at DATETIME(3) PATH '$[13]')) k
             STRAIGHT_JOIN topic_progress p FORCE INDEX (PRIMARY) ON p.group_id = k.group_id
             SET p.generation = k.generation, p.pause = k.pause, p.checkpoint = k.checkpoint,
               p.issued = k.issued, p.unfinished = k.unfinished, p.delivered = k.delivered,
               p.oldest_number = k.oldest_number, p.next_fence = k.next_fence,
-              p.first_due = k.first_due, p.dead_letters = k.dead_letters, p.arrivals = k.arrivals
+              p.first_due = k.first_due, p.dead_letters = k.dead_letters, p.arrivals = k.arrivals,
+              p.replay_from = k.replay_from, p.received_at = k.received_at
           """);
+
+  /** {@link Window#needsAfter} of a progress {@code p}. */
+  public static final String NEEDS_AFTER =
+      "IF(p.replay_from = 0, p.checkpoint, LEAST(p.checkpoint, p.replay_from - 1))";
 
   private static final Sql NEEDED =
       new Sql(
-          "SELECT p.checkpoint, g.name FROM topic_progress p FORCE INDEX (topic_progress_topic)"
-              + " JOIN topic_group g ON g.id = p.group_id WHERE p.topic_id = ?"
-              + " AND p.checkpoint >= ? ORDER BY p.checkpoint LIMIT 1");
+          "SELECT "
+              + NEEDS_AFTER
+              + " AS needs, r.name"
+              + " FROM topic_progress p FORCE INDEX (topic_progress_topic)"
+              + GROUP
+              + " WHERE p.topic_id = ? AND "
+              + NEEDS_AFTER
+              + " >= ? ORDER BY needs, p.group_id LIMIT 1");
 
   private static final Sql COUNT =
       new Sql("SELECT COUNT(*) FROM topic_group g WHERE g.topic_id = ?");
@@ -114,27 +108,17 @@ public class JpaGroupStore {
   @PersistenceContext private EntityManager entities;
 
   /**
-   * A locked group.
-   *
-   * @param firstPosition the first retained position of the topic
-   * @param nextPosition the next position of the topic
-   * @param topicPaused whether the topic is paused
+   * A group that needs the events after its checkpoint, or after an earlier position during a
+   * replay.
    */
-  public record Locked(
-      GroupProgress progress,
-      Group group,
-      long firstPosition,
-      long nextPosition,
-      boolean topicPaused) {}
-
-  /** A group that needs the events after its checkpoint. */
   public record Need(long checkpoint, String group) {}
 
   /** Creates a group that begins after a position. */
   public void add(Group group, long checkpoint, Instant now) {
     entities.persist(group);
     entities.flush();
-    CREATE_PROGRESS.execute(entities, group.id(), group.topicId(), checkpoint, checkpoint, now);
+    CREATE_PROGRESS.execute(
+        entities, group.id(), group.topicId(), checkpoint, checkpoint, now, now);
   }
 
   /** Returns a group by its name, read without a lock. */
@@ -152,23 +136,27 @@ public class JpaGroupStore {
     return entries("where g.id in :ids").setParameter("ids", ids).getResultList();
   }
 
-  public Optional<GroupProgress> progress(long id) {
-    return PROGRESS.list(entities, GroupProgress::read, id).stream().findFirst();
-  }
-
   /**
-   * Returns the state of a group.
+   * Returns a group, read without a lock.
    *
-   * @param reader reads the columns {@link #STATE}
    * @throws NotFoundException if the group was deleted
    */
-  public <T> T state(long id, Sql.Reader<T> reader) {
+  public StoredGroup read(long id) {
     if (entities.isJoinedToTransaction()) {
       entities.flush();
     }
-    return OF_GROUP.list(entities, reader, id).stream()
+    return READ.list(entities, StoredGroup::read, id).stream()
         .findFirst()
         .orElseThrow(NotFoundException::new);
+  }
+
+  /**
+   * Returns running groups with a filter and with events to examine, which had no receive since a
+   * time.
+   */
+  public List<StoredGroup> idleWithFilter(long afterId, Instant since, int limit) {
+    return IDLE.list(
+        entities, StoredGroup::read, afterId, since, Group.json(EventFilter.ALL), limit);
   }
 
   public Optional<Group> group(long id) {
@@ -181,11 +169,11 @@ public class JpaGroupStore {
    * @param waiting whether to wait for groups that another transaction has locked. If false, they
    *     are left out
    */
-  public List<Locked> lock(SortedSet<Long> ids, boolean waiting) {
+  public List<StoredGroup> lock(SortedSet<Long> ids, boolean waiting) {
     return LOCK.lock(entities, ids, waiting);
   }
 
-  public Optional<Locked> lock(long id) {
+  public Optional<StoredGroup> lock(long id) {
     return lock(new TreeSet<>(List.of(id)), true).stream().findFirst();
   }
 
@@ -221,17 +209,6 @@ public class JpaGroupStore {
         .createQuery("delete from Group g where g.id = :id")
         .setParameter("id", id)
         .executeUpdate();
-  }
-
-  /** Returns the totals of the topic up to the checkpoint of a group. */
-  private static String before(String total, String removed) {
-    return "COALESCE((SELECT e."
-        + total
-        + " FROM topic_event e FORCE INDEX (PRIMARY) WHERE e.topic_id = r.topic_id"
-        + " AND e.position <= p.checkpoint AND e.position >= c.first_position"
-        + " ORDER BY e.position DESC LIMIT 1), c."
-        + removed
-        + ")";
   }
 
   private TypedQuery<GroupEntry> entries(String where) {

@@ -14,7 +14,7 @@ import java.util.Optional;
 
 /**
  * Table {@code topic_delivery}. Transactions read and write it after they have locked the group
- * ({@link JpaGroupStore}). Each statement handles all groups of the transaction (ADR 11, 22).
+ * ({@link JpaGroupStore}). Each write handles all groups of the transaction (ADR 11, 22).
  */
 @ApplicationScoped
 public class JpaUnfinishedStore {
@@ -60,19 +60,23 @@ public class JpaUnfinishedStore {
           "SELECT d.due_at FROM topic_delivery d FORCE INDEX (topic_delivery_due)"
               + " WHERE d.group_id = ? AND d.due_at > ? ORDER BY d.due_at LIMIT 1");
 
-  /** Finds the first unfinished event above the checkpoint of each group. */
-  private static final Sql OLDEST =
+  private static final Sql OLDEST = firstAfter("d.number > 0");
+  private static final Sql REPLAYED = firstAfter("d.number = 0 AND d.redrives = 0");
+
+  private static final String BY_DUE =
+      EVENTS + " FROM topic_delivery d FORCE INDEX (topic_delivery_due) WHERE d.group_id = ?";
+
+  private static final Sql WAITING =
       new Sql(
-          """
-          SELECT d.group_id, d.position, d.number
-            FROM JSON_TABLE(?, '$[*]' COLUMNS (
-              group_id BIGINT PATH '$[0]', position BIGINT PATH '$[1]')) k
-            STRAIGHT_JOIN topic_delivery d FORCE INDEX (PRIMARY)
-              ON d.group_id = k.group_id AND d.position = (
-                SELECT x.position FROM topic_delivery x FORCE INDEX (PRIMARY)
-                  WHERE x.group_id = k.group_id AND x.position > k.position
-                  ORDER BY x.position LIMIT 1)
-          """);
+          BY_DUE
+              + " AND d.due_at IS NULL AND d.event_key = ? AND d.state = 3"
+              + " ORDER BY d.due_at, d.event_key, d.position LIMIT 1");
+
+  private static final Sql PAUSING =
+      new Sql(BY_DUE + " AND d.due_at IS NULL AND d.state = 4 LIMIT 1");
+
+  private static final Sql SCHEDULED =
+      new Sql(BY_DUE + " AND d.due_at > ? AND d.state = 0 ORDER BY d.due_at LIMIT 1");
 
   private static final BulkInsert<UnfinishedEvent> INSERT =
       BulkInsert.into("topic_delivery", UnfinishedEvent.COLUMNS, UnfinishedEvent::bindTo);
@@ -88,26 +92,18 @@ public class JpaUnfinishedStore {
             attempts INT PATH '$[4]',
             holder VARCHAR(36) CHARACTER SET ascii PATH '$[5]',
             due_at DATETIME(3) PATH '$[6]',
-            redriven BOOLEAN PATH '$[7]')) k
+            redrives INT PATH '$[7]')) k
             STRAIGHT_JOIN topic_delivery d FORCE INDEX (PRIMARY)
               ON d.group_id = k.group_id AND d.position = k.position
             SET d.state = k.state, d.fence = k.fence, d.attempts = k.attempts, d.holder = k.holder,
-              d.due_at = k.due_at, d.redriven = k.redriven
+              d.due_at = k.due_at, d.redrives = k.redrives
           """);
 
   private static final Sql DELETE = new Sql("DELETE d FROM " + KEYS);
 
   private static final Sql DELETE_ALL = new Sql("DELETE FROM topic_delivery WHERE group_id = ?");
 
-  private static final Sql HOLDING =
-      new Sql(
-          "SELECT d.position FROM topic_delivery d WHERE d.group_id = ? AND d.due_at IS NULL"
-              + " LIMIT 1");
-
   @PersistenceContext private EntityManager entities;
-
-  /** The first unfinished event above the checkpoint of a group. */
-  public record Oldest(long groupId, long position, long number) {}
 
   public List<UnfinishedEvent> find(Collection<UnfinishedEvent.Key> keys) {
     return keys.isEmpty()
@@ -137,16 +133,29 @@ public class JpaUnfinishedStore {
     return NEXT_DUE.list(entities, Row::instant, groupId, now).stream().findFirst();
   }
 
-  /**
-   * Returns the first unfinished event above a position for each group that has one.
-   *
-   * @param checkpoints the groups, each with its checkpoint
-   */
-  public List<Oldest> oldest(Collection<UnfinishedEvent.Key> checkpoints) {
-    return OLDEST.list(
-        entities,
-        row -> new Oldest(row.number(), row.number(), row.number()),
-        JsonList.of(checkpoints, UnfinishedEvent.Key::writeTo));
+  /** Returns the first event after a position that holds the checkpoint. */
+  public Optional<UnfinishedEvent> oldest(long groupId, long after) {
+    return first(OLDEST, groupId, after);
+  }
+
+  /** Returns the first event after a position that is being replayed. */
+  public Optional<UnfinishedEvent> replayed(long groupId, long after) {
+    return first(REPLAYED, groupId, after);
+  }
+
+  /** Returns the first event with a row that waits for this key. */
+  public Optional<UnfinishedEvent> waiting(long groupId, String eventKey) {
+    return first(WAITING, groupId, eventKey);
+  }
+
+  /** Returns the event whose delay ends next. */
+  public Optional<UnfinishedEvent> scheduled(long groupId, Instant now) {
+    return first(SCHEDULED, groupId, now);
+  }
+
+  /** Returns a dead letter that keeps the group paused. */
+  public Optional<UnfinishedEvent> pausing(long groupId) {
+    return first(PAUSING, groupId);
   }
 
   public void insert(Collection<UnfinishedEvent> events) {
@@ -169,8 +178,20 @@ public class JpaUnfinishedStore {
     DELETE_ALL.execute(entities, groupId);
   }
 
-  /** Returns true if a dead letter holds the checkpoint of the group. */
-  public boolean hasHoldingDeadLetter(long groupId) {
-    return !HOLDING.list(entities, Row::number, groupId).isEmpty();
+  private Optional<UnfinishedEvent> first(Sql query, Object... parameters) {
+    return query.list(entities, UnfinishedEvent::read, parameters).stream().findFirst();
+  }
+
+  /**
+   * Returns a search in one group. In a subselect for several groups, MariaDB would begin at the
+   * first row of each group, and pass all deleted rows that a backup keeps.
+   */
+  private static Sql firstAfter(String condition) {
+    return new Sql(
+        EVENTS
+            + " FROM topic_delivery d FORCE INDEX (PRIMARY)"
+            + " WHERE d.group_id = ? AND d.position > ? AND "
+            + condition
+            + " ORDER BY d.position LIMIT 1");
   }
 }

@@ -30,8 +30,10 @@ public record EventDeliveryView(
    *
    * @param acks the results of the acknowledgements, in the order of the request. Absent if the
    *     request had none
+   * @param pageToken settles all deliveries at once. Absent if there are none
    */
-  public record Received(List<SettleView.Item> acks, List<EventDeliveryView> deliveries) {}
+  public record Received(
+      List<SettleView.Item> acks, List<EventDeliveryView> deliveries, String pageToken) {}
 
   /** The problem document of a refused receive, with the results of its acknowledgements. */
   record Refused(List<SettleView.Item> acks, @JsonUnwrapped Problem problem) {}

@@ -4,7 +4,6 @@ import io.restante.error.ValidationFailedException;
 import io.restante.queue.ReceiveRequest;
 import io.restante.queue.Settlement;
 import io.restante.ratelimit.RateLimit;
-import io.restante.topic.EventDelivery;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.group.GroupService;
 import io.restante.web.error.OpenApiRefusals;
@@ -136,7 +135,7 @@ public class GroupReceiveResource {
         .thenCompose(Function.identity());
   }
 
-  private CompletionStage<List<EventDelivery>> receive(
+  private CompletionStage<GroupService.Deliveries> receive(
       RequestFacts facts,
       GroupAddress address,
       ReceiveRequest request,
@@ -157,10 +156,12 @@ public class GroupReceiveResource {
         });
   }
 
-  private static Response received(List<SettleView.Item> acks, List<EventDelivery> deliveries) {
+  private static Response received(List<SettleView.Item> acks, GroupService.Deliveries deliveries) {
     return Response.ok(
             new EventDeliveryView.Received(
-                acks, deliveries.stream().map(EventDeliveryView::of).toList()))
+                acks,
+                deliveries.items().stream().map(EventDeliveryView::of).toList(),
+                deliveries.pageToken()))
         .build();
   }
 

@@ -1,6 +1,7 @@
 package io.restante.web.topic.group;
 
 import io.restante.error.ValidationFailedException;
+import io.restante.queue.QueueOrdering;
 import io.restante.queue.RetryJitter;
 import io.restante.queue.RetryPolicy;
 import io.restante.topic.EventFilter;
@@ -22,10 +23,12 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
  *
  * @param start where a new group begins: {@code "BEGINNING"}, {@code "END"}, or an object with
  *     {@code after}, {@code time} or {@code group}
- * @param expectedGeneration the generation of the group. Needed to change the filter
+ * @param expectedGeneration the generation of the group. Needed to change the filter or the
+ *     ordering
  */
 public record GroupRequest(
     Filter filter,
+    QueueOrdering ordering,
     ParkedEvent parkedHead,
     Integer maxWindow,
     Integer maxDeadLetters,
@@ -54,6 +57,7 @@ public record GroupRequest(
     RetryPolicy retry = present.retry();
     return new GroupSettings(
         filter == null ? present.filter() : new EventFilter(filter.types(), filter.keys()),
+        or(ordering, present.ordering()),
         or(parkedHead, present.parkedHead()),
         or(maxWindow, present.maxWindow()),
         or(maxDeadLetters, present.maxDeadLetters()),

@@ -5,15 +5,19 @@ import io.restante.access.Caller;
 import io.restante.access.Capability;
 import io.restante.error.ValidationFailedException;
 import io.restante.resource.Change;
+import io.restante.topic.EventStatus;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.GroupStart;
 import io.restante.topic.GroupState;
 import io.restante.topic.TopicAddress;
 import io.restante.topic.group.administration.GroupAdministration;
+import io.restante.topic.group.administration.ReplaySelection;
+import io.restante.topic.group.administration.Replayed;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Responses;
 import io.restante.web.idempotency.Writes;
 import io.restante.web.json.RawJson;
+import io.restante.web.request.QueryNumbers;
 import io.restante.web.request.RequestFacts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -65,7 +69,7 @@ public class GroupResource {
       summary = "Create or change a consumer group",
       description =
           "An absent field keeps its value, or gets the default in a new group. A change of the"
-              + " filter needs `expectedGeneration`, and a paused group.")
+              + " filter or the ordering needs `expectedGeneration`, and a paused group.")
   @APIResponse(
       responseCode = "200",
       description = "Changed",
@@ -189,6 +193,48 @@ public class GroupResource {
                 to,
                 request.expectedGeneration(),
                 Boolean.TRUE.equals(request.resume())));
+  }
+
+  @POST
+  @Path("replay")
+  @Consumes(MediaType.APPLICATION_JSON)
+  @Extension(name = OpenApiRefusals.ALSO, value = "CONFLICT HISTORY_UNAVAILABLE RESOURCE_EXHAUSTED")
+  @Operation(
+      summary = "Deliver up to 1000 finished events again, to this group only",
+      description = "Selects the events by `positions`, or by `key` with `after` and `through`.")
+  @APIResponse(
+      responseCode = "200",
+      description = "The number of replayed events",
+      content = @Content(schema = @Schema(implementation = Replayed.class)))
+  public Response replay(
+      @PathParam("domain") String domain,
+      @PathParam("topic") String topic,
+      @PathParam("group") String group,
+      ReplaySelection request,
+      @Context HttpServletRequest http) {
+    RequestFacts facts = RequestFacts.of(http);
+    GroupAddress address = address(domain, topic, group);
+    return writes.run(
+        facts,
+        request,
+        manager(address),
+        () -> Responses.json(200, groups.replay(facts.caller(), address, request)));
+  }
+
+  @GET
+  @Path("events/{position}")
+  @Extension(name = OpenApiRefusals.ALSO, value = "HISTORY_UNAVAILABLE")
+  @Operation(summary = "Show the state of an event in a consumer group")
+  public EventStatus event(
+      @PathParam("domain") String domain,
+      @PathParam("topic") String topic,
+      @PathParam("group") String group,
+      @PathParam("position") String position,
+      @Context HttpServletRequest http) {
+    return groups.status(
+        RequestFacts.of(http).caller(),
+        address(domain, topic, group),
+        QueryNumbers.parse("position", position, 0, 1, Long.MAX_VALUE));
   }
 
   private Response change(

@@ -1,8 +1,16 @@
 package io.restante.web.topic.group;
 
+import org.eclipse.microprofile.openapi.annotations.extensions.Extension;
+import io.restante.web.error.OpenApiRefusals;
+import io.restante.error.ValidationFailedException;
+import io.restante.idempotency.Answer;
+import io.restante.idempotency.Replay;
+import io.restante.queue.DeliverySettlement;
 import io.restante.queue.Settlement;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.group.GroupService;
+import io.restante.web.idempotency.Idempotency;
+import io.restante.web.idempotency.Responses;
 import io.restante.web.queue.Acknowledgements;
 import io.restante.web.queue.SettleRequest;
 import io.restante.web.queue.SettleResource;
@@ -20,6 +28,7 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
@@ -27,7 +36,10 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
-/** Routes that settle deliveries of a group, each by its token. */
+/**
+ * Routes that settle deliveries of a group, each by its token, or all of one receive by its page
+ * token.
+ */
 @Path("/v1/domains/{domain}/topics/{topic}/groups/{group}/deliveries")
 @ApplicationScoped
 @Produces(MediaType.APPLICATION_JSON)
@@ -36,22 +48,36 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 public class GroupSettleResource {
   @Inject private GroupService groups;
   @Inject private Acknowledgements acknowledgements;
+  @Inject private Idempotency idempotency;
+
+  /**
+   * The deliveries to settle: either {@code items} or {@code pageToken}.
+   *
+   * @param leaseSeconds only to renew a page: how long the leases last from now
+   * @param reason only for the nack of a page: why the attempts failed
+   */
+  public record SettleEvents(
+      List<SettleRequest.Item> items, String pageToken, Integer leaseSeconds, String reason) {}
+
+  /** The number of deliveries of a page that the caller still held. */
+  public record SettledPage(int settled) {}
 
   @POST
   @Path("ack")
   @BodyLimit(SettleResource.LIMIT)
+  @Extension(name = OpenApiRefusals.ALSO, value = "TOKEN_INVALID")
   @Operation(
       summary = "Acknowledge up to 100 deliveries",
       description = "The group has finished their events.")
   @APIResponse(
       responseCode = "200",
-      description = "The result for each delivery, in the order of the request",
-      content = @Content(schema = @Schema(implementation = SettleView.class)))
+      description = "The result for each item, or the number of settled deliveries of a page",
+      content = @Content(schema = @Schema(anyOf = {SettleView.class, SettledPage.class})))
   public CompletionStage<Response> ack(
       @PathParam("domain") String domain,
       @PathParam("topic") String topic,
       @PathParam("group") String group,
-      SettleRequest request,
+      SettleEvents request,
       @Context HttpServletRequest http) {
     return settle(Settlement.ACK, GroupResource.address(domain, topic, group), request, http);
   }
@@ -59,19 +85,20 @@ public class GroupSettleResource {
   @POST
   @Path("nack")
   @BodyLimit(SettleResource.LIMIT)
+  @Extension(name = OpenApiRefusals.ALSO, value = "TOKEN_INVALID")
   @Operation(
       summary = "Report up to 100 deliveries as failed",
       description =
           "Their events are delivered again after a delay. After the last attempt, an event becomes a dead letter.")
   @APIResponse(
       responseCode = "200",
-      description = "The result for each delivery, in the order of the request",
-      content = @Content(schema = @Schema(implementation = SettleView.class)))
+      description = "The result for each item, or the number of settled deliveries of a page",
+      content = @Content(schema = @Schema(anyOf = {SettleView.class, SettledPage.class})))
   public CompletionStage<Response> nack(
       @PathParam("domain") String domain,
       @PathParam("topic") String topic,
       @PathParam("group") String group,
-      SettleRequest request,
+      SettleEvents request,
       @Context HttpServletRequest http) {
     return settle(Settlement.NACK, GroupResource.address(domain, topic, group), request, http);
   }
@@ -79,18 +106,19 @@ public class GroupSettleResource {
   @POST
   @Path("renew")
   @BodyLimit(SettleResource.LIMIT)
+  @Extension(name = OpenApiRefusals.ALSO, value = "TOKEN_INVALID")
   @Operation(
       summary = "Renew the leases of up to 100 deliveries",
       description = "Each lease lasts `leaseSeconds` from now on.")
   @APIResponse(
       responseCode = "200",
-      description = "The result for each delivery, in the order of the request",
-      content = @Content(schema = @Schema(implementation = SettleView.class)))
+      description = "The result for each item, or the number of settled deliveries of a page",
+      content = @Content(schema = @Schema(anyOf = {SettleView.class, SettledPage.class})))
   public CompletionStage<Response> renew(
       @PathParam("domain") String domain,
       @PathParam("topic") String topic,
       @PathParam("group") String group,
-      SettleRequest request,
+      SettleEvents request,
       @Context HttpServletRequest http) {
     return settle(Settlement.RENEW, GroupResource.address(domain, topic, group), request, http);
   }
@@ -98,30 +126,58 @@ public class GroupSettleResource {
   @POST
   @Path("release")
   @BodyLimit(SettleResource.LIMIT)
+  @Extension(name = OpenApiRefusals.ALSO, value = "TOKEN_INVALID")
   @Operation(
       summary = "Release up to 100 deliveries without processing them",
       description = "Their events are delivered again. The attempt does not count.")
   @APIResponse(
       responseCode = "200",
-      description = "The result for each delivery, in the order of the request",
-      content = @Content(schema = @Schema(implementation = SettleView.class)))
+      description = "The result for each item, or the number of settled deliveries of a page",
+      content = @Content(schema = @Schema(anyOf = {SettleView.class, SettledPage.class})))
   public CompletionStage<Response> release(
       @PathParam("domain") String domain,
       @PathParam("topic") String topic,
       @PathParam("group") String group,
-      SettleRequest request,
+      SettleEvents request,
       @Context HttpServletRequest http) {
     return settle(Settlement.RELEASE, GroupResource.address(domain, topic, group), request, http);
   }
 
   private CompletionStage<Response> settle(
-      Settlement settlement, GroupAddress group, SettleRequest request, HttpServletRequest http) {
+      Settlement settlement, GroupAddress group, SettleEvents request, HttpServletRequest http) {
     RequestFacts facts = RequestFacts.of(http);
+    if (request.pageToken() != null) {
+      return settlePage(settlement, group, request, facts);
+    }
+    if (request.leaseSeconds() != null || request.reason() != null) {
+      throw new ValidationFailedException(
+          request.reason() == null ? "leaseSeconds" : "reason",
+          "must be in the items, unless pageToken is present");
+    }
     return acknowledgements.settle(
         facts,
         settlement,
-        request,
+        new SettleRequest(request.items()),
         (deliveries, replay) ->
             groups.settle(facts.caller(), group, settlement, deliveries, replay));
+  }
+
+  private CompletionStage<Response> settlePage(
+      Settlement settlement, GroupAddress group, SettleEvents request, RequestFacts facts) {
+    if (request.items() != null) {
+      throw new ValidationFailedException("items", "must be absent if pageToken is present");
+    }
+    DeliverySettlement page =
+        new SettleRequest.Item(request.pageToken(), request.leaseSeconds(), request.reason())
+            .toDelivery(settlement);
+    Answer.Renderer<Integer> renderer = settled -> Responses.json(200, new SettledPage(settled));
+    return groups
+        .settlePage(
+            facts.caller(),
+            group,
+            settlement,
+            page,
+            idempotency.key(facts, request).map(key -> new Replay<>(key, renderer)))
+        .thenApply(answer -> Responses.of(answer, renderer::render));
   }
 }

@@ -1,9 +1,11 @@
 package io.restante.web.topic.group;
 
+import io.restante.queue.QueueOrdering;
 import io.restante.queue.RetryJitter;
 import io.restante.resource.ResourcePage;
 import io.restante.topic.GroupSettings;
 import io.restante.topic.GroupState;
+import io.restante.topic.Idle;
 import io.restante.topic.ParkedEvent;
 import java.time.Instant;
 import java.util.List;
@@ -19,6 +21,7 @@ public record GroupView(
     String topic,
     String group,
     GroupRequest.Filter filter,
+    QueueOrdering ordering,
     ParkedEvent parkedHead,
     int maxWindow,
     int maxDeadLetters,
@@ -36,6 +39,7 @@ public record GroupView(
     long unfinished,
     long deadLetters,
     GroupState.Lag lag,
+    Idle idle,
     Instant createdAt) {
   static GroupView of(GroupState state) {
     GroupSettings settings = state.settings();
@@ -44,6 +48,7 @@ public record GroupView(
         state.address().topic().topic(),
         state.address().group(),
         GroupRequest.Filter.of(settings.filter()),
+        settings.ordering(),
         settings.parkedHead(),
         settings.maxWindow(),
         settings.maxDeadLetters(),
@@ -61,6 +66,7 @@ public record GroupView(
         state.unfinished(),
         state.deadLetters(),
         state.lag(),
+        state.idle(),
         state.createdAt());
   }
 

@@ -1,0 +1,140 @@
+package io.restante.topic.group;
+
+import io.restante.body.EncryptedBody;
+import io.restante.keys.MissingKeyException;
+import io.restante.pipeline.Decision;
+import io.restante.queue.ReceiveRequest;
+import io.restante.topic.EventFilter;
+import io.restante.topic.PublishedEvent;
+import io.restante.topic.group.store.EventRun;
+import io.restante.topic.group.store.UnfinishedEvent;
+import io.restante.topic.store.EventEncryption;
+import io.restante.topic.store.EventId;
+import io.restante.topic.store.JpaEventStore;
+import io.restante.topic.store.StoredEvent;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The events that the receives of one transaction have read. Groups at the same place of a topic
+ * read and decrypt each event once.
+ */
+final class EventCache {
+
+  private static final int KEPT_RUNS = 16;
+
+  /** Further receives of the transaction often need the next events. */
+  private static final int SHORTEST_RUN = 32;
+
+  /** Up to this many keys are searched by their index, if the group is far behind. */
+  private static final int INDEXED_KEYS = 16;
+
+  private static final int FAR_BEHIND = 1_000;
+
+  private final JpaEventStore store;
+  private final EventEncryption encryption;
+  private final Deque<EventRun> runs = new ArrayDeque<>();
+  private final Map<EventId, Decision<PublishedEvent>> contents = new HashMap<>();
+
+  /** The bytes of events that the transaction may still return. No receive may ask for more. */
+  private long room = ReceiveRequest.MAX_BYTES;
+
+  EventCache(JpaEventStore store, EventEncryption encryption) {
+    this.store = store;
+    this.encryption = encryption;
+  }
+
+  /**
+   * Returns about {@code limit} events that a group examines next. The result may begin with events
+   * that it has examined, and may lack events that its filter excludes.
+   */
+  EventRun next(LockedGroup group, int limit) {
+    long first = group.window().issued() + 1;
+    EventFilter filter = group.settings().filter();
+    if (filter.hasExactKeys()
+        && filter.keys().size() <= INDEXED_KEYS
+        && group.topicEnd() - first > FAR_BEHIND) {
+      return ofKeys(group, first, limit);
+    }
+    for (EventRun run : runs) {
+      if (run.contains(group.topicId(), first)) {
+        return run;
+      }
+    }
+    if (runs.size() == KEPT_RUNS) {
+      runs.removeLast();
+    }
+    runs.addFirst(
+        EventRun.read(
+            store,
+            new JpaEventStore.Range(group.topicId(), first, group.topicEnd(), null, null),
+            Math.max(limit, SHORTEST_RUN)));
+    return runs.getFirst();
+  }
+
+  private EventRun ofKeys(LockedGroup group, long first, int limit) {
+    TreeMap<Long, StoredEvent> events = new TreeMap<>();
+    long end = group.topicEnd();
+    for (String key : group.settings().filter().keys()) {
+      EventRun run =
+          EventRun.read(
+              store, new JpaEventStore.Range(group.topicId(), first, end, null, key), limit);
+      run.events().forEach(event -> events.put(event.position(), event));
+      end = run.end();
+    }
+    return new EventRun(group.topicId(), first, end, List.copyOf(events.headMap(end).values()));
+  }
+
+  /** Returns the rows in the topic of unfinished events, by position. */
+  Map<Long, StoredEvent> stored(long topicId, List<UnfinishedEvent> events) {
+    return store.at(topicId, events.stream().map(UnfinishedEvent::position).toList());
+  }
+
+  /** Reserves memory for contents. Returns false if the transaction has too little left. */
+  boolean reserve(long bytes) {
+    if (bytes > room) {
+      return false;
+    }
+    room -= bytes;
+    return true;
+  }
+
+  /** Reads and decrypts the contents of events, for {@link #content}. */
+  void readContents(long topicId, Collection<StoredEvent> events) {
+    List<StoredEvent> unknown =
+        events.stream().filter(event -> !contents.containsKey(id(event))).toList();
+    Map<Long, EncryptedBody> bodies =
+        store.bodies(topicId, unknown.stream().map(StoredEvent::position).toList());
+    for (StoredEvent event : unknown) {
+      contents.put(
+          id(event), Decision.from(() -> encryption.decrypt(event, bodies.get(event.position()))));
+    }
+  }
+
+  /**
+   * Returns the content of an event, or nothing if it is damaged.
+   *
+   * @param event null if its row is missing
+   * @throws MissingKeyException if this node lacks its encryption key
+   */
+  Optional<PublishedEvent> content(StoredEvent event) {
+    if (event == null) {
+      return Optional.empty();
+    }
+    Decision<PublishedEvent> content = contents.get(id(event));
+    if (content.refusal() instanceof MissingKeyException missing) {
+      throw missing;
+    }
+    return Optional.ofNullable(content.result());
+  }
+
+  private static EventId id(StoredEvent event) {
+    return new EventId(event.topicId(), event.eventId());
+  }
+}

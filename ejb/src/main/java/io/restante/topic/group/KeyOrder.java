@@ -1,0 +1,131 @@
+package io.restante.topic.group;
+
+import io.restante.topic.group.store.BusyKey;
+import io.restante.topic.group.store.UnfinishedEvent;
+import io.restante.topic.store.JpaEventStore;
+import io.restante.topic.store.StoredEvent;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The strict order of a locked group. Of each key, only one event can be leased: its head. Later
+ * events wait in the topic, so a busy key costs one row however many they are (ADR 33).
+ *
+ * <p>In a group without strict order, all events have the key null, which is always free.
+ */
+final class KeyOrder {
+
+  private static final int EXAMINED_AT_ONCE = 1_000;
+
+  private final LockedGroupsFactory beans;
+  private final LockedGroup group;
+  private final Map<String, BusyKey> known = new HashMap<>();
+  private final Map<String, BusyKey> changed = new TreeMap<>();
+
+  KeyOrder(LockedGroupsFactory beans, LockedGroup group) {
+    this.beans = beans;
+    this.group = group;
+  }
+
+  /** Returns the key by which the group orders an event, or null. */
+  String keyOf(StoredEvent event) {
+    return group.settings().isStrict() ? event.key() : null;
+  }
+
+  /** Reads the keys of events. The other methods require this. */
+  void read(Collection<StoredEvent> events) {
+    readKeys(events.stream().map(this::keyOf));
+  }
+
+  private void readKeys(Stream<String> keys) {
+    List<String> unknown =
+        keys.filter(key -> key != null && !known.containsKey(key)).distinct().toList();
+    unknown.forEach(key -> known.put(key, BusyKey.free(group.id(), key)));
+    beans.keys().find(group.id(), unknown).forEach(busy -> known.put(busy.key(), busy));
+  }
+
+  boolean isFree(StoredEvent event) {
+    return keyOf(event) == null || known.get(event.key()).isFree();
+  }
+
+  /** Returns true if the event waits without a row. */
+  boolean passesOver(StoredEvent event) {
+    return keyOf(event) != null && known.get(event.key()).passesOver(event.position());
+  }
+
+  void passOver(StoredEvent event) {
+    put(known.get(event.key()).passOver());
+  }
+
+  /** Adds an event that gets a row. Returns it as WAITING if its key is busy. */
+  UnfinishedEvent add(UnfinishedEvent event) {
+    if (event.eventKey() == null) {
+      return event;
+    }
+    BusyKey key = known.get(event.eventKey());
+    put(key.add(event));
+    return key.isFree() ? event : event.hold(UnfinishedEvent.State.WAITING);
+  }
+
+  /**
+   * Makes the next event of each key available whose head is finished. Waiting rows come first,
+   * because they are older than the events without a row.
+   */
+  void advance(List<UnfinishedEvent> finished) {
+    List<UnfinishedEvent> heads =
+        finished.stream().filter(event -> event.eventKey() != null).toList();
+    readKeys(heads.stream().map(UnfinishedEvent::eventKey));
+    for (UnfinishedEvent head : heads) {
+      BusyKey key = known.get(head.eventKey());
+      Optional<UnfinishedEvent> waiting =
+          key.waiting() == 0 ? Optional.empty() : beans.unfinished().waiting(group.id(), key.key());
+      waiting.ifPresent(group::makeReady);
+      BusyKey advanced = key.replaceHead(waiting.orElse(null));
+      if (key.oldest() == head.position()) {
+        Optional<StoredEvent> next = key.passedOver() == 0 ? Optional.empty() : afterOldest(key);
+        put(advanced.finishOldest(next.isPresent()));
+        next.ifPresent(
+            event -> {
+              group.take(event);
+              group.notifyConsumers();
+            });
+      } else {
+        put(advanced);
+      }
+    }
+  }
+
+  /** Returns the next examined event of a key that the filter selects. */
+  private Optional<StoredEvent> afterOldest(BusyKey key) {
+    long after = key.oldest();
+    for (int limit = 1; ; limit = Math.min(10 * limit, EXAMINED_AT_ONCE)) {
+      List<StoredEvent> events =
+          beans
+              .events()
+              .withoutBodies(
+                  new JpaEventStore.Range(
+                      group.topicId(), after + 1, group.window().issued() + 1, null, key.key()),
+                  limit);
+      Optional<StoredEvent> next = events.stream().filter(group::selects).findFirst();
+      if (next.isPresent() || events.size() < limit) {
+        return next;
+      }
+      after = events.get(limit - 1).position();
+    }
+  }
+
+  void write() {
+    beans.keys().save(group.id(), changed.values());
+    changed.clear();
+  }
+
+  private void put(BusyKey key) {
+    known.put(key.key(), key);
+    changed.put(key.key(), key);
+  }
+}

@@ -1,0 +1,58 @@
+package io.restante.topic.group;
+
+import io.restante.command.Command;
+import io.restante.command.UnitOfWork;
+import io.restante.error.ErrorCode;
+import io.restante.idempotency.StoredReplay;
+import io.restante.pipeline.Decision;
+import io.restante.pipeline.RequestSize;
+import io.restante.queue.MessageState;
+import io.restante.resource.ResourceId;
+import java.util.Collection;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * A command that settles those deliveries of one receive that the caller still holds. Its outcome
+ * is their number.
+ */
+record SettlePageCommand(SettleEventsCommand deliveries, Optional<StoredReplay<Integer>> replay)
+    implements Command<Integer> {
+
+  private static final Set<ErrorCode> NOT_HELD =
+      Set.of(ErrorCode.STALE_LEASE, ErrorCode.LEASE_EXPIRED);
+
+  @Override
+  public Phase phase() {
+    return deliveries.phase();
+  }
+
+  @Override
+  public Collection<ResourceId> resources() {
+    return deliveries.resources();
+  }
+
+  @Override
+  public RequestSize size() {
+    return deliveries.size();
+  }
+
+  @Override
+  public void announce(UnitOfWork work) {
+    deliveries.announce(work);
+  }
+
+  @Override
+  public Integer execute(UnitOfWork work) {
+    int settled = 0;
+    for (Decision<MessageState> decision : deliveries.execute(work)) {
+      if (decision.refusal() == null) {
+        settled++;
+      } else if (!NOT_HELD.contains(decision.refusal().code())) {
+        // The generation and the length of the lease are the same for all, so none was settled.
+        throw decision.refusal();
+      }
+    }
+    return settled;
+  }
+}

@@ -1,0 +1,77 @@
+package io.restante.topic.group.administration;
+
+import io.restante.command.CommandTransaction;
+import io.restante.identifier.Identifiers;
+import io.restante.outbox.DeadLetterReference;
+import io.restante.outbox.Redriver;
+import io.restante.outbox.SubjectNames;
+import io.restante.topic.group.GroupChange;
+import io.restante.topic.group.store.DeadEvent;
+import io.restante.topic.group.store.GroupEntry;
+import io.restante.topic.group.store.JpaDeadEventStore;
+import io.restante.topic.group.store.JpaGroupStore;
+import io.restante.topic.store.EventId;
+import io.restante.topic.store.JpaEventStore;
+import io.restante.topic.store.StoredEvent;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+
+/** The references to dead letters of groups in the broker: their names, and their redrive. */
+@ApplicationScoped
+class DeadEventReferences implements Redriver, SubjectNames {
+
+  @Inject private JpaGroupStore groups;
+  @Inject private JpaDeadEventStore store;
+  @Inject private JpaEventStore events;
+  @Inject private CommandTransaction transaction;
+
+  @Override
+  public String subjectType() {
+    return DeadEvent.KIND;
+  }
+
+  @Override
+  public SubjectNames.Name nameOf(long groupId) {
+    return entry(groupId)
+        .map(group -> new SubjectNames.Name(group.address().domain(), group.address().resource()))
+        .orElse(SubjectNames.Name.NONE);
+  }
+
+  @Override
+  public boolean handles(String kind) {
+    return kind.equals(DeadEvent.KIND);
+  }
+
+  /** Locks the group, and then reads its dead letter. */
+  @Override
+  public boolean redrive(DeadLetterReference reference) {
+    if (!Identifiers.isValid(reference.messageId())) {
+      throw new IllegalArgumentException("The property messageId is not the id of an event.");
+    }
+    return groups
+        .lock(reference.id())
+        .flatMap(locked -> entry(reference.id()))
+        .map(group -> redrive(group, reference))
+        .orElse(false);
+  }
+
+  private boolean redrive(GroupEntry group, DeadLetterReference reference) {
+    List<Long> positions =
+        events.published(List.of(new EventId(group.topicId(), reference.messageId()))).stream()
+            .map(StoredEvent::position)
+            .toList();
+    List<DeadEvent> dead =
+        store.at(group.id(), positions).stream()
+            .filter(each -> !each.redriven() && each.generation() == reference.generation())
+            .toList();
+    return transaction.runWithCaller(
+            new GroupChange<>(group, positions, locked -> locked.redrive(dead)))
+        > 0;
+  }
+
+  private Optional<GroupEntry> entry(long groupId) {
+    return groups.entries(List.of(groupId)).stream().findFirst();
+  }
+}

@@ -1,0 +1,117 @@
+package io.restante.topic.group.administration;
+
+import io.restante.command.CommandBus;
+import io.restante.database.BoundedSweep;
+import io.restante.idempotency.Answer;
+import io.restante.topic.group.Excluded;
+import io.restante.topic.group.GroupChange;
+import io.restante.topic.group.GroupReader;
+import io.restante.topic.group.LockedGroup;
+import io.restante.topic.group.store.EventRun;
+import io.restante.topic.group.store.GroupEntry;
+import io.restante.topic.group.store.StoredGroup;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jboss.logging.Logger;
+
+/**
+ * The periodic work for groups. It searches without locks, and changes groups by commands that do
+ * not wait for a lock. If a command fails, the next run repeats it.
+ */
+@ApplicationScoped
+class GroupMaintenance {
+
+  private static final Logger LOG = Logger.getLogger(GroupMaintenance.class);
+
+  private static final int BATCHES = 20;
+  private static final int GROUPS = 200;
+  private static final int EVENTS = 1_000;
+  private static final int READS = 200;
+
+  /** Longer than a receive waits. Groups with consumers examine their events themselves. */
+  private static final Duration IDLE = Duration.ofSeconds(40);
+
+  @Inject private GroupReader reader;
+  @Inject private CommandBus commands;
+
+  /** The last position that groups of a topic have examined. */
+  private record Examined(long topicId, long position) {}
+
+  /** Parks events whose last lease has expired. */
+  void parkExhausted() {
+    for (GroupEntry group : reader.entries(reader.withExhausted())) {
+      BoundedSweep.run(limit -> change(group, locked -> locked.expire(limit), 0).join(), BATCHES);
+    }
+  }
+
+  /**
+   * Moves idle groups past events that their filters exclude, so that the topic need not keep them.
+   */
+  void skipExcluded() {
+    List<StoredGroup> page = reader.idleWithFilter(0, IDLE, GROUPS);
+    while (!page.isEmpty()) {
+
+      skip(page);
+      page = reader.idleWithFilter(page.get(page.size() - 1).group().id(), IDLE, GROUPS);
+    }
+  }
+
+  private void skip(List<StoredGroup> groups) {
+    Map<Long, Excluded> excluded = new HashMap<>();
+    groups.stream()
+        .filter(group -> !group.hasLostEvents())
+        .collect(
+            Collectors.groupingBy(
+                group ->
+                    new Examined(group.progress().topicId(), group.progress().window().issued())))
+        .forEach((place, together) -> excluded.putAll(examine(place, together)));
+    excluded.values().removeIf(events -> events.through() == events.after());
+    reader.entries(excluded.keySet()).stream()
+        .map(group -> change(group, locked -> locked.skip(excluded.get(group.id())), false))
+        .toList()
+        .forEach(CompletableFuture::join);
+  }
+
+  /**
+   * Reads the events once for groups at the same place. Begins with one event, because most idle
+   * groups are directly before an event that they select.
+   */
+  private Map<Long, Excluded> examine(Examined place, List<StoredGroup> groups) {
+    Map<Long, Excluded> excluded = new HashMap<>();
+    groups.forEach(
+        group ->
+            excluded.put(
+                group.group().id(),
+                Excluded.none(group.progress(), group.group().settings().filter())));
+    long position = place.position();
+    for (int read = 0; read < READS; read++) {
+      EventRun run = reader.eventsAfter(place.topicId(), position, read == 0 ? 1 : EVENTS);
+      excluded.replaceAll((id, events) -> events.extend(run));
+      if (run.events().isEmpty()
+          || excluded.values().stream().noneMatch(events -> events.covers(run))) {
+        break;
+      }
+      position = run.end() - 1;
+    }
+    return excluded;
+  }
+
+  private <T> CompletableFuture<T> change(
+      GroupEntry group, Function<LockedGroup, T> change, T ifFailed) {
+    return CompletableFuture.completedFuture(new GroupChange<>(group, List.of(), change))
+        .thenCompose(commands::run)
+        .thenApply(Answer::outcome)
+        .exceptionally(
+            failure -> {
+              LOG.debugf("The next run changes %s: %s", group.address(), failure.getMessage());
+              return ifFailed;
+            });
+  }
+}

@@ -1,0 +1,72 @@
+package io.restante.topic.group.administration;
+
+import io.restante.command.CommandTransaction;
+import io.restante.error.ErrorCode;
+import io.restante.error.RestanteException;
+import io.restante.topic.group.GroupChange;
+import io.restante.topic.group.store.DeadEvent;
+import io.restante.topic.group.store.GroupEntry;
+import io.restante.topic.group.store.JpaDeadEventStore;
+import io.restante.topic.group.store.StoredGroup;
+import io.restante.topic.store.JpaEventStore;
+import io.restante.topic.store.StoredEvent;
+import io.restante.topic.store.TopicCounters;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Objects;
+import java.util.TreeMap;
+
+/** Delivers finished events again, to one group. The caller has locked the topic and the group. */
+@ApplicationScoped
+class GroupReplay {
+
+  /** Replayed events do not count towards the window, so they need a limit of their own. */
+  private static final int MOST_UNFINISHED = 100_000;
+
+  @Inject private JpaEventStore events;
+  @Inject private JpaDeadEventStore dead;
+  @Inject private CommandTransaction transaction;
+
+  Replayed run(
+      TopicCounters topic, GroupEntry entry, StoredGroup group, ReplaySelection selection) {
+    group.requireHistory();
+    if (group.progress().unfinished() >= MOST_UNFINISHED) {
+      throw new RestanteException(
+          ErrorCode.RESOURCE_EXHAUSTED,
+          "The group has too many unfinished events. Replay when its consumers have caught up.");
+    }
+    List<StoredEvent> found =
+        selection.key() == null ? at(topic, selection.positions()) : ofKey(topic, group, selection);
+    boolean hasMore = found.size() > ReplaySelection.MOST;
+    List<StoredEvent> wanted = hasMore ? found.subList(0, ReplaySelection.MOST) : found;
+    List<Long> positions = wanted.stream().map(StoredEvent::position).toList();
+    List<DeadEvent> parked = dead.at(entry.id(), positions);
+    if (!parked.isEmpty()) {
+      throw new RestanteException(
+          ErrorCode.CONFLICT,
+          "The event at position %d is a dead letter. Redrive it. Nothing was replayed."
+              .formatted(parked.get(0).position()));
+    }
+    int replayed =
+        transaction.runWithCaller(
+            new GroupChange<>(entry, positions, locked -> locked.replay(wanted)));
+    return new Replayed(replayed, hasMore, hasMore ? positions.get(positions.size() - 1) : null);
+  }
+
+  private List<StoredEvent> at(TopicCounters topic, List<Long> positions) {
+    positions.forEach(position -> topic.requireEvent("positions", position));
+    return List.copyOf(new TreeMap<>(events.at(topic.topicId(), positions)).values());
+  }
+
+  private List<StoredEvent> ofKey(
+      TopicCounters topic, StoredGroup group, ReplaySelection selection) {
+    long after = Objects.requireNonNullElse(selection.after(), topic.firstPosition() - 1);
+    topic.requireAfter(after);
+    long issued = group.progress().window().issued();
+    long through = Math.min(issued, Objects.requireNonNullElse(selection.through(), issued));
+    return events.withoutBodies(
+        new JpaEventStore.Range(topic.topicId(), after + 1, through + 1, null, selection.key()),
+        ReplaySelection.MOST + 1);
+  }
+}

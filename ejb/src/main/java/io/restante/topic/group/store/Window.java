@@ -1,0 +1,59 @@
+package io.restante.topic.group.store;
+
+/**
+ * The part of a topic that a group works on.
+ *
+ * @param checkpoint all events up to this position are finished or excluded by the filter. If there
+ *     are unfinished events above it, the first of them has the next position
+ * @param issued all events up to this position were examined
+ * @param delivered how many events ever got a row in the group, without replays and redrives. Each
+ *     has this value as its number
+ * @param oldestNumber the number of the event after the checkpoint, or 0 if it was not examined
+ * @param replayFrom the first position that is being replayed, or 0
+ */
+public record Window(
+    long checkpoint, long issued, long delivered, long oldestNumber, long replayFrom) {
+
+  /** Returns how many new events fit into a window of this size. */
+  public long room(int size) {
+    return oldestNumber == 0 ? size : size - (delivered - oldestNumber + 1);
+  }
+
+  /** Returns the position after which the topic must keep its events. */
+  public long needsAfter() {
+    return replayFrom == 0 ? checkpoint : Math.min(checkpoint, replayFrom - 1);
+  }
+
+  /** Marks all events up to a position as examined. */
+  public Window examine(long position) {
+    return position <= issued
+        ? this
+        : new Window(
+            oldestNumber == 0 ? position : checkpoint,
+            position,
+            delivered,
+            oldestNumber,
+            replayFrom);
+  }
+
+  /** Adds an unfinished event. */
+  public Window add(long position) {
+    Window added =
+        new Window(checkpoint, Math.max(issued, position), delivered + 1, oldestNumber, replayFrom);
+    return oldestNumber == 0 ? added.beginAt(position, added.delivered) : added;
+  }
+
+  /** Moves the checkpoint to the position before the oldest unfinished event. */
+  public Window beginAt(long position, long number) {
+    return new Window(position - 1, issued, delivered, number, replayFrom);
+  }
+
+  /** Moves the checkpoint to the last examined event. */
+  public Window finishAll() {
+    return beginAt(issued + 1, 0);
+  }
+
+  public Window withReplayFrom(long position) {
+    return new Window(checkpoint, issued, delivered, oldestNumber, position);
+  }
+}
