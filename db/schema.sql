@@ -509,6 +509,18 @@ CREATE TABLE `topic_body` (
   PRIMARY KEY (`topic_id`,`position`)
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
 
+CREATE TABLE `topic_busy_key` (
+  `group_id` bigint(20) NOT NULL,
+  `event_key` varchar(128) CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,
+  `head` bigint(20) NOT NULL,
+  `waiting` bigint(20) NOT NULL,
+  `oldest` bigint(20) NOT NULL,
+  `passed_over` bigint(20) NOT NULL,
+  PRIMARY KEY (`group_id`,`event_key`),
+  CONSTRAINT `topic_busy_key_group` FOREIGN KEY (`group_id`) REFERENCES `topic_group` (`id`) ON DELETE CASCADE,
+  CONSTRAINT `topic_busy_key_counts` CHECK (`head` >= 1 and `waiting` >= 0 and `passed_over` >= 0 and (`oldest` >= 1 or `passed_over` = 0))
+) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
+
 CREATE TABLE `topic_counter` (
   `topic_id` bigint(20) NOT NULL,
   `generation` bigint(20) NOT NULL,
@@ -536,6 +548,7 @@ CREATE TABLE `topic_dead_letter` (
   `first_at` datetime(3) NOT NULL,
   `last_at` datetime(3) NOT NULL,
   `redriven` tinyint(1) NOT NULL,
+  `redrives` int(11) NOT NULL,
   PRIMARY KEY (`topic_id`,`position`,`group_id`),
   KEY `topic_dead_letter_group` (`group_id`,`position`),
   CONSTRAINT `topic_dead_letter_group` FOREIGN KEY (`group_id`) REFERENCES `topic_group` (`id`) ON DELETE CASCADE
@@ -544,18 +557,19 @@ CREATE TABLE `topic_dead_letter` (
 CREATE TABLE `topic_delivery` (
   `group_id` bigint(20) NOT NULL,
   `position` bigint(20) NOT NULL,
+  `event_key` varchar(128) CHARACTER SET ascii COLLATE ascii_nopad_bin DEFAULT NULL,
   `state` tinyint(4) NOT NULL,
   `fence` bigint(20) NOT NULL,
   `attempts` int(11) NOT NULL,
   `holder` uuid NOT NULL,
   `due_at` datetime(3) DEFAULT NULL,
   `number` bigint(20) NOT NULL,
-  `redriven` tinyint(1) NOT NULL,
+  `redrives` int(11) NOT NULL,
   `first_at` datetime(3) NOT NULL,
   PRIMARY KEY (`group_id`,`position`),
-  KEY `topic_delivery_due` (`group_id`,`due_at`),
+  KEY `topic_delivery_due` (`group_id`,`due_at`,`event_key`,`position`),
   CONSTRAINT `topic_delivery_group` FOREIGN KEY (`group_id`) REFERENCES `topic_group` (`id`) ON DELETE CASCADE,
-  CONSTRAINT `topic_delivery_state` CHECK (`state` in (0,1,2) and `due_at` is not null or `state` = 4 and `due_at` is null)
+  CONSTRAINT `topic_delivery_state` CHECK (`state` in (0,1,2) and `due_at` is not null or `state` in (3,4,5) and `due_at` is null)
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
 
 CREATE TABLE `topic_event` (
@@ -581,6 +595,7 @@ CREATE TABLE `topic_group` (
   `topic_id` bigint(20) NOT NULL,
   `name` varchar(60) CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,
   `filter` mediumtext CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,
+  `ordering` varchar(16) CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,
   `parked_head` varchar(16) CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,
   `max_window` int(11) NOT NULL,
   `max_dead_letters` int(11) NOT NULL,
@@ -595,7 +610,8 @@ CREATE TABLE `topic_group` (
   UNIQUE KEY `topic_group_name` (`topic_id`,`name`),
   CONSTRAINT `topic_group_topic` FOREIGN KEY (`topic_id`) REFERENCES `topic` (`id`) ON DELETE CASCADE,
   CONSTRAINT `topic_group_bounds` CHECK (`max_window` between 1 and 100000 and `max_dead_letters` between 1 and 100000 and `max_attempts` between 1 and 1000 and `max_lease_seconds` between 1 and 43200 and `retry_base_millis` >= 1 and `retry_max_millis` >= `retry_base_millis` and `retry_factor` > 0),
-  CONSTRAINT `topic_group_parked_head` CHECK (`parked_head` in ('CONTINUE','PAUSE')),
+  CONSTRAINT `topic_group_ordering` CHECK (`ordering` in ('COMPETING','STRICT_PER_KEY')),
+  CONSTRAINT `topic_group_parked_head` CHECK (`parked_head` in ('CONTINUE','PAUSE') or `parked_head` = 'BLOCK' and `ordering` = 'STRICT_PER_KEY'),
   CONSTRAINT `topic_group_retry_jitter` CHECK (`retry_jitter` in ('NONE','FULL'))
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
 
@@ -609,13 +625,15 @@ CREATE TABLE `topic_progress` (
   `unfinished` bigint(20) NOT NULL,
   `delivered` bigint(20) NOT NULL,
   `oldest_number` bigint(20) NOT NULL,
+  `replay_from` bigint(20) NOT NULL,
   `next_fence` bigint(20) NOT NULL,
   `first_due` datetime(3) NOT NULL,
   `dead_letters` bigint(20) NOT NULL,
   `arrivals` bigint(20) NOT NULL,
+  `received_at` datetime(3) NOT NULL,
   `inconsistent_since` datetime(3) DEFAULT NULL,
   PRIMARY KEY (`group_id`),
-  KEY `topic_progress_topic` (`topic_id`,`checkpoint`),
+  KEY `topic_progress_topic` (`topic_id`),
   KEY `topic_progress_inconsistent_since` (`inconsistent_since`),
   CONSTRAINT `topic_progress_group` FOREIGN KEY (`group_id`) REFERENCES `topic_group` (`id`) ON DELETE CASCADE,
   CONSTRAINT `topic_progress_pause` CHECK (`pause` in ('ADMINISTRATOR','DEAD_LETTER')),

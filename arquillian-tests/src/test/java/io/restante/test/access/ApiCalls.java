@@ -238,7 +238,9 @@ public final class ApiCalls {
           entry(
               new Route("POST", GROUP + "/seek"),
               new Sample(GROUPS, "{\"to\":\"END\",\"expectedGeneration\":1}")),
-          entry(new Route("POST", GROUP + "/replay"), new Sample(GROUPS, "{\"key\":\"k\"}")), entry(new Route("GET", GROUP + "/events/{position}"), new Sample(GROUPS, null)), entry(new Route("POST", GROUP + "/receive"), new Sample(CONSUME_GROUP, "{}")),
+          entry(new Route("POST", GROUP + "/replay"), new Sample(GROUPS, "{\"key\":\"k\"}")),
+          entry(new Route("GET", GROUP + "/events/{position}"), new Sample(GROUPS, null)),
+          entry(new Route("POST", GROUP + "/receive"), new Sample(CONSUME_GROUP, "{}")),
           entry(new Route("POST", GROUP + "/deliveries/ack"), new Sample(CONSUME_GROUP, TOKENS)),
           entry(new Route("POST", GROUP + "/deliveries/nack"), new Sample(CONSUME_GROUP, TOKENS)),
           entry(new Route("POST", GROUP + "/deliveries/renew"), new Sample(CONSUME_GROUP, TOKENS)),

@@ -1,16 +1,15 @@
 package io.restante.test.backup;
 
-import io.restante.test.group.RestGroup;
-import java.util.stream.Stream;
-import io.restante.test.topic.RestTopic;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.restante.test.group.RestGroup;
 import io.restante.test.harness.TestServer;
 import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.request.Rows;
 import io.restante.test.start.Timers;
+import io.restante.test.topic.RestTopic;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -20,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -62,7 +62,9 @@ class BackupIT {
   private final RestMailbox empty = domain.mailbox();
   private final RestQueue queue = RestQueue.in(domain, Map.of());
 
-  private final RestGroup group = RestGroup.of(RestTopic.in(domain, Map.of()), Map.of("ordering", "STRICT_PER_KEY")); private Connection database;
+  private final RestGroup group =
+      RestGroup.of(RestTopic.in(domain, Map.of()), Map.of("ordering", "STRICT_PER_KEY"));
+  private Connection database;
 
   @BeforeEach
   void connect() throws SQLException {
@@ -81,7 +83,11 @@ class BackupIT {
     ManyRows young = new ManyRows(domain.mailbox(), RestQueue.in(domain, Map.of()));
     young.insertYoung(database);
     skipSequencesOfManyRows();
-    submitAll(domain.mailbox()); RestGroup unfinished = RestGroup.of(group.topic(), Map.of()); consumeMany(); IntStream.range(0, ENVELOPES / BATCH).forEach(batch -> unfinished.receive(Map.of("maxEvents", BATCH)).expect(200));
+    submitAll(domain.mailbox());
+    RestGroup unfinished = RestGroup.of(group.topic(), Map.of());
+    consumeMany();
+    IntStream.range(0, ENVELOPES / BATCH)
+        .forEach(batch -> unfinished.receive(Map.of("maxEvents", BATCH)).expect(200));
     submit(mailbox, 0);
     Map<String, Long> without = pagesOfEach();
 
@@ -113,7 +119,8 @@ class BackupIT {
         queue.name());
   }
 
-  private void finishEverything() throws SQLException { consumeMany();
+  private void finishEverything() throws SQLException {
+    consumeMany();
     new ManyRows(domain.mailbox(), queue).leaveDeleted();
     submitAll(mailbox);
     while (mailbox.count() > 0) {
@@ -144,18 +151,23 @@ class BackupIT {
     pages.put("drain", pagesOf(() -> mailbox.drain(1).expect(200)));
     pages.put("receive", pagesOf(() -> queue.receive().expect(200)));
     pages.put("enqueue, receive and acknowledge", pagesOf(this::handleMessage));
-    pages.put("publish, receive and acknowledge", pagesOf(this::handleEvents)); return pages;
+    pages.put("publish, receive and acknowledge", pagesOf(this::handleEvents));
+    return pages;
   }
 
-private void consumeMany() {
-for (int i = 0; i < ENVELOPES / BATCH; i++) {
-group.publish(Stream.generate(() -> MailboxFixture.unique("e")).limit(BATCH).toArray(String[]::new));
-assertThat(group.consume(BATCH)).hasSize(BATCH); } }
+  private void consumeMany() {
+    for (int i = 0; i < ENVELOPES / BATCH; i++) {
+      group.publish(
+          Stream.generate(() -> MailboxFixture.unique("e")).limit(BATCH).toArray(String[]::new));
+      assertThat(group.consume(BATCH)).hasSize(BATCH);
+    }
+  }
 
-private void handleEvents() {
-group.publishWithKeys(MailboxFixture.unique("e"), MailboxFixture.unique("e"));
-assertThat(group.consume(2)).hasSize(1);
-assertThat(group.consume(2)).hasSize(1); }
+  private void handleEvents() {
+    group.publishWithKeys(MailboxFixture.unique("e"), MailboxFixture.unique("e"));
+    assertThat(group.consume(2)).hasSize(1);
+    assertThat(group.consume(2)).hasSize(1);
+  }
 
   private void handleMessage() {
     queue.enqueue(MailboxFixture.unique("m")).expect(201);

@@ -1,7 +1,6 @@
 package io.restante.test.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.restante.test.group.ModelEvents.Event;
@@ -38,7 +37,6 @@ class GroupModelIT {
 
   private static final int STEPS = Soak.size(250, 3_000);
   private static final Duration LEASE = Duration.ofSeconds(10);
-  
 
   private static final List<String> TYPES = List.of("added", "changed");
   private static final List<String> KEYS = Arrays.asList("a1", "a2", "b1", null);
@@ -62,7 +60,14 @@ class GroupModelIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"2, 100000, CONTINUE, false, 1", "2, 4, PAUSE, false, 2", "1, 100000, CONTINUE, true, 3", "2, 100000, BLOCK, true, 4"}) void groupsBehaveLikeTheModel(int maxAttempts, int maxWindow, String parkedHead, boolean strict, long seed) {
+  @CsvSource({
+    "2, 100000, CONTINUE, false, 1",
+    "2, 4, PAUSE, false, 2",
+    "1, 100000, CONTINUE, true, 3",
+    "2, 100000, BLOCK, true, 4"
+  })
+  void groupsBehaveLikeTheModel(
+      int maxAttempts, int maxWindow, String parkedHead, boolean strict, long seed) {
     Instant start = Instant.now().truncatedTo(ChronoUnit.SECONDS);
     StoppedClock.at(start);
     Run run =
@@ -104,11 +109,18 @@ class GroupModelIT {
     private Pair pair(Settings settings, Filter filter) {
       Map<String, Object> fields =
           Map.of(
-              "filter", filter.fields(),
-              "maxAttempts", settings.maxAttempts(),
-              "maxWindow", settings.maxWindow(),
-              "parkedHead", settings.parkedHead(), "ordering", settings.strict() ? "STRICT_PER_KEY" : "COMPETING",
-              "retryBaseMillis", ModelGroup.RETRY.toMillis());
+              "filter",
+              filter.fields(),
+              "maxAttempts",
+              settings.maxAttempts(),
+              "maxWindow",
+              settings.maxWindow(),
+              "parkedHead",
+              settings.parkedHead(),
+              "ordering",
+              settings.strict() ? "STRICT_PER_KEY" : "COMPETING",
+              "retryBaseMillis",
+              ModelGroup.RETRY.toMillis());
       return new Pair(
           RestGroup.of(realTopic, fields),
           new ModelGroup(topic, settings, filter, now),
@@ -125,13 +137,16 @@ class GroupModelIT {
         case 0, 1 -> publish();
         case 2, 3, 4 -> receive();
         case 5, 6, 7, 8, 9 -> settle();
-        case 10 -> moveClock(); case 11 -> replay(); case 12 -> redriveOrDiscard();
+        case 10 -> moveClock();
+        case 11 -> replay();
+        case 12 -> redriveOrDiscard();
         default -> administer();
       }
       groups.forEach(this::compare);
     }
 
-    private void administer() { assertThat(group.real().check()).as("%s", log).isEmpty();
+    private void administer() {
+      assertThat(group.real().check()).as("%s", log).isEmpty();
       switch (random.nextInt(8)) {
         case 0, 1, 2 -> purge();
         case 3 -> seek();
@@ -225,15 +240,14 @@ class GroupModelIT {
 
     /** Purges up to a position of which the model knows whether a group needs it. */
     private void purge() {
-      boolean force = random.nextInt(3) == 0 ;
+      boolean force = random.nextInt(3) == 0;
       long through = topic.first() - 1 + random.nextInt(5);
       List<ModelGroup> models = groups.stream().map(Pair::model).toList();
       if (models.stream()
           .anyMatch(m -> m.lowestCheckpoint() < through && through <= m.highestCheckpoint())) {
         return;
       }
-      List<Pair> needing =
-          groups.stream().filter(pair -> pair.model().needs(through)).toList();
+      List<Pair> needing = groups.stream().filter(pair -> pair.model().needs(through)).toList();
 
       Reply reply = realTopic.purge(Map.of("through", through, "force", force));
 
@@ -248,13 +262,17 @@ class GroupModelIT {
 
     /** A group that lost events delivers nothing until a seek. */
     private void continueAfterLoss(Pair pair) {
-      assertThat(pair.real().idle().path("why").asText()).isEqualTo("HISTORY_LOST"); requireSame("receive", pair.real().receive(Map.of()), pair.model().isPaused() ? "DISPATCH_PAUSED" : "HISTORY_UNAVAILABLE");
+      assertThat(pair.real().idle().path("why").asText()).isEqualTo("HISTORY_LOST");
+      requireSame(
+          "receive",
+          pair.real().receive(Map.of()),
+          pair.model().isPaused() ? "DISPATCH_PAUSED" : "HISTORY_UNAVAILABLE");
       pair.real().seek("BEGINNING").expect(200);
       restart(pair, topic.first() - 1, pair.model().filter());
     }
 
     private void seek() {
-      
+
       long after = Math.max(0, topic.first() - 3 + random.nextInt(20));
       Reply reply = group.real().seek(Map.of("after", after));
 
@@ -268,7 +286,7 @@ class GroupModelIT {
     /** Changes the filter. The group continues at its checkpoint, which the answer contains. */
     private void changeFilter() {
       Filter filter = any(FILTERS);
-      if (filter.equals(group.model().filter()) ) {
+      if (filter.equals(group.model().filter())) {
         return;
       }
       group.real().pause().expect(200);
@@ -287,14 +305,20 @@ class GroupModelIT {
     }
 
     /** Compares the states of some events, and replays them. */
-private void replay() {
-long from = Math.max(topic.first(), group.model().lowestIssued() + 1 - random.nextInt(12));
-for (long position = from; position <= Math.min(from + 2, topic.last()); position++) {
-log("replay " + position);
-String state = group.model().state(position);
-assertThat(group.real().event(position).text("state")).as("%s", log).isIn(state == null ? List.of("NEW", "FILTERED") : List.of(state));
-Reply reply = group.real().replay(Map.of("positions", List.of(position)));
-assertThat(reply.text(reply.status() == 200 ? "replayed" : "code")).as("%s", log).isEqualTo(group.model().replay(position)); } }
+    private void replay() {
+      long from = Math.max(topic.first(), group.model().lowestIssued() + 1 - random.nextInt(12));
+      for (long position = from; position <= Math.min(from + 2, topic.last()); position++) {
+        log("replay " + position);
+        String state = group.model().state(position);
+        assertThat(group.real().event(position).text("state"))
+            .as("%s", log)
+            .isIn(state == null ? List.of("NEW", "FILTERED") : List.of(state));
+        Reply reply = group.real().replay(Map.of("positions", List.of(position)));
+        assertThat(reply.text(reply.status() == 200 ? "replayed" : "code"))
+            .as("%s", log)
+            .isEqualTo(group.model().replay(position));
+      }
+    }
 
     private void restart(Pair pair, long checkpoint, Filter filter) {
       pair.real().resume().expect(200);
@@ -349,7 +373,8 @@ assertThat(reply.text(reply.status() == 200 ? "replayed" : "code")).as("%s", log
           .isBetween(model.lowestIssued(), model.highestIssued());
       assertThat(
               List.of(
-                  state.path("unfinished").asInt(-1), state.path("deadLetters").asInt(-1),
+                  state.path("unfinished").asInt(-1),
+                  state.path("deadLetters").asInt(-1),
                   state.path("generation").asInt(),
                   state.path("paused").asBoolean(),
                   state.path("lag").path("events").asLong(-1),
@@ -357,12 +382,12 @@ assertThat(reply.text(reply.status() == 200 ? "replayed" : "code")).as("%s", log
           .as("%s %s", pair.real().name(), log)
           .isEqualTo(
               List.of(
-                  model.rows(), model.allDeadLetters(),
+                  model.rows(),
+                  model.allDeadLetters(),
                   model.generation(),
                   model.isPaused(),
                   model.unfinished() + topic.last() - state.path("issued").asLong(),
                   topic.after(checkpoint).mapToLong(Event::bytes).sum()));
-      
     }
 
     private void requireSame(String what, Reply reply, String wanted) {

@@ -56,7 +56,7 @@ record GroupSettingsIT(MailboxFixture domain, RestTopic topic) {
             "domain=\"" + domain.domain() + "\"",
             "topic=\"" + topic.name() + "\"",
             "group=\"" + group.name() + "\"",
-            "filter={}",
+            "filter={}", "ordering=\"COMPETING\"",
             "parkedHead=\"CONTINUE\"",
             "maxWindow=10000",
             "maxDeadLetters=1000",

@@ -1,10 +1,11 @@
 package io.restante.test.group;
 
 import java.util.ArrayList;
-import java.util.stream.Stream;
-import java.util.Map;
-import java.util.List;
 import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
 /** A model of the topic that several {@link ModelGroup}s share. */
 final class ModelEvents {
 
@@ -37,38 +38,39 @@ final class ModelEvents {
     }
   }
 
+  private final List<Event> events = new ArrayList<>();
+  private long first = 1;
 
-    private final List<Event> events = new ArrayList<>();
-    private long first = 1;
+  long first() {
+    return first;
+  }
 
-    long first() {
-      return first;
+  long last() {
+    return events.size();
+  }
+
+  void publish(String type, String key, int bytes) {
+    events.add(new Event(last() + 1, type, key, bytes));
+  }
+
+  void purge(long through) {
+    first = through + 1;
+  }
+
+  /** Returns the events after a position, also those that were removed. */
+  Stream<Event> after(long position) {
+    return events.stream().skip(position);
+  }
+
+  /** Returns {@link ModelGroup#OK}, or the error code of a seek to the place after a position. */
+  String placeAfter(long position) {
+    if (position > last()) {
+      return "VALIDATION_FAILED";
     }
+    return position + 1 < first ? "HISTORY_UNAVAILABLE" : ModelGroup.OK;
+  }
 
-    long last() {
-      return events.size();
-    }
-
-    void publish(String type, String key, int bytes) {
-      events.add(new Event(last() + 1, type, key, bytes));
-    }
-
-    void purge(long through) {
-      first = through + 1;
-    }
-
-    /** Returns the events after a position, also those that were removed. */
-    Stream<Event> after(long position) {
-      return events.stream().skip(position);
-    }
-
-    /** Returns {@link ModelGroup#OK}, or the error code of a seek to the place after a position. */
-    String placeAfter(long position) {
-      if (position > last()) {
-        return "VALIDATION_FAILED";
-      }
-      return position + 1 < first ? "HISTORY_UNAVAILABLE" : ModelGroup.OK;
-    }
-  
-Event at(long position) { return events.get((int) position - 1); }
+  Event at(long position) {
+    return events.get((int) position - 1);
+  }
 }

@@ -1,18 +1,17 @@
 package io.restante.test.group;
 
-import java.util.TreeSet;
-import java.util.HashSet;
-import java.util.Optional;
-import java.util.Set;
-import java.time.Duration;
 import io.restante.test.group.ModelEvents.Event;
 import io.restante.test.group.ModelEvents.Filter;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -26,12 +25,11 @@ import java.util.stream.Stream;
  */
 final class ModelGroup {
 
-  static final String OK = "OK"; static final Duration RETRY = Duration.ofSeconds(1);
+  static final String OK = "OK";
+  static final Duration RETRY = Duration.ofSeconds(1);
 
-  /**
-   * The settings that the test chooses.
-   */
-record Settings(int maxAttempts, int maxWindow, String parkedHead, boolean strict) {}
+  /** The settings that the test chooses. */
+  record Settings(int maxAttempts, int maxWindow, String parkedHead, boolean strict) {}
 
   /** A lease, as its token names it. */
   record Lease(long position, int number, int generation) {}
@@ -62,12 +60,12 @@ record Settings(int maxAttempts, int maxWindow, String parkedHead, boolean stric
   private final Map<Long, Boolean> deadLetters = new TreeMap<>();
 
   /** Unfinished events that were finished before. They do not hold the checkpoint. */
-private final Set<Long> repeated = new HashSet<>();
+  private final Set<Long> repeated = new HashSet<>();
 
-/** Those of them that were replayed, and that the topic must keep. */
-private final TreeSet<Long> replayed = new TreeSet<>();
+  /** Those of them that were replayed, and that the topic must keep. */
+  private final TreeSet<Long> replayed = new TreeSet<>();
 
-private Filter filter;
+  private Filter filter;
   private Instant now;
   private boolean paused;
   private int generation = 1;
@@ -94,31 +92,61 @@ private Filter filter;
     return generation;
   }
 
-  int unfinished() { return unfinished.size(); }
+  int unfinished() {
+    return unfinished.size();
+  }
 
-/** Returns the number of rows. Of the events of a key that were never finished, only one has a row. */
-int rows() { return repeated.size() + (int) neverFinished().map(this::orderKey).distinct().count(); }
+  /**
+   * Returns the number of rows. Of the events of a key that were never finished, only one has a
+   * row.
+   */
+  int rows() {
+    return repeated.size() + (int) neverFinished().map(this::orderKey).distinct().count();
+  }
 
-boolean needs(long through) { return checkpoint < through || replayed.floor(through) != null; }
+  boolean needs(long through) {
+    return checkpoint < through || replayed.floor(through) != null;
+  }
 
-/** Returns the state of an event, or null if the model does not know whether it was examined. */
-String state(long position) {
-Unfinished event = unfinished.get(position);
-if (event != null) { return event.isAvailable(now) ? "READY" : event.state(); }
-if (deadLetters.containsKey(position)) { return "DEAD_LETTERED"; }
-if (position > issued) { return position > highestIssued() ? "NEW" : null; }
-return filter.accepts(topic.at(position)) ? "ACKED" : "FILTERED"; }
+  /** Returns the state of an event, or null if the model does not know whether it was examined. */
+  String state(long position) {
+    Unfinished event = unfinished.get(position);
+    if (event != null) {
+      return event.isAvailable(now) ? "READY" : event.state();
+    }
+    if (deadLetters.containsKey(position)) {
+      return "DEAD_LETTERED";
+    }
+    if (position > issued) {
+      return position > highestIssued() ? "NEW" : null;
+    }
+    return filter.accepts(topic.at(position)) ? "ACKED" : "FILTERED";
+  }
 
-private Stream<Long> neverFinished() { return unfinished.keySet().stream().filter(position -> !repeated.contains(position)); }
+  private Stream<Long> neverFinished() {
+    return unfinished.keySet().stream().filter(position -> !repeated.contains(position));
+  }
 
-private Long oldest() { return neverFinished().findFirst().orElse(null); }
+  private Long oldest() {
+    return neverFinished().findFirst().orElse(null);
+  }
 
-private Object orderKey(long position) { String key = topic.at(position).key(); return settings.strict() && key != null ? key : position; }
+  private Object orderKey(long position) {
+    String key = topic.at(position).key();
+    return settings.strict() && key != null ? key : position;
+  }
 
-/** Returns the first other unfinished event with the same key. */
-private Optional<Long> rival(long position) { return unfinished.keySet().stream().filter(other -> other != position && orderKey(other).equals(orderKey(position))).findFirst(); }
+  /** Returns the first other unfinished event with the same key. */
+  private Optional<Long> rival(long position) {
+    return unfinished.keySet().stream()
+        .filter(other -> other != position && orderKey(other).equals(orderKey(position)))
+        .findFirst();
+  }
 
-private void add(long position) { unfinished.put(position, new Unfinished(rival(position).isPresent() ? "WAITING" : "READY", 0, 0, now)); }
+  private void add(long position) {
+    unfinished.put(
+        position, new Unfinished(rival(position).isPresent() ? "WAITING" : "READY", 0, 0, now));
+  }
 
   long lowestCheckpoint() {
     return checkpoint;
@@ -145,14 +173,17 @@ private void add(long position) { unfinished.put(position, new Unfinished(rival(
     return deadLetters.keySet().stream().filter(position -> !deadLetters.get(position)).toList();
   }
 
-  int allDeadLetters() { return deadLetters.size(); }
+  int allDeadLetters() {
+    return deadLetters.size();
+  }
 
   void pause() {
     paused = true;
   }
 
   String resume() {
-    if (settings.parkedHead().equals("PAUSE") && unfinished.values().stream().anyMatch(event -> event.state().equals("DEAD_LETTERED"))) {
+    if (settings.parkedHead().equals("PAUSE")
+        && unfinished.values().stream().anyMatch(event -> event.state().equals("DEAD_LETTERED"))) {
       return "CONFLICT";
     }
     paused = false;
@@ -164,7 +195,13 @@ private void add(long position) { unfinished.put(position, new Unfinished(rival(
     List<Lease> page = new ArrayList<>();
     int bytes = 0;
     for (long position : candidates()) {
-      if (position > issued && page.size() < most && rival(position).isPresent()) { add(position); issued = position; moveCheckpoint(); continue; } boolean last = isLastAttempt(position);
+      if (position > issued && page.size() < most && rival(position).isPresent()) {
+        add(position);
+        issued = position;
+        moveCheckpoint();
+        continue;
+      }
+      boolean last = isLastAttempt(position);
       bytes += topic.at(position).bytes();
       if (page.size() == most
           || bytes > mostBytes
@@ -193,7 +230,9 @@ private void add(long position) { unfinished.put(position, new Unfinished(rival(
 
   /** Returns true if the event was delivered before and has only one attempt left. */
   private boolean isLastAttempt(long position) {
-    return unfinished.containsKey(position) && attempts(position) > 0 && attempts(position) + 1 >= settings.maxAttempts();
+    return unfinished.containsKey(position)
+        && attempts(position) > 0
+        && attempts(position) + 1 >= settings.maxAttempts();
   }
 
   /** Counts the events that were delivered, from the oldest unfinished one on. */
@@ -270,14 +309,19 @@ private void add(long position) { unfinished.put(position, new Unfinished(rival(
   }
 
   private void finish(long position) {
-    if (unfinished.remove(position) != null) { rival(position).ifPresent(next -> unfinished.put(next, new Unfinished("READY", 0, 0, now))); } repeated.remove(position); replayed.remove(position);
+    if (unfinished.remove(position) != null) {
+      rival(position).ifPresent(next -> unfinished.put(next, new Unfinished("READY", 0, 0, now)));
+    }
+    repeated.remove(position);
+    replayed.remove(position);
     deadLetters.remove(position);
     moveCheckpoint();
   }
 
   private void park(long position) {
     if (!settings.parkedHead().equals("CONTINUE")) {
-      unfinished.computeIfPresent(position, (p, event) -> event.become("DEAD_LETTERED", now)); paused |= settings.parkedHead().equals("PAUSE");
+      unfinished.computeIfPresent(position, (p, event) -> event.become("DEAD_LETTERED", now));
+      paused |= settings.parkedHead().equals("PAUSE");
     } else {
       finish(position);
     }
@@ -285,16 +329,27 @@ private void add(long position) { unfinished.put(position, new Unfinished(rival(
   }
 
   void redrive(long position) {
-deadLetters.put(position, true);
-replayed.remove(position);
-if (unfinished.replace(position, new Unfinished("READY", 0, 0, now)) == null) { repeated.add(position); add(position); } }
+    deadLetters.put(position, true);
+    replayed.remove(position);
+    if (unfinished.replace(position, new Unfinished("READY", 0, 0, now)) == null) {
+      repeated.add(position);
+      add(position);
+    }
+  }
 
-/** Returns the number of replayed events, or an error code. */
-String replay(long position) {
-if (deadLetters.containsKey(position)) { return "CONFLICT"; }
-if (!"ACKED".equals(state(position))) { return "0"; }
-repeated.add(position); replayed.add(position); add(position);
-return "1"; }
+  /** Returns the number of replayed events, or an error code. */
+  String replay(long position) {
+    if (deadLetters.containsKey(position)) {
+      return "CONFLICT";
+    }
+    if (!"ACKED".equals(state(position))) {
+      return "0";
+    }
+    repeated.add(position);
+    replayed.add(position);
+    add(position);
+    return "1";
+  }
 
   void discard(List<Long> positions) {
     positions.forEach(this::finish);
@@ -304,7 +359,11 @@ return "1"; }
   void restart(long position, Filter wanted) {
     filter = wanted;
     generation++;
-    unfinished.clear(); repeated.clear(); replayed.clear(); deadLetters.keySet().removeIf(dead -> dead > position); deadLetters.replaceAll((dead, redriven) -> false);
+    unfinished.clear();
+    repeated.clear();
+    replayed.clear();
+    deadLetters.keySet().removeIf(dead -> dead > position);
+    deadLetters.replaceAll((dead, redriven) -> false);
     checkpoint = position;
     issued = position;
   }

@@ -79,24 +79,44 @@ public final class RestGroup {
   }
 
   /** Publishes events whose keys are the first letters of their ids. */
-public void publishWithKeys(String... eventIds) {
-List<Map<String, Object>> items = Arrays.stream(eventIds).map(id -> topic.item(id, Map.of("key", id.substring(0, 1)))).toList();
-for (int from = 0; from < items.size(); from += 100) {
-assertThat(RestTopic.statuses(topic.publishBatch(items.subList(from, Math.min(items.size(), from + 100))))).containsOnly(201); } }
+  public void publishWithKeys(String... eventIds) {
+    List<Map<String, Object>> items =
+        Arrays.stream(eventIds)
+            .map(id -> topic.item(id, Map.of("key", id.substring(0, 1))))
+            .toList();
+    for (int from = 0; from < items.size(); from += 100) {
+      assertThat(
+              RestTopic.statuses(
+                  topic.publishBatch(items.subList(from, Math.min(items.size(), from + 100)))))
+          .containsOnly(201);
+    }
+  }
 
-/** Delivers finished events again. The fields select them. */
-public Reply replay(Map<String, ?> fields) { return caller.post(path() + "/replay", fields); }
+  /** Delivers finished events again. The fields select them. */
+  public Reply replay(Map<String, ?> fields) {
+    return caller.post(path() + "/replay", fields);
+  }
 
-/** Reads the state of an event in this group. */
-public Reply event(long position) { return caller.get(path() + "/events/" + position); }
+  /** Reads the state of an event in this group. */
+  public Reply event(long position) {
+    return caller.get(path() + "/events/" + position);
+  }
 
-/** Returns why the group delivers nothing, or a missing node. */
-public JsonNode idle() { return get().expect(200).json().path("idle"); }
+  /** Returns why the group delivers nothing, or a missing node. */
+  public JsonNode idle() {
+    return get().expect(200).json().path("idle");
+  }
 
-/** Returns the groups of the topic whose counters do not match their rows. */
-public JsonNode check() { return caller.post("/admin/check", Map.of("domain", topic.domain(), "groupPattern", topic.name())).expect(200).json().required("inconsistent"); }
+  /** Returns the groups of the topic whose counters do not match their rows. */
+  public JsonNode check() {
+    return caller
+        .post("/admin/check", Map.of("domain", topic.domain(), "groupPattern", topic.name()))
+        .expect(200)
+        .json()
+        .required("inconsistent");
+  }
 
-/** Creates or changes the group. */
+  /** Creates or changes the group. */
   public Reply put(Map<String, ?> settings) {
     return caller.put(path(), settings);
   }

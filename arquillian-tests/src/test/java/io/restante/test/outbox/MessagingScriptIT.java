@@ -38,7 +38,8 @@ class MessagingScriptIT {
         "restante.dlq.ack",
         "restante.dlq.webhook",
         "restante.dlq.inbox",
-        "restante.dlq.queue", "restante.dlq.group"
+        "restante.dlq.queue",
+        "restante.dlq.group"
       })
   void queueIsDurableAndHasItsAddress(String name) {
     BrokerQueue queue = new BrokerQueue(name);

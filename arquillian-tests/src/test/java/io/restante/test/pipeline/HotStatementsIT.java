@@ -67,7 +67,8 @@ class HotStatementsIT {
           "ORDER BY due_at, first_sequence LIMIT",
           "DELETE m FROM JSON_TABLE",
           "DELETE FROM queue_receipt",
-          "DELETE FROM topic_body", "p.received_at <=",
+          "DELETE FROM topic_body",
+          "p.received_at <=",
           "DELETE FROM topic_event");
 
   /**
@@ -370,10 +371,12 @@ class HotStatementsIT {
   }
 
   private static void useGroup() {
-RestGroup ordered = RestGroup.of(topic, Map.of("start", "END", "ordering", "STRICT_PER_KEY"));
-ordered.publishWithKeys("a1", "a2", "b1"); ordered.consume(10); ordered.consume(10);
-ordered.replay(Map.of("key", "a")).expect(200); ordered.consume(10);
-
+    RestGroup ordered = RestGroup.of(topic, Map.of("start", "END", "ordering", "STRICT_PER_KEY"));
+    ordered.publishWithKeys("a1", "a2", "b1");
+    ordered.consume(10);
+    ordered.consume(10);
+    ordered.replay(Map.of("key", "a")).expect(200);
+    ordered.consume(10);
 
     RestGroup group = RestGroup.of(topic, Map.of("start", Map.of("after", 100), "maxAttempts", 1));
     List<RestGroup.Delivery> leased = group.lease(10);

@@ -41,7 +41,8 @@ final class StoredRows {
     fillMailbox(mailbox, sender);
     fillQueue(queue);
     RestTopic topic = RestTopic.in(fixture, Map.of());
-    RestGroup group = RestGroup.of(topic, Map.of("maxAttempts", 1, "ordering", "STRICT_PER_KEY")); group.publishWithKeys("e1", "e2");
+    RestGroup group = RestGroup.of(topic, Map.of("maxAttempts", 1, "ordering", "STRICT_PER_KEY"));
+    group.publishWithKeys("e1", "e2");
     group.settle("nack", group.lease(1).get(0)).expect(200);
     group.receive(Map.of("requestId", "r1")).expect(200);
     topicId = Rows.count("SELECT id FROM topic WHERE domain_id = ?", domainId);

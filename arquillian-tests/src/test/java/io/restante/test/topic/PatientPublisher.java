@@ -1,7 +1,5 @@
 package io.restante.test.topic;
 
-import java.util.function.Predicate;
-import java.util.concurrent.Callable;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -13,7 +11,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
@@ -39,9 +39,7 @@ record PatientPublisher(RestTopic topic, int number) {
     while (condition.getAsBoolean()) {
       int first = published.size();
       int events = 1 + random.nextInt(4);
-      JsonNode answer =
-          repeat(() -> publish(first, events))
-              .json();
+      JsonNode answer = repeat(() -> publish(first, events)).json();
       (events == 1 ? List.of(answer) : answer.path("items"))
           .forEach(event -> published.add(Published.of(event)));
     }
@@ -49,13 +47,22 @@ record PatientPublisher(RestTopic topic, int number) {
   }
 
   /** Repeats a request until all of it has succeeded. */
-static Reply repeat(Callable<Reply> request) { return repeat(request, PatientPublisher::isPublished); }
+  static Reply repeat(Callable<Reply> request) {
+    return repeat(request, PatientPublisher::isPublished);
+  }
 
-/** Repeats a request until it has an answer that meets the condition. */
-static Reply repeat(Callable<Reply> request, Predicate<Reply> condition) {
-return await().pollInSameThread().pollDelay(Duration.ZERO).pollInterval(PAUSE).atMost(PATIENCE).ignoreExceptionsInstanceOf(UncheckedIOException.class).until(request, condition); }
+  /** Repeats a request until it has an answer that meets the condition. */
+  static Reply repeat(Callable<Reply> request, Predicate<Reply> condition) {
+    return await()
+        .pollInSameThread()
+        .pollDelay(Duration.ZERO)
+        .pollInterval(PAUSE)
+        .atMost(PATIENCE)
+        .ignoreExceptionsInstanceOf(UncheckedIOException.class)
+        .until(request, condition);
+  }
 
-private Reply publish(int first, int events) {
+  private Reply publish(int first, int events) {
     Map<String, String> key = Map.of("key", "k" + number);
     return events == 1
         ? topic.publish(id(first), key)

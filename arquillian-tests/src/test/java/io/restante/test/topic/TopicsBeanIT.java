@@ -1,23 +1,22 @@
 package io.restante.test.topic;
 
-import io.restante.topic.GroupAddress;
-import java.time.Duration;
-import io.restante.queue.ReceiveRequest;
-import io.restante.queue.DeliverySettlement;
-import io.restante.queue.Settlement;
-import io.restante.test.group.RestGroup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.restante.access.Caller;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
+import io.restante.queue.DeliverySettlement;
+import io.restante.queue.ReceiveRequest;
+import io.restante.queue.Settlement;
+import io.restante.test.group.RestGroup;
 import io.restante.test.harness.InsideServer;
 import io.restante.test.harness.Together;
 import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.shop.Bookings;
 import io.restante.topic.EventDetails;
 import io.restante.topic.EventQuery;
+import io.restante.topic.GroupAddress;
 import io.restante.topic.OutgoingEvent;
 import io.restante.topic.PublishReceipt;
 import io.restante.topic.PublishedEvent;
@@ -31,6 +30,7 @@ import jakarta.transaction.Status;
 import jakarta.transaction.UserTransaction;
 import java.io.IOException;
 import java.io.InputStream;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -76,14 +76,16 @@ class TopicsBeanIT {
   static WebArchive deployment() {
     MailboxFixture domain = MailboxFixture.newDomain();
     for (int i = 0; i < TOPICS; i++) {
-      RestTopic.named(domain, "topic" + i).put(Map.of()).expect(201); RestGroup.named(RestTopic.named(domain, "topic" + i), "billing").put(Map.of()).expect(201);
+      RestTopic.named(domain, "topic" + i).put(Map.of()).expect(201);
+      RestGroup.named(RestTopic.named(domain, "topic" + i), "billing").put(Map.of()).expect(201);
     }
     String properties =
         String.join(
             "\n",
             "domain=" + domain.domain(),
             "producer=" + domain.principal(domain.grant("topic:publish", "topics/*")).id(),
-            "consumer=" + domain.principal(domain.grant("group:consume", "topics/*")).id(), "reader=" + domain.principal(domain.grant("topic:read", "topics/*")).id());
+            "consumer=" + domain.principal(domain.grant("group:consume", "topics/*")).id(),
+            "reader=" + domain.principal(domain.grant("topic:read", "topics/*")).id());
     return InsideServer.archive(TopicsBeanIT.class, Bookings.class, Together.class)
         .addAsResource(new StringAsset(properties), RESOURCE);
   }
@@ -255,25 +257,39 @@ class TopicsBeanIT {
         .isInstanceOf(EJBTransactionRequiredException.class);
   }
 
-  @Test void acknowledgementCommitsWithItsEffectAndOnlyOnce() throws Exception {
-Caller consumer = new Caller(fixture.getProperty("consumer"));
-GroupAddress group = new GroupAddress(topic, "billing");
-ReceiveRequest request = new ReceiveRequest(null, 1, 1_000, Duration.ofMinutes(1));
-publish("e1");
-DeliverySettlement delivery = new DeliverySettlement(topics.receive(consumer, group, request).get(0).token(), null, null);
-Runnable process = () -> { bookings.book(booking); topics.settle(consumer, group, Settlement.ACK, delivery); };
+  @Test
+  void acknowledgementCommitsWithItsEffectAndOnlyOnce() throws Exception {
+    Caller consumer = new Caller(fixture.getProperty("consumer"));
+    GroupAddress group = new GroupAddress(topic, "billing");
+    ReceiveRequest request = new ReceiveRequest(null, 1, 1_000, Duration.ofMinutes(1));
+    publish("e1");
+    DeliverySettlement delivery =
+        new DeliverySettlement(topics.receive(consumer, group, request).get(0).token(), null, null);
+    Runnable process =
+        () -> {
+          bookings.book(booking);
+          topics.settle(consumer, group, Settlement.ACK, delivery);
+        };
 
-transaction.begin(); process.run(); transaction.rollback();
-transaction.begin(); process.run(); transaction.commit();
+    transaction.begin();
+    process.run();
+    transaction.rollback();
+    transaction.begin();
+    process.run();
+    transaction.commit();
 
-assertThat(bookings.count(booking)).isEqualTo(1);
-assertRefused(ErrorCode.NOT_FOUND, () -> topics.receive(consumer, new GroupAddress(topic, "none"), request));
-assertRefused(ErrorCode.FORBIDDEN, () -> topics.receive(reader(), group, request));
-transaction.begin();
-assertRefused(ErrorCode.STALE_LEASE, () -> topics.settle(consumer, group, Settlement.ACK, delivery));
-assertThat(transaction.getStatus()).isEqualTo(Status.STATUS_MARKED_ROLLBACK); }
+    assertThat(bookings.count(booking)).isEqualTo(1);
+    assertRefused(
+        ErrorCode.NOT_FOUND,
+        () -> topics.receive(consumer, new GroupAddress(topic, "none"), request));
+    assertRefused(ErrorCode.FORBIDDEN, () -> topics.receive(reader(), group, request));
+    transaction.begin();
+    assertRefused(
+        ErrorCode.STALE_LEASE, () -> topics.settle(consumer, group, Settlement.ACK, delivery));
+    assertThat(transaction.getStatus()).isEqualTo(Status.STATUS_MARKED_ROLLBACK);
+  }
 
-@Test
+  @Test
   void callersWithoutTheGrantAreRefused() throws Exception {
     List<OutgoingEvent> events = List.of(event("e1", "1"));
     assertRefused(ErrorCode.FORBIDDEN, () -> topics.publish(reader(), events));

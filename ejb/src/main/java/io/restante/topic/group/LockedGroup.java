@@ -12,7 +12,6 @@ import io.restante.topic.ParkedEvent;
 import io.restante.topic.group.store.DeadEvent;
 import io.restante.topic.group.store.GroupProgress;
 import io.restante.topic.group.store.GroupProgress.Pause;
-import io.restante.topic.group.store.JpaUnfinishedStore;
 import io.restante.topic.group.store.StoredGroup;
 import io.restante.topic.group.store.UnfinishedEvent;
 import io.restante.topic.group.store.Window;
@@ -329,31 +328,45 @@ public final class LockedGroup {
    */
   void advance(Runnable store) {
     List<UnfinishedEvent> finished = events.takeFinished();
-    if (stored.hasLostEvents()) { return; }
-UnfinishedEvent first = events.find(window.replayFrom());
-// A redriven event is a dead letter, and outlives a purge as such.
-if (includes(finished, window.replayFrom()) || (first != null && first.redrives() > 0)) { window = window.withReplayFrom(beans.unfinished().replayed(id(), window.replayFrom()).map(UnfinishedEvent::position).orElse(0L)); }
+    if (stored.hasLostEvents()) {
+      return;
+    }
+    UnfinishedEvent first = events.find(window.replayFrom());
+    // A redriven event is a dead letter, and outlives a purge as such.
+    if (includes(finished, window.replayFrom()) || (first != null && first.redrives() > 0)) {
+      window =
+          window.withReplayFrom(
+              beans
+                  .unfinished()
+                  .replayed(id(), window.replayFrom())
+                  .map(UnfinishedEvent::position)
+                  .orElse(0L));
+    }
     boolean wasFull = !hasRoom();
     if (settings.isStrict() && !finished.isEmpty()) {
       order.advance(finished);
       store.run();
     }
-    
+
     if (includes(finished, window.checkpoint() + 1)) {
       window =
-          beans.unfinished().oldest(id(), window.checkpoint())
+          beans
+              .unfinished()
+              .oldest(id(), window.checkpoint())
               .map(oldest -> window.beginAt(oldest.position(), oldest.number()))
               .orElseGet(window::finishAll);
     }
-    
+
     if (wasFull && hasRoom()) {
       notifyConsumers();
     }
   }
 
-  private static boolean includes(List<UnfinishedEvent> events, long position) { return events.stream().anyMatch(event -> event.position() == position); }
+  private static boolean includes(List<UnfinishedEvent> events, long position) {
+    return events.stream().anyMatch(event -> event.position() == position);
+  }
 
-private UnfinishedEvent row(StoredEvent event, long number) {
+  private UnfinishedEvent row(StoredEvent event, long number) {
     return UnfinishedEvent.create(
         new UnfinishedEvent.Key(id(), event.position()), order.keyOf(event), number, now);
   }

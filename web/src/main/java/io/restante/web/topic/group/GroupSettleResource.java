@@ -1,7 +1,5 @@
 package io.restante.web.topic.group;
 
-import org.eclipse.microprofile.openapi.annotations.extensions.Extension;
-import io.restante.web.error.OpenApiRefusals;
 import io.restante.error.ValidationFailedException;
 import io.restante.idempotency.Answer;
 import io.restante.idempotency.Replay;
@@ -9,6 +7,7 @@ import io.restante.queue.DeliverySettlement;
 import io.restante.queue.Settlement;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.group.GroupService;
+import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Idempotency;
 import io.restante.web.idempotency.Responses;
 import io.restante.web.queue.Acknowledgements;
@@ -31,6 +30,7 @@ import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.extensions.Extension;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
