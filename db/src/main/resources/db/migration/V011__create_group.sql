@@ -40,6 +40,7 @@ CREATE TABLE IF NOT EXISTS topic_group (
 -- unfinished: the number of rows in topic_delivery.
 -- delivered: how many events above the checkpoint were ever leased. oldest_number: its value when the first unfinished
 -- event above the checkpoint was leased; 0 if there is none.
+-- occupied: the number of rows in topic_delivery that count towards the window.
 -- replay_from: the first position that is being replayed; 0 if there is none.
 -- received_at: the time of the last receive. Receives without events store it at most every ten seconds.
 -- first_due: no row in topic_delivery is due earlier. A search begins there.
@@ -55,6 +56,7 @@ CREATE TABLE IF NOT EXISTS topic_progress (
   delivered          BIGINT      NOT NULL,
   oldest_number      BIGINT      NOT NULL,
   replay_from        BIGINT      NOT NULL,
+  occupied           BIGINT      NOT NULL,
   next_fence         BIGINT      NOT NULL,
   first_due          DATETIME(3) NOT NULL,
   dead_letters       BIGINT      NOT NULL,

@@ -39,6 +39,7 @@ final class EventCache {
 
   private final JpaEventStore store;
   private final EventEncryption encryption;
+  private final Map<StoredEvent, Boolean> stillStored = new HashMap<>();
   private final Deque<EventRun> runs = new ArrayDeque<>();
   private final Map<EventId, Decision<PublishedEvent>> contents = new HashMap<>();
 
@@ -94,6 +95,15 @@ final class EventCache {
   /** Returns the rows in the topic of unfinished events, by position. */
   Map<Long, StoredEvent> stored(long topicId, List<UnfinishedEvent> events) {
     return store.at(topicId, events.stream().map(UnfinishedEvent::position).toList());
+  }
+
+  /** Returns true if the topic has an event that was read before this transaction. */
+  boolean isStored(StoredEvent event) {
+    return stillStored.computeIfAbsent(
+        event,
+        read ->
+            store.at(read.topicId(), List.of(read.position())).values().stream()
+                .anyMatch(read::isSameAs));
   }
 
   /** Reserves memory for contents. Returns false if the transaction has too little left. */

@@ -6,40 +6,49 @@ import io.restante.topic.group.store.GroupProgress;
 import io.restante.topic.store.StoredEvent;
 
 /**
- * Events that the filter of a group excludes. They were examined without a lock, for many groups at
+ * Consecutive events that a filter excludes. They were examined without a lock, for many groups at
  * once.
  *
- * @param generation the generation of the group that has this filter
+ * <p>Such a read can see events that a crash of the database takes back (ADR 10). Other events then
+ * get their positions. So each use first checks that the last event is still stored.
+ *
  * @param after the position before the first event
- * @param through the position of the last event
+ * @param last the last event, or null if there is none
  */
-public record Excluded(long generation, EventFilter filter, long after, long through) {
+public record Excluded(EventFilter filter, long after, StoredEvent last) {
 
   /** Returns an empty range after the last event that a group has examined. */
   public static Excluded none(GroupProgress progress, EventFilter filter) {
-    long issued = progress.window().issued();
-    return new Excluded(progress.generation(), filter, issued, issued);
+    return new Excluded(filter, progress.window().issued(), null);
+  }
+
+  public long through() {
+    return last == null ? after : last.position();
   }
 
   /**
-   * Extends the range up to the next event that the filter selects. Events that begin after a gap
-   * extend nothing.
+   * Extends the range up to the next event that the filter selects, if the run overlaps its end.
    */
-  public Excluded extend(EventRun next) {
-    if (next.first() > through + 1) {
+  public Excluded extend(EventRun run) {
+    if (run.first() > through() || covers(run)) {
       return this;
     }
-    long end =
-        next.events().stream()
-            .filter(event -> event.position() > through && event.matches(filter))
-            .mapToLong(StoredEvent::position)
-            .findFirst()
-            .orElse(next.end());
-    return new Excluded(generation, filter, after, Math.max(through, end - 1));
+    if (last != null && run.events().stream().noneMatch(last::isSameAs)) {
+      return new Excluded(filter, after, null);
+    }
+    return new Excluded(
+        filter,
+        after,
+        run.events().stream()
+            .filter(event -> event.position() > through())
+            .takeWhile(event -> !event.matches(filter))
+            .reduce((earlier, later) -> later)
+            .orElse(last));
   }
 
-  /** Returns true if the range reaches the end of these events. */
-  public boolean covers(EventRun events) {
-    return through >= events.end() - 1;
+  /** Returns true if no event of the run comes after this range. */
+  public boolean covers(EventRun run) {
+    return run.events().isEmpty()
+        || run.events().get(run.events().size() - 1).position() <= through();
   }
 }

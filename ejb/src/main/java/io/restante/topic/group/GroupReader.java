@@ -56,13 +56,13 @@ public class GroupReader {
   }
 
   /**
-   * Returns the events after a position. Reads the end of the topic first, so it misses none (ADR
+   * Returns the events from a position on. Reads the end of the topic first, so it misses none (ADR
    * 2).
    */
-  public EventRun eventsAfter(long topicId, long position, int limit) {
-    long end = topics.counters(topicId).map(TopicCounters::nextPosition).orElse(position + 1);
+  public EventRun eventsFrom(long topicId, long position, int limit) {
+    long end = topics.counters(topicId).map(TopicCounters::nextPosition).orElse(position);
     return EventRun.read(
-        events, new JpaEventStore.Range(topicId, position + 1, end, null, null), limit);
+        events, new JpaEventStore.Range(topicId, position, end, null, null), limit);
   }
 
   /** Deletes up to {@code limit} old receipts. Returns how many. */

@@ -158,19 +158,6 @@ public final class LockedGroup {
     window = window.examine(position);
   }
 
-  /** Moves past events that the filter excludes. Returns false if the group must not move. */
-  public boolean skip(Excluded excluded) {
-    boolean valid =
-        excluded.generation() == stored.progress().generation()
-            && excluded.after() <= window.issued()
-            && !isPaused()
-            && !stored.hasLostEvents();
-    if (valid) {
-      examine(excluded.through());
-    }
-    return valid;
-  }
-
   /** Gives a row to an event that the group gets for the first time. */
   UnfinishedEvent take(StoredEvent event) {
     window = window.add(event.position());
@@ -196,7 +183,11 @@ public final class LockedGroup {
       }
       case NACK -> fail(event, how.reason());
       case RENEW -> {
-        change(event.renew(now.plus(settings.requireLease(how.lease()))));
+        Instant until = now.plus(settings.requireLease(how.lease()));
+        change(event.renew(until));
+        if (until.isBefore(event.dueAt())) {
+          notifyConsumers();
+        }
         yield MessageState.LEASED;
       }
       case RELEASE -> {
@@ -342,7 +333,7 @@ public final class LockedGroup {
                   .map(UnfinishedEvent::position)
                   .orElse(0L));
     }
-    boolean wasFull = !hasRoom();
+    boolean wasFull = !hasRoom() || window.occupied() + finished.size() >= settings.maxWindow();
     if (settings.isStrict() && !finished.isEmpty()) {
       order.advance(finished);
       store.run();
@@ -392,6 +383,7 @@ public final class LockedGroup {
   private void remove(UnfinishedEvent event) {
     events.remove(event.position());
     unfinished--;
+    window = window.remove(event);
     modified = true;
   }
 

@@ -130,6 +130,19 @@ public final class LockedGroups implements Participant {
     }
   }
 
+  /** Moves a group past excluded events, unless it has changed since they were examined. */
+  void skip(LockedGroup group, Excluded excluded) {
+    if (excluded.last() != null
+        && excluded.last().topicId() == group.topicId()
+        && excluded.filter().equals(group.settings().filter())
+        && excluded.after() <= group.window().issued()
+        && !group.isPaused()
+        && !group.stored().hasLostEvents()
+        && cache.isStored(excluded.last())) {
+      group.examine(excluded.through());
+    }
+  }
+
   /** Returns when the next event of a group can be leased again that cannot be leased now. */
   Optional<Instant> nextDue(LockedGroup group) {
     if (group.progress().unfinished() == 0) {

@@ -80,7 +80,7 @@ record ReceiveEventsCommand(
     }
     locked.beginReceive();
     if (excluded != null) {
-      locked.skip(excluded);
+      groups.skip(locked, excluded);
     }
     EventReceive.Page page = new EventReceive(groups, locked, principalId, request).run();
     if (!page.leased().isEmpty()) {

@@ -103,7 +103,7 @@ class SelectedArrivals {
     private long notifySelected() {
       List<Wait> present = List.copyOf(waits);
       long after = present.stream().mapToLong(wait -> wait.excluded.through()).min().orElseThrow();
-      EventRun events = reader.eventsAfter(topicId, after, EVENTS);
+      EventRun events = reader.eventsFrom(topicId, after, EVENTS);
       for (Wait wait : present) {
         Excluded excluded = wait.excluded.extend(events);
         wait.excluded = excluded;

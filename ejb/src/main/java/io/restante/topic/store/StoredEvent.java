@@ -54,6 +54,11 @@ public record StoredEvent(
     return totals.position();
   }
 
+  /** Returns true if both were stored by the same publish. */
+  public boolean isSameAs(StoredEvent other) {
+    return topicId == other.topicId && eventId.equals(other.eventId) && totals.equals(other.totals);
+  }
+
   public boolean matches(EventFilter filter) {
     return filter.matches(type, key);
   }

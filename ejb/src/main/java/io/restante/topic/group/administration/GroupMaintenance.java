@@ -1,12 +1,13 @@
 package io.restante.topic.group.administration;
 
+import io.restante.command.Command;
 import io.restante.command.CommandBus;
 import io.restante.database.BoundedSweep;
 import io.restante.idempotency.Answer;
 import io.restante.topic.group.Excluded;
 import io.restante.topic.group.GroupChange;
 import io.restante.topic.group.GroupReader;
-import io.restante.topic.group.LockedGroup;
+import io.restante.topic.group.SkipEventsCommand;
 import io.restante.topic.group.store.EventRun;
 import io.restante.topic.group.store.GroupEntry;
 import io.restante.topic.group.store.StoredGroup;
@@ -17,7 +18,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jboss.logging.Logger;
 
@@ -47,7 +47,10 @@ class GroupMaintenance {
   /** Parks events whose last lease has expired. */
   void parkExhausted() {
     for (GroupEntry group : reader.entries(reader.withExhausted())) {
-      BoundedSweep.run(limit -> change(group, locked -> locked.expire(limit), 0).join(), BATCHES);
+      BoundedSweep.run(
+          limit ->
+              run(new GroupChange<>(group, List.of(), locked -> locked.expire(limit)), 0).join(),
+          BATCHES);
     }
   }
 
@@ -72,16 +75,16 @@ class GroupMaintenance {
                 group ->
                     new Examined(group.progress().topicId(), group.progress().window().issued())))
         .forEach((place, together) -> excluded.putAll(examine(place, together)));
-    excluded.values().removeIf(events -> events.through() == events.after());
+    excluded.values().removeIf(events -> events.last() == null);
     reader.entries(excluded.keySet()).stream()
-        .map(group -> change(group, locked -> locked.skip(excluded.get(group.id())), false))
+        .map(group -> run(new SkipEventsCommand(group, excluded.get(group.id())), 0L))
         .toList()
         .forEach(CompletableFuture::join);
   }
 
   /**
-   * Reads the events once for groups at the same place. Begins with one event, because most idle
-   * groups are directly before an event that they select.
+   * Reads the events once for groups at the same place. Begins with one new event, because most
+   * idle groups are directly before an event that they select.
    */
   private Map<Long, Excluded> examine(Examined place, List<StoredGroup> groups) {
     Map<Long, Excluded> excluded = new HashMap<>();
@@ -92,9 +95,10 @@ class GroupMaintenance {
                 Excluded.none(group.progress(), group.group().settings().filter())));
     long position = place.position();
     for (int read = 0; read < READS; read++) {
-      EventRun run = reader.eventsAfter(place.topicId(), position, read == 0 ? 1 : EVENTS);
+      int limit = read == 0 ? 2 : EVENTS;
+      EventRun run = reader.eventsFrom(place.topicId(), position, limit);
       excluded.replaceAll((id, events) -> events.extend(run));
-      if (run.events().isEmpty()
+      if (run.events().size() < limit
           || excluded.values().stream().noneMatch(events -> events.covers(run))) {
         break;
       }
@@ -103,14 +107,13 @@ class GroupMaintenance {
     return excluded;
   }
 
-  private <T> CompletableFuture<T> change(
-      GroupEntry group, Function<LockedGroup, T> change, T ifFailed) {
-    return CompletableFuture.completedFuture(new GroupChange<>(group, List.of(), change))
+  private <T> CompletableFuture<T> run(Command<T> command, T ifFailed) {
+    return CompletableFuture.completedFuture(command)
         .thenCompose(commands::run)
         .thenApply(Answer::outcome)
         .exceptionally(
             failure -> {
-              LOG.debugf("The next run changes %s: %s", group.address(), failure.getMessage());
+              LOG.debugf("The next run changes %s: %s", command.resources(), failure.getMessage());
               return ifFailed;
             });
   }

@@ -54,6 +54,7 @@ class JpaGroupCountStore implements CountedResources<GroupTotals> {
             %s + 1 >= (SELECT c.first_position FROM topic_counter c WHERE c.topic_id = p.topic_id) AND (
               COALESCE((SELECT MIN(x.position) FROM topic_delivery x
                 WHERE x.group_id = p.group_id AND x.number > 0), p.issued + 1) <> p.checkpoint + 1
+              OR (SELECT COUNT(*) FROM topic_delivery x WHERE x.group_id = p.group_id AND x.number > 0) <> p.occupied
               OR (SELECT COUNT(x.event_key) FROM topic_delivery x WHERE x.group_id = p.group_id)
                 <> (SELECT COALESCE(SUM(b.waiting + 1), 0) FROM topic_busy_key b WHERE b.group_id = p.group_id)
               OR EXISTS (SELECT 1 FROM topic_delivery x LEFT JOIN topic_busy_key b

@@ -43,6 +43,7 @@ public record GroupProgress(
           "delivered",
           "oldest_number",
           "replay_from",
+          "occupied",
           "unfinished",
           "next_fence",
           "first_due",
@@ -69,7 +70,8 @@ public record GroupProgress(
         topicId,
         generation,
         pause == null ? null : Pause.valueOf(pause),
-        new Window(row.number(), row.number(), row.number(), row.number(), row.number()),
+        new Window(
+            row.number(), row.number(), row.number(), row.number(), row.number(), row.number()),
         row.number(),
         row.number(),
         row.instant(),
@@ -126,7 +128,7 @@ public record GroupProgress(
         topicId,
         generation + 1,
         paused ? Pause.ADMINISTRATOR : null,
-        new Window(newCheckpoint, newCheckpoint, window.delivered(), 0, 0),
+        new Window(newCheckpoint, newCheckpoint, window.delivered(), 0, 0, 0),
         0,
         nextFence,
         now,
@@ -150,6 +152,6 @@ public record GroupProgress(
         .write(window.oldestNumber())
         .write(nextFence);
     JsonList.write(json, firstDue).write(deadLetters).write(arrivals).write(window.replayFrom());
-    JsonList.write(json, receivedAt).writeEnd();
+    JsonList.write(json, receivedAt).write(window.occupied()).writeEnd();
   }
 }

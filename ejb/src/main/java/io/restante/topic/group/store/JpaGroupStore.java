@@ -58,8 +58,8 @@ public class JpaGroupStore {
       new Sql(
           "INSERT INTO topic_progress (group_id, topic_id, generation, checkpoint, issued,"
               + " unfinished, delivered, oldest_number, next_fence, first_due, dead_letters,"
-              + " arrivals, replay_from, received_at)"
-              + " VALUES (?, ?, 1, ?, ?, 0, 0, 0, 1, ?, 0, 0, 0, ?)");
+              + " arrivals, replay_from, occupied, received_at)"
+              + " VALUES (?, ?, 1, ?, ?, 0, 0, 0, 1, ?, 0, 0, 0, 0, ?)");
 
   private static final Sql SAVE =
       new Sql(
@@ -78,13 +78,14 @@ public class JpaGroupStore {
             dead_letters BIGINT PATH '$[10]',
             arrivals BIGINT PATH '$[11]',
             replay_from BIGINT PATH '$[12]',
-            received_at DATETIME(3) PATH '$[13]')) k
+            received_at DATETIME(3) PATH '$[13]',
+            occupied BIGINT PATH '$[14]')) k
             STRAIGHT_JOIN topic_progress p FORCE INDEX (PRIMARY) ON p.group_id = k.group_id
             SET p.generation = k.generation, p.pause = k.pause, p.checkpoint = k.checkpoint,
               p.issued = k.issued, p.unfinished = k.unfinished, p.delivered = k.delivered,
               p.oldest_number = k.oldest_number, p.next_fence = k.next_fence,
               p.first_due = k.first_due, p.dead_letters = k.dead_letters, p.arrivals = k.arrivals,
-              p.replay_from = k.replay_from, p.received_at = k.received_at
+              p.replay_from = k.replay_from, p.received_at = k.received_at, p.occupied = k.occupied
           """);
 
   /** {@link Window#needsAfter} of a progress {@code p}. */

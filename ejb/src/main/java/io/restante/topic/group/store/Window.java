@@ -10,13 +10,22 @@ package io.restante.topic.group.store;
  *     has this value as its number
  * @param oldestNumber the number of the event after the checkpoint, or 0 if it was not examined
  * @param replayFrom the first position that is being replayed, or 0
+ * @param occupied how many unfinished events have a number
  */
 public record Window(
-    long checkpoint, long issued, long delivered, long oldestNumber, long replayFrom) {
+    long checkpoint,
+    long issued,
+    long delivered,
+    long oldestNumber,
+    long replayFrom,
+    long occupied) {
 
-  /** Returns how many new events fit into a window of this size. */
+  /**
+   * Returns how many new events fit into a window of this size. With strict order, the oldest event
+   * can have a high number, because it has waited for its key.
+   */
   public long room(int size) {
-    return oldestNumber == 0 ? size : size - (delivered - oldestNumber + 1);
+    return oldestNumber == 0 ? size : size - Math.max(occupied, delivered - oldestNumber + 1);
   }
 
   /** Returns the position after which the topic must keep its events. */
@@ -33,19 +42,33 @@ public record Window(
             position,
             delivered,
             oldestNumber,
-            replayFrom);
+            replayFrom,
+            occupied);
   }
 
   /** Adds an unfinished event. */
   public Window add(long position) {
     Window added =
-        new Window(checkpoint, Math.max(issued, position), delivered + 1, oldestNumber, replayFrom);
+        new Window(
+            checkpoint,
+            Math.max(issued, position),
+            delivered + 1,
+            oldestNumber,
+            replayFrom,
+            occupied + 1);
     return oldestNumber == 0 ? added.beginAt(position, added.delivered) : added;
+  }
+
+  /** Removes a finished event. The checkpoint moves later. */
+  public Window remove(UnfinishedEvent event) {
+    return event.number() == 0
+        ? this
+        : new Window(checkpoint, issued, delivered, oldestNumber, replayFrom, occupied - 1);
   }
 
   /** Moves the checkpoint to the position before the oldest unfinished event. */
   public Window beginAt(long position, long number) {
-    return new Window(position - 1, issued, delivered, number, replayFrom);
+    return new Window(position - 1, issued, delivered, number, replayFrom, occupied);
   }
 
   /** Moves the checkpoint to the last examined event. */
@@ -54,6 +77,6 @@ public record Window(
   }
 
   public Window withReplayFrom(long position) {
-    return new Window(checkpoint, issued, delivered, oldestNumber, position);
+    return new Window(checkpoint, issued, delivered, oldestNumber, position, occupied);
   }
 }

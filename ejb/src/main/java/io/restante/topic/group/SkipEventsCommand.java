@@ -1,0 +1,36 @@
+package io.restante.topic.group;
+
+import io.restante.command.Command;
+import io.restante.command.UnitOfWork;
+import io.restante.resource.ResourceId;
+import io.restante.topic.group.store.GroupEntry;
+import java.util.Collection;
+import java.util.List;
+
+/**
+ * A command that moves an idle group past events that its filter excludes. Returns the last
+ * examined position.
+ */
+public record SkipEventsCommand(GroupEntry group, Excluded excluded) implements Command<Long> {
+
+  @Override
+  public Collection<ResourceId> resources() {
+    return List.of(group.resource());
+  }
+
+  @Override
+  public void announce(UnitOfWork work) {}
+
+  @Override
+  public Long execute(UnitOfWork work) {
+    LockedGroups groups = LockedGroups.of(work);
+    LockedGroup locked = groups.group(group);
+    groups.skip(locked, excluded);
+    return locked.window().issued();
+  }
+
+  @Override
+  public boolean waitsForLocks() {
+    return false;
+  }
+}
