@@ -95,6 +95,10 @@
         <bench.stored />
         <bench.queues />
         <bench.connections />
+        <bench.groups />
+        <bench.snapshot />
+        <!-- The cases of the forms topics and topic-growth that run. By default, all of them run. -->
+        <bench.cases />
       </properties>
       <build>
         <plugins>
@@ -123,6 +127,9 @@
                     <argument>-Dbench.stored=${bench.stored}</argument>
                     <argument>-Dbench.queues=${bench.queues}</argument>
                     <argument>-Dbench.connections=${bench.connections}</argument>
+                    <argument>-Dbench.groups=${bench.groups}</argument>
+                    <argument>-Dbench.snapshot=${bench.snapshot}</argument>
+                    <argument>-Dbench.cases=${bench.cases}</argument>
                     <argument>-Dbench.jvm=${bench.jvm}</argument>
                     <argument>-Dbench.directory=${project.build.directory}</argument>
                     <argument>-Dbench.document=${maven.multiModuleProjectDirectory}/docs/performance.md</argument>

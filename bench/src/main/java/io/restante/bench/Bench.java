@@ -3,8 +3,8 @@ package io.restante.bench;
 import io.restante.bench.queue.ElasticMqSystem;
 import io.restante.bench.queue.QueueBench;
 import io.restante.bench.queue.QueuePeers;
-import io.restante.bench.topic.KafkaTopics;
 import io.restante.bench.topic.TopicBench;
+import io.restante.bench.topic.TopicGrowth;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -48,7 +48,9 @@ public final class Bench {
     }
     try (Servers servers = new Servers(directory.resolve("servers"))) {
       if (form.isForTopics()) {
-        measureTopics(form, servers, directory, figures);
+        new TopicBench(form, servers, directory, figures).run();
+      } else if (form.isForTopicGrowth()) {
+        new TopicGrowth(form, servers, figures).run();
       } else {
         measure(form, servers, directory, figures);
       }
@@ -58,13 +60,6 @@ public final class Bench {
     report.writeJson(directory.resolve("results.json"));
     if (form.isForTheRecord()) {
       report.writeDocument(Path.of(System.getProperty("bench.document")));
-    }
-  }
-
-  private static void measureTopics(
-      BenchForm form, Servers servers, Path directory, Figures figures) {
-    try (KafkaTopics kafka = new KafkaTopics(directory.resolve("kafka"))) {
-      new TopicBench(form, servers, kafka, figures).run();
     }
   }
 

@@ -2,6 +2,7 @@ package io.restante.bench;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -15,7 +16,7 @@ import java.util.stream.Stream;
  *     compiler needs two to three minutes
  * @param connections the number of clients
  * @param mailboxes the number of mailboxes
- * @param stored the numbers of envelopes or messages that the growth scenarios store, in ascending
+ * @param stored the numbers of envelopes, messages or events that the scenarios store, in ascending
  *     order
  * @param trial true if a system property has changed the size, for a short trial
  */
@@ -69,6 +70,33 @@ public record BenchForm(
     return name.equals("topics");
   }
 
+  /** Returns true if topics in demanding states are compared with plain ones. */
+  boolean isForTopicGrowth() {
+    return name.equals("topic-growth");
+  }
+
+  /** Returns the number of idle groups of a topic. */
+  public int groups() {
+    return numbers("bench.groups").map(number -> number[0]).orElse(10_000);
+  }
+
+  /** Returns how long a snapshot is open before the first measurement. */
+  public Duration snapshot() {
+    return Duration.ofSeconds(numbers("bench.snapshot").map(number -> number[0]).orElse(600));
+  }
+
+  /** Returns the cases that {@code bench.cases} names, or all of them. */
+  public List<Runnable> select(Map<String, Runnable> cases) {
+    List<String> names =
+        text("bench.cases")
+            .map(text -> List.of(text.split(",")))
+            .orElse(List.copyOf(cases.keySet()));
+    if (!cases.keySet().containsAll(names)) {
+      throw new IllegalArgumentException("bench.cases takes these names: " + cases.keySet());
+    }
+    return names.stream().map(cases::get).toList();
+  }
+
   /** Returns true if the results are written to the performance guide. */
   boolean isForTheRecord() {
     return !trial && List.of("quick", "full", "queues", "topics").contains(name);
@@ -106,14 +134,18 @@ public record BenchForm(
         form.connections,
         form.mailboxes,
         stored.orElse(form.stored),
-        Stream.of(rounds, round, warmUp, stored).anyMatch(Optional::isPresent));
+        Stream.of(rounds, round, warmUp, stored, text("bench.groups"), text("bench.cases"))
+            .anyMatch(Optional::isPresent));
   }
 
   /** Returns the numbers of a system property, such as {@code 1,10000}. */
   static Optional<int[]> numbers(String property) {
-    return Optional.ofNullable(System.getProperty(property))
-        .filter(text -> !text.isBlank())
+    return text(property)
         .map(text -> Stream.of(text.split(",")).mapToInt(Integer::parseInt).toArray());
+  }
+
+  private static Optional<String> text(String property) {
+    return Optional.ofNullable(System.getProperty(property)).filter(text -> !text.isBlank());
   }
 
   private static BenchForm selected() {
@@ -152,7 +184,18 @@ public record BenchForm(
               100_000,
               1_000_000);
       case "topics" ->
-          new BenchForm("topics", 10, Duration.ofSeconds(5), Duration.ofSeconds(240), 64, 0);
+          new BenchForm(
+              "topics", 10, Duration.ofSeconds(5), Duration.ofSeconds(480), 64, 0, 100_000);
+      case "topic-growth" ->
+          new BenchForm(
+              "topic-growth",
+              10,
+              Duration.ofSeconds(5),
+              Duration.ofSeconds(180),
+              64,
+              0,
+              1_000_000,
+              10_000_000);
       case "profile-queues-enqueue", "profile-queues-receive" ->
           new BenchForm(
               System.getProperty("bench.form"),
@@ -180,8 +223,8 @@ public record BenchForm(
               10_000_000);
       default ->
           throw new IllegalArgumentException(
-              "bench.form is quick, full, builds, growth, webhooks, queues, topics, profile,"
-                  + " profile-batch, profile-queues-enqueue or profile-queues-receive");
+              "bench.form is quick, full, builds, growth, webhooks, queues, topics, topic-growth,"
+                  + " profile, profile-batch, profile-queues-enqueue or profile-queues-receive");
     };
   }
 }

@@ -1,6 +1,7 @@
 package io.restante.bench;
 
 import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 
 /** A client of a system under load. Each client has its own thread. */
 public interface Client extends AutoCloseable {
@@ -18,18 +19,23 @@ public interface Client extends AutoCloseable {
   @Override
   void close();
 
-  /** Returns the same client, which stops when the condition is false. */
-  static Client whileTrue(BooleanSupplier condition, Client client) {
+  /** Returns a client whose two methods are the given ones. */
+  static Client of(IntSupplier work, Runnable close) {
     return new Client() {
       @Override
       public int work() {
-        return condition.getAsBoolean() ? client.work() : NOTHING_LEFT;
+        return work.getAsInt();
       }
 
       @Override
       public void close() {
-        client.close();
+        close.run();
       }
     };
+  }
+
+  /** Returns the same client, which stops when the condition is false. */
+  static Client whileTrue(BooleanSupplier condition, Client client) {
+    return of(() -> condition.getAsBoolean() ? client.work() : NOTHING_LEFT, client::close);
   }
 }

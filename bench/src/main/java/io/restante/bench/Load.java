@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntFunction;
 import org.HdrHistogram.ConcurrentHistogram;
@@ -24,6 +25,18 @@ public record Load(double perSecond, long messages, Histogram micros) {
   /** Runs a load in which each client works as fast as it can. */
   public static Load closed(int clients, Duration time, IntFunction<? extends Client> factory) {
     return run(clients, time, 0, factory);
+  }
+
+  /** Runs a load until no client has anything left to do. */
+  public static Load untilDone(int clients, IntFunction<? extends Client> factory) {
+    return closed(clients, Duration.ofHours(1), factory);
+  }
+
+  /** Runs a load until all clients together have done a number of units of work. */
+  public static Load times(int clients, int units, IntFunction<? extends Client> factory) {
+    AtomicInteger left = new AtomicInteger(units);
+    return untilDone(
+        clients, i -> Client.whileTrue(() -> left.getAndDecrement() > 0, factory.apply(i)));
   }
 
   /**

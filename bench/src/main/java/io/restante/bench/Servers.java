@@ -9,11 +9,14 @@ import io.restante.server.WildFlyHome;
 import io.restante.server.WildFlyServer;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.function.Consumer;
 
 /** The servers of the benchmark: a MariaDB that all systems share, and a WildFly with the EAR. */
 public final class Servers implements AutoCloseable {
   private static final String TOKEN = "rst_bench_only_0123456789abcdef";
 
+  private final Path directory;
+  private final Path ear;
   private final EmbeddedMariaDb database;
   private final WildFlyServer server;
 
@@ -22,38 +25,52 @@ public final class Servers implements AutoCloseable {
   }
 
   Servers(Path directory, Path ear) {
+    this.directory = directory;
+    this.ear = ear;
     database =
         EmbeddedMariaDb.in(directory.resolve("mariadb"))
             .fresh()
             .bufferPool("4G")
             .redoLog("96M")
             .start();
-    server =
-        WildFlyServer.in(WildFlyHome.of(Distribution.current()), directory.resolve("wildfly"))
-            .fresh()
-            .ear(ear)
-            .database(database)
-            .environment("RESTANTE_ADMIN_TOKEN", TOKEN)
-            .environment("RESTANTE_KEYS_FILE", directory.resolve("keys.json").toString())
-            .environment("RESTANTE_KEYS_CREATE", "true")
-            .environment(Unlimited.forAll())
-            .environment("RESTANTE_WEBHOOK_ALLOWED_HOSTS", "127.0.0.1")
-            .environment("JAVA_TOOL_OPTIONS", System.getProperty("bench.jvm", ""))
-            .heap("2g")
-            .build();
-    server.start().awaitReady();
+    server = start("node1", "wildfly");
+  }
+
+  private WildFlyServer start(String node, String base) {
+    return WildFlyServer.in(WildFlyHome.of(Distribution.current()), directory.resolve(base))
+        .node(node)
+        .fresh()
+        .ear(ear)
+        .database(database)
+        .environment("RESTANTE_ADMIN_TOKEN", TOKEN)
+        .environment("RESTANTE_KEYS_FILE", directory.resolve("keys.json").toString())
+        .environment("RESTANTE_KEYS_CREATE", "true")
+        .environment(Unlimited.forAll())
+        .environment("RESTANTE_WEBHOOK_ALLOWED_HOSTS", "127.0.0.1")
+        .environment("JAVA_TOOL_OPTIONS", System.getProperty("bench.jvm", ""))
+        .heap("2g")
+        .build()
+        .start()
+        .awaitReady();
   }
 
   RestSystem rest() {
     return new RestSystem(server.rootUri(), TOKEN);
   }
 
-  RestQueues queues() {
+  public RestQueues queues() {
     return new RestQueues(server.rootUri(), TOKEN);
   }
 
   public RestTopics topics() {
     return new RestTopics(server.rootUri(), TOKEN);
+  }
+
+  /** Starts a second node on the same database, and stops it after the work. */
+  public void withOtherNode(Consumer<RestTopics> work) {
+    try (WildFlyServer other = start("node2", "wildfly-2")) {
+      work.accept(new RestTopics(other.rootUri(), TOKEN));
+    }
   }
 
   public JdbcSystem jdbc() {

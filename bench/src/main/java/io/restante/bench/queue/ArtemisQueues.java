@@ -1,11 +1,7 @@
 package io.restante.bench.queue;
 
-import io.restante.bench.Servers;
+import io.restante.bench.ArtemisServer;
 import io.restante.bench.Texts;
-import io.restante.server.Distribution;
-import io.restante.server.Ports;
-import io.restante.server.WildFlyHome;
-import io.restante.server.WildFlyServer;
 import jakarta.jms.BytesMessage;
 import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
@@ -15,10 +11,6 @@ import jakarta.jms.MessageConsumer;
 import jakarta.jms.MessageProducer;
 import jakarta.jms.Queue;
 import jakarta.jms.Session;
-import java.net.URI;
-import java.nio.file.Path;
-import java.time.Duration;
-import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
 
 /**
  * The message broker in the comparison: Artemis in another WildFly process, used over JMS and TCP.
@@ -27,38 +19,13 @@ import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
  * flushed to disk, and so does each acknowledgement. Consumers do not prefetch: each gets a message
  * only when it asks for one. This corresponds to a lease, and lets all consumers get messages.
  */
-final class ArtemisQueues implements QueueSystem, AutoCloseable {
+final class ArtemisQueues implements QueueSystem {
   private static final long RECEIVE_MILLIS = 500;
-  private static final String OPTIONS =
-      "?initialConnectAttempts=600&retryInterval=100&consumerWindowSize=0"
-          + "&blockOnDurableSend=true&blockOnAcknowledge=true";
 
-  private final WildFlyServer server;
   private final ConnectionFactory factory;
 
-  /** Starts the process. The first connection waits until the broker accepts it. */
-  ArtemisQueues(Path directory) {
-    int port = Ports.free();
-    server =
-        WildFlyServer.in(WildFlyHome.of(Distribution.current()), directory)
-            .fresh()
-            .node("artemis-peer")
-            .configuredBy("artemis-peer")
-            .property("bench.artemis.port", Integer.toString(port))
-            .heap("1g")
-            .build();
-    factory = new ActiveMQConnectionFactory("tcp://127.0.0.1:" + port + OPTIONS);
-    server.start();
-  }
-
-  /** Waits until the server has started. */
-  void awaitReady() {
-    server.awaitReady(URI.create("http://localhost:" + server.httpPort() + "/"));
-  }
-
-  /** Returns the processor time that the process has used. */
-  Duration cpu() {
-    return Servers.cpu(server.pid());
+  ArtemisQueues(ArtemisServer server) {
+    factory = server.connections(0, true);
   }
 
   @Override
@@ -68,11 +35,6 @@ final class ArtemisQueues implements QueueSystem, AutoCloseable {
     } catch (JMSException e) {
       throw new IllegalStateException(e);
     }
-  }
-
-  @Override
-  public void close() {
-    server.stop();
   }
 
   private static final class JmsSession implements QueueSession {

@@ -9,7 +9,6 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
@@ -209,11 +208,7 @@ public final class QueueBench {
 
   /** Stores many messages over REST, as fast as possible. */
   private void fill(int messages, Supplier<Client> clients) {
-    AtomicInteger left = new AtomicInteger(messages);
-    Load.closed(
-        BATCHERS,
-        Duration.ofHours(1),
-        i -> Client.whileTrue(() -> left.getAndAdd(-100) > 0, clients.get()));
+    Load.times(BATCHERS, (messages + 99) / 100, i -> clients.get());
   }
 
   private void grown(String state, IntFunction<QueueSession> sessions) {

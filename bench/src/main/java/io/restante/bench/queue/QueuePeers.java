@@ -1,5 +1,6 @@
 package io.restante.bench.queue;
 
+import io.restante.bench.ArtemisServer;
 import io.restante.bench.Figures;
 import io.restante.bench.Servers;
 import java.nio.file.Path;
@@ -15,7 +16,7 @@ import java.util.function.Supplier;
  */
 public final class QueuePeers implements AutoCloseable {
   private final ElasticMqSystem writingThrough;
-  private final ArtemisQueues artemis;
+  private final ArtemisServer artemis;
 
   /** Null if RabbitMQ is not installed. */
   private final RabbitMqQueues rabbitMq;
@@ -36,7 +37,7 @@ public final class QueuePeers implements AutoCloseable {
    */
   public QueuePeers(Path directory, Servers servers, ElasticMqSystem elasticMq, Figures figures) {
     writingThrough = ElasticMqSystem.writingThrough(directory.resolve("elasticmq-through"));
-    artemis = new ArtemisQueues(directory.resolve("artemis"));
+    artemis = new ArtemisServer(directory.resolve("artemis"));
     rabbitMq =
         RabbitMqServer.isInstalled() ? new RabbitMqQueues(directory.resolve("rabbitmq")) : null;
     Supplier<Duration> database = () -> servers.cpu().database();
@@ -44,7 +45,7 @@ public final class QueuePeers implements AutoCloseable {
     byName.put("jdbcTwoTables", new Peer(new TwoTableQueues(servers.jdbc()), database));
     byName.put("elasticmq", new Peer(elasticMq, elasticMq::cpu));
     byName.put("elasticmqWriteThrough", new Peer(writingThrough, writingThrough::cpu));
-    byName.put("artemis", new Peer(artemis, artemis::cpu));
+    byName.put("artemis", new Peer(new ArtemisQueues(artemis), artemis::cpu));
     if (rabbitMq != null) {
       byName.put("rabbitmq", new Peer(rabbitMq, rabbitMq::cpu));
     } else {

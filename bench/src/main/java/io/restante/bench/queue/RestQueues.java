@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -198,18 +199,16 @@ public final class RestQueues implements QueueSystem {
 
   private Client batchEnqueuer(String queue, String more) {
     Session session = new Session(queue, () -> more);
-    return new Client() {
-      @Override
-      public int work() {
-        session.enqueueBatch();
-        return Session.BATCH;
-      }
+    return Client.of(() -> session.enqueueBatch(Session.BATCH, i -> queue), session::close);
+  }
 
-      @Override
-      public void close() {
-        session.close();
-      }
-    };
+  /**
+   * Returns a client that sends a message to the queues {@code <prefix>0}, {@code <prefix>1} and so
+   * on, in one request. It counts as one message.
+   */
+  public Client copier(String prefix, int queues) {
+    Session session = new Session(prefix + 0, () -> "");
+    return Client.of(() -> session.enqueueBatch(queues, i -> prefix + i) / queues, session::close);
   }
 
   private static String orderingKey(String key) {
@@ -224,7 +223,6 @@ public final class RestQueues implements QueueSystem {
     static final int BATCH = 100;
 
     private final HttpConnection connection;
-    private final String queue;
     private final String messages;
     private final String receive;
     private final String acknowledge;
@@ -236,7 +234,6 @@ public final class RestQueues implements QueueSystem {
 
     Session(HttpConnection connection, String queue, Supplier<String> more) {
       this.connection = connection;
-      this.queue = queue;
       this.messages = path(queue) + "/messages";
       this.receive = path(queue) + "/receive";
       this.acknowledge = path(queue) + "/deliveries/ack";
@@ -248,10 +245,14 @@ public final class RestQueues implements QueueSystem {
       connection.expect(201, "POST", messages, JSON, Texts.ascii("{" + message() + "}"));
     }
 
-    void enqueueBatch() {
-      StringBuilder items = new StringBuilder(120_000).append("{\"items\":[");
-      for (int i = 0; i < BATCH; i++) {
-        items.append(i == 0 ? "{" : ",{").append("\"queue\":\"").append(queue).append("\",");
+    int enqueueBatch(int count, IntFunction<String> queues) {
+      StringBuilder items = new StringBuilder(1_200 * count).append("{\"items\":[");
+      for (int i = 0; i < count; i++) {
+        items
+            .append(i == 0 ? "{" : ",{")
+            .append("\"queue\":\"")
+            .append(queues.apply(i))
+            .append("\",");
         items.append(message()).append('}');
       }
       connection.expect(
@@ -261,6 +262,7 @@ public final class RestQueues implements QueueSystem {
           throw new IllegalStateException("An item was refused: " + item);
         }
       }
+      return count;
     }
 
     private String message() {

@@ -36,6 +36,16 @@ final class KafkaServer implements AutoCloseable {
           controller.listener.names=CONTROLLER
           listeners=PLAINTEXT://127.0.0.1:%1$d,CONTROLLER://127.0.0.1:%2$d
           log.dirs=%3$s
+          offsets.topic.replication.factor=1
+          offsets.topic.num.partitions=1
+          share.coordinator.state.topic.replication.factor=1
+          share.coordinator.state.topic.min.isr=1
+          share.coordinator.state.topic.num.partitions=1
+          # Each consumer of a share group can hold a page.
+          group.share.partition.max.record.locks=10000
+          # The first consumer of a share group gets its partition with a later heartbeat.
+          group.share.min.heartbeat.interval.ms=1000
+          group.share.heartbeat.interval.ms=1000
           """
               .formatted(port, controllerPort, data));
     } catch (IOException e) {
