@@ -491,13 +491,15 @@ CREATE TABLE `topic` (
   `payload_limit_bytes` int(11) NOT NULL,
   `when_full` varchar(16) CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,
   `retain_seconds` bigint(20) NOT NULL,
+  `pin_seconds` bigint(20) NOT NULL,
   `max_groups` int(11) NOT NULL,
+  `latest_per_key` tinyint(1) NOT NULL,
   `paused` tinyint(1) NOT NULL,
   `created_at` datetime(3) NOT NULL,
   PRIMARY KEY (`id`),
   UNIQUE KEY `topic_name` (`domain_id`,`name`),
   CONSTRAINT `topic_domain` FOREIGN KEY (`domain_id`) REFERENCES `domain` (`id`),
-  CONSTRAINT `topic_bounds` CHECK (`max_events` >= 1 and `max_bytes` >= 1 and `payload_limit_bytes` between 1 and 1048576 and (`retain_seconds` = 0 or `retain_seconds` >= 60) and `max_groups` between 1 and 100000),
+  CONSTRAINT `topic_bounds` CHECK (`max_events` >= 1 and `max_bytes` >= 1 and `payload_limit_bytes` between 1 and 1048576 and (`retain_seconds` = 0 or `retain_seconds` >= 60) and (`pin_seconds` = 0 or `pin_seconds` >= 60) and `max_groups` between 1 and 100000),
   CONSTRAINT `topic_when_full` CHECK (`when_full` in ('REFUSE','DROP_OLDEST'))
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
 
@@ -530,13 +532,15 @@ CREATE TABLE `topic_counter` (
   `total_bytes` bigint(20) NOT NULL,
   `removed_events` bigint(20) NOT NULL,
   `removed_bytes` bigint(20) NOT NULL,
+  `latest_events` bigint(20) NOT NULL,
+  `latest_bytes` bigint(20) NOT NULL,
   `last_published_at` datetime(3) NOT NULL,
   `bodies_from` bigint(20) NOT NULL,
   `events_from` bigint(20) NOT NULL,
   `inconsistent_since` datetime(3) DEFAULT NULL,
   PRIMARY KEY (`topic_id`),
   KEY `topic_counter_inconsistent_since` (`inconsistent_since`),
-  CONSTRAINT `topic_counter_sound` CHECK (`first_position` between 1 and `next_position` and `removed_events` between 0 and `total_events` and `removed_bytes` between 0 and `total_bytes`)
+  CONSTRAINT `topic_counter_sound` CHECK (`first_position` between 1 and `next_position` and `removed_events` between 0 and `total_events` and `removed_bytes` between 0 and `total_bytes` and `latest_events` >= 0 and `latest_bytes` >= 0)
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
 
 CREATE TABLE `topic_dead_letter` (
@@ -584,6 +588,7 @@ CREATE TABLE `topic_event` (
   `total_bytes` bigint(20) NOT NULL,
   `published_at` datetime(3) NOT NULL,
   `sequence` bigint(20) NOT NULL,
+  `null_payload` tinyint(1) NOT NULL,
   PRIMARY KEY (`topic_id`,`position`),
   UNIQUE KEY `topic_event_id` (`topic_id`,`event_id`),
   KEY `topic_event_key` (`topic_id`,`event_key`,`position`),
@@ -613,6 +618,25 @@ CREATE TABLE `topic_group` (
   CONSTRAINT `topic_group_ordering` CHECK (`ordering` in ('COMPETING','STRICT_PER_KEY')),
   CONSTRAINT `topic_group_parked_head` CHECK (`parked_head` in ('CONTINUE','PAUSE') or `parked_head` = 'BLOCK' and `ordering` = 'STRICT_PER_KEY'),
   CONSTRAINT `topic_group_retry_jitter` CHECK (`retry_jitter` in ('NONE','FULL'))
+) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
+
+CREATE TABLE `topic_latest` (
+  `topic_id` bigint(20) NOT NULL,
+  `position` bigint(20) NOT NULL,
+  `event_id` varchar(128) CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,
+  `content_hash` binary(12) NOT NULL,
+  `type` varchar(128) CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,
+  `event_key` varchar(128) CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,
+  `body_bytes` int(11) NOT NULL,
+  `total_events` bigint(20) NOT NULL,
+  `total_bytes` bigint(20) NOT NULL,
+  `published_at` datetime(3) NOT NULL,
+  `sequence` bigint(20) NOT NULL,
+  `null_payload` tinyint(1) NOT NULL,
+  `encryption_key` int(10) unsigned NOT NULL,
+  `body` mediumblob NOT NULL,
+  PRIMARY KEY (`topic_id`,`position`),
+  KEY `topic_latest_key` (`topic_id`,`event_key`)
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
 
 CREATE TABLE `topic_progress` (

@@ -12,7 +12,10 @@ import java.util.Objects;
  *     of an event is that of the payload, of the headers as JSON, and 4 bytes
  * @param whenFull what the topic does if it has no room for a new event
  * @param retainSeconds how long events are retained, 60 or more. 0 retains them until a purge
+ * @param pinSeconds how long after its publish an event is retained for groups that have not
+ *     finished it, 60 or more. 0 sets no limit
  * @param maxGroups the greatest number of consumer groups
+ * @param latestPerKey whether the last removed event of each key stays readable
  */
 public record TopicSettings(
     long maxEvents,
@@ -20,10 +23,12 @@ public record TopicSettings(
     int payloadLimitBytes,
     WhenFull whenFull,
     long retainSeconds,
-    int maxGroups) {
+    long pinSeconds,
+    int maxGroups,
+    boolean latestPerKey) {
   /** The settings of a topic that is created without any. */
   public static final TopicSettings DEFAULT =
-      new TopicSettings(100_000, 1L << 30, 256 << 10, WhenFull.REFUSE, 0, 1_000);
+      new TopicSettings(100_000, 1L << 30, 256 << 10, WhenFull.REFUSE, 0, 0, 1_000, false);
 
   private static final int LARGEST_PAYLOAD = 1 << 20;
   private static final int MOST_GROUPS = 100_000;
@@ -46,12 +51,17 @@ public record TopicSettings(
         payloadLimitBytes <= maxBytes,
         "payloadLimitBytes",
         "is %d and must be at most maxBytes, which is %d".formatted(payloadLimitBytes, maxBytes));
-    require(
-        retainSeconds == 0 || (retainSeconds >= SHORTEST && retainSeconds <= LONGEST),
-        "retainSeconds",
-        "must be 0, or " + SHORTEST + " to " + LONGEST);
+    requireSeconds("retainSeconds", retainSeconds);
+    requireSeconds("pinSeconds", pinSeconds);
     require(maxGroups >= 1 && maxGroups <= MOST_GROUPS, "maxGroups", "must be 1 to " + MOST_GROUPS);
     Objects.requireNonNull(whenFull);
+  }
+
+  private static void requireSeconds(String field, long seconds) {
+    require(
+        seconds == 0 || (seconds >= SHORTEST && seconds <= LONGEST),
+        field,
+        "must be 0, or " + SHORTEST + " to " + LONGEST);
   }
 
   private static void require(boolean valid, String field, String rule) {

@@ -16,7 +16,11 @@ import java.time.Instant;
  *     has no events
  * @param storedEvents the number of retained events
  * @param storedBytes the total size of these events
+ * @param latestEvents the number of removed events that are kept as the latest of their keys
+ * @param latestBytes the total size of these events
  * @param groups the number of consumer groups
+ * @param neededBy the group that needs the oldest event. Null if no group needs one, and in lists
+ *     of topics
  * @param createdAt the time at which the topic was created
  */
 public record TopicState(
@@ -29,5 +33,8 @@ public record TopicState(
     long lastPosition,
     long storedEvents,
     long storedBytes,
+    long latestEvents,
+    long latestBytes,
     long groups,
+    NeededBy neededBy,
     Instant createdAt) {}

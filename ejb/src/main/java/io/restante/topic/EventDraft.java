@@ -17,6 +17,7 @@ record EventDraft(
     String type,
     String key,
     int bytes,
+    boolean nullPayload,
     KeyedDigest digest,
     EncryptedBody body,
     OutgoingEvent.Expected expected) {

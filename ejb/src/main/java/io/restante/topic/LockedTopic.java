@@ -1,13 +1,16 @@
 package io.restante.topic;
 
+import io.restante.command.Mark;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
+import io.restante.topic.store.Cut;
 import io.restante.topic.store.EventTotals;
 import io.restante.topic.store.JpaTopicStore;
 import io.restante.topic.store.Topic;
 import io.restante.topic.store.TopicCounters;
 import java.time.Instant;
+import java.util.List;
 
 /** A locked topic of a transaction, with the changes of its commands. */
 final class LockedTopic {
@@ -15,13 +18,17 @@ final class LockedTopic {
   private final TopicSettings settings;
   private TopicCounters counters;
 
-  /** The last of the oldest events, which are removed if a new event needs their room; or null. */
-  private EventTotals droppable;
+  /** The cuts that may make room for a new event, the shortest first. */
+  private List<Cut> droppable = List.of();
+
+  /** The first position as the database has it. */
+  private long writtenFirst;
 
   LockedTopic(JpaTopicStore.Locked locked) {
     this.topic = locked.topic();
     this.settings = topic.settings();
     this.counters = locked.counters();
+    this.writtenFirst = counters.firstPosition();
   }
 
   TopicSettings settings() {
@@ -32,14 +39,25 @@ final class LockedTopic {
     return counters;
   }
 
-  /** Replaces the counters, for a command that is undone or that removes events. */
-  void set(TopicCounters changed) {
-    counters = changed;
+  void mark(Mark mark) {
+    TopicCounters marked = counters;
+    long markedFirst = writtenFirst;
+    mark.restore(
+        () -> {
+          counters = marked;
+          writtenFirst = markedFirst;
+        });
   }
 
-  /** Allows to remove the events up to and including this one if a new event needs their room. */
-  void allowToDrop(EventTotals last) {
-    droppable = last;
+  /** Allows these cuts if a new event needs their room. */
+  void allowToDrop(List<Cut> cuts) {
+    droppable = cuts;
+  }
+
+  /** Keeps the latest of the events that were dropped since the last call. */
+  void keepLatest(Cuts cuts) {
+    cuts.keepLatest(writtenFirst, counters, settings);
+    writtenFirst = counters.firstPosition();
   }
 
   /**
@@ -63,17 +81,21 @@ final class LockedTopic {
       throw new ValidationFailedException(
           "payload", "must be at most " + settings.payloadLimitBytes() + " bytes with headers");
     }
-    TopicCounters before = counters;
-    if (droppable != null && !before.hasRoom(1, bytes, settings)) {
-      before = before.cut(droppable);
-    }
-    if (!before.hasRoom(1, bytes, settings)) {
-      throw new RestanteException(
-          ErrorCode.RESOURCE_EXHAUSTED, "The topic is full. Repeat the request later.");
-    }
+    TopicCounters before = counters.hasRoom(1, bytes, settings) ? counters : makeRoom(bytes);
     long position = before.nextPosition();
     counters = before.publish(bytes, now);
     return new EventTotals(
         position, counters.totalEvents(), counters.totalBytes(), counters.lastPublishedAt());
+  }
+
+  private TopicCounters makeRoom(int bytes) {
+    return droppable.stream()
+        .map(counters::cut)
+        .filter(after -> after.hasRoom(1, bytes, settings))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new RestanteException(
+                    ErrorCode.RESOURCE_EXHAUSTED, "The topic is full. Repeat the request later."));
   }
 }

@@ -7,7 +7,6 @@ import io.restante.command.UnitOfWork;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.resource.ResourceKind;
-import io.restante.topic.group.store.JpaGroupStore;
 import io.restante.topic.store.EventId;
 import io.restante.topic.store.EventTotals;
 import io.restante.topic.store.JpaEventStore;
@@ -31,12 +30,10 @@ import java.util.TreeMap;
  * commands of the transaction see the events of earlier ones.
  */
 public final class LockedTopics implements Participant {
-  /** {@link WhenFull#DROP_OLDEST} removes at least this part of the events. */
-  private static final int DROPPED_PART = 10;
 
   private final JpaTopicStore store;
   private final JpaEventStore events;
-  private final JpaGroupStore groups;
+  private final Cuts cuts;
   private final UnitOfWork work;
   private final Map<Long, LockedTopic> topics = new TreeMap<>();
   private final List<EventDraft> announced = new ArrayList<>();
@@ -49,10 +46,10 @@ public final class LockedTopics implements Participant {
   /** The number of the transaction, for all events that it publishes. */
   private long transaction;
 
-  LockedTopics(JpaTopicStore store, JpaEventStore events, JpaGroupStore groups, UnitOfWork work) {
+  LockedTopics(JpaTopicStore store, JpaEventStore events, Cuts cuts, UnitOfWork work) {
     this.store = store;
     this.events = events;
-    this.groups = groups;
+    this.cuts = cuts;
     this.work = work;
   }
 
@@ -106,36 +103,8 @@ public final class LockedTopics implements Participant {
         announced.stream().filter(event -> event.topic().id() == counters.topicId()).toList();
     long bytes = expected.stream().mapToLong(EventDraft::bytes).sum();
     if (!counters.hasRoom(expected.size(), bytes, settings)) {
-      long tooMany = counters.storedEvents() + expected.size() - settings.maxEvents();
-      long leastEvents =
-          counters.removedEvents()
-              + Math.max(tooMany, (counters.storedEvents() + DROPPED_PART - 1) / DROPPED_PART);
-      long leastBytes =
-          counters.removedBytes() + counters.storedBytes() + bytes - settings.maxBytes();
-      events
-          .first(
-              counters.topicId(),
-              counters.firstPosition(),
-              counters.nextPosition(),
-              event -> event.events() >= leastEvents && event.bytes() >= leastBytes)
-          .or(() -> events.lastUpTo(counters.topicId(), counters.nextPosition()))
-          .flatMap(last -> beforeNeeded(counters, last))
-          .ifPresent(topic::allowToDrop);
+      topic.allowToDrop(cuts.forRoom(counters, settings, expected.size(), bytes));
     }
-  }
-
-  /** Returns the last event up to the given one that no group needs. */
-  private Optional<EventTotals> beforeNeeded(TopicCounters topic, EventTotals last) {
-    long needed =
-        groups
-            .oldestNeed(topic.topicId(), topic.firstPosition())
-            .map(JpaGroupStore.Need::checkpoint)
-            .orElse(Long.MAX_VALUE);
-    return needed >= last.position()
-        ? Optional.of(last)
-        : events
-            .lastUpTo(topic.topicId(), needed)
-            .filter(event -> event.position() >= topic.firstPosition());
   }
 
   /**
@@ -195,7 +164,8 @@ public final class LockedTopics implements Participant {
             event.key(),
             event.bytes(),
             totals,
-            transaction);
+            transaction,
+            event.nullPayload());
     published.put(event.id(), stored);
     if (event.key() != null) {
       lastOfKeys.put(event.keyOfTopic(), stored.position());
@@ -214,8 +184,7 @@ public final class LockedTopics implements Participant {
     topics.forEach(
         (id, topic) -> {
           if (ids.contains(id)) {
-            TopicCounters counters = topic.counters();
-            mark.restore(() -> topic.set(counters));
+            topic.mark(mark);
           }
         });
   }
@@ -224,6 +193,7 @@ public final class LockedTopics implements Participant {
   public void write() {
     events.insert(added);
     List<Long> changed = added.keySet().stream().map(StoredEvent::topicId).distinct().toList();
+    changed.forEach(id -> topics.get(id).keepLatest(cuts));
     store.save(changed.stream().map(id -> topics.get(id).counters()).toList());
     changed.forEach(id -> work.notifyConsumers(ResourceKind.TOPIC.resource(id)));
     added.clear();

@@ -3,7 +3,6 @@ package io.restante.topic;
 import io.restante.command.ParticipantFactory;
 import io.restante.command.UnitOfWork;
 import io.restante.resource.ResourceKind;
-import io.restante.topic.group.store.JpaGroupStore;
 import io.restante.topic.store.JpaEventStore;
 import io.restante.topic.store.JpaTopicStore;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -14,7 +13,7 @@ import jakarta.inject.Inject;
 class LockedTopicsFactory implements ParticipantFactory {
   @Inject private JpaTopicStore topics;
   @Inject private JpaEventStore events;
-  @Inject private JpaGroupStore groups;
+  @Inject private Cuts cuts;
 
   @Override
   public ResourceKind kind() {
@@ -23,6 +22,6 @@ class LockedTopicsFactory implements ParticipantFactory {
 
   @Override
   public LockedTopics join(UnitOfWork work) {
-    return new LockedTopics(topics, events, groups, work);
+    return new LockedTopics(topics, events, cuts, work);
   }
 }

@@ -80,6 +80,7 @@ public class TopicCommands {
             event.type(),
             event.key(),
             encrypted.bytes(),
+            event.payload().strip().equals("null"),
             encrypted.digest(),
             encrypted.body(),
             event.expected()));

@@ -2,6 +2,7 @@ package io.restante.topic;
 
 import io.restante.body.EncryptedBody;
 import io.restante.body.PageMemory;
+import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.pipeline.Decision;
@@ -26,10 +27,15 @@ import java.util.Optional;
  *
  * <p>A page reads twice: first the end of the topic, then, with a newer snapshot, the events before
  * it. All of these were committed before the second read began, so the reader misses none (ADR 2).
+ *
+ * <p>Between the two reads, events may be removed and their rows deleted. So if a position or a
+ * body is missing, the reader reads the first position of the topic again.
  */
 @Stateless
 @TransactionAttribute(TransactionAttributeType.SUPPORTS)
 public class TopicReader {
+  private static final int ATTEMPTS = 3;
+
   @Inject private JpaTopicStore topics;
   @Inject private JpaEventStore events;
   @Inject private EventEncryption encryption;
@@ -53,6 +59,20 @@ public class TopicReader {
    * @throws RestanteException HISTORY_UNAVAILABLE if events after the given position were removed
    */
   public EventPage page(TopicEntry entry, EventQuery query) {
+    // A read without a position begins with the events that are left, so it can try again.
+    for (int attempt = 1; query.after() == null && attempt < ATTEMPTS; attempt++) {
+      try {
+        return read(entry, query);
+      } catch (RestanteException e) {
+        if (e.code() != ErrorCode.HISTORY_UNAVAILABLE) {
+          throw e;
+        }
+      }
+    }
+    return read(entry, query);
+  }
+
+  private EventPage read(TopicEntry entry, EventQuery query) {
     TopicCounters topic = topics.counters(entry.id()).orElseThrow(NotFoundException::new);
     topic.requireGeneration(query.expectedGeneration());
     long first = first(topic, query);
@@ -67,6 +87,9 @@ public class TopicReader {
         decrypt(entry.id(), cut(found.subList(0, Math.min(found.size(), query.limit()))));
     long position =
         taken.size() == found.size() ? range.end() - 1 : taken.get(taken.size() - 1).position();
+    if (taken.size() < position - first + 1) {
+      requireRetained(entry.id(), first);
+    }
     return new EventPage(
         taken,
         position,
@@ -87,9 +110,17 @@ public class TopicReader {
     topic.requireEvent("position", position);
     JpaEventStore.Range range =
         new JpaEventStore.Range(entry.id(), position, position + 1, null, null);
-    return decrypt(entry.id(), events.read(range, 1, PageMemory.FREE)).stream()
-        .findFirst()
-        .orElseThrow(NotFoundException::new);
+    List<PublishedEvent> found = decrypt(entry.id(), events.read(range, 1, PageMemory.FREE));
+    if (found.isEmpty()) {
+      requireRetained(entry.id(), position);
+      throw new NotFoundException();
+    }
+    return found.get(0);
+  }
+
+  /** Requires that the topic still exists, and that a position was not removed during the read. */
+  private void requireRetained(long topicId, long position) {
+    topics.counters(topicId).orElseThrow(NotFoundException::new).requireRetained(position);
   }
 
   /** Returns the position at which a page begins. */
@@ -112,7 +143,7 @@ public class TopicReader {
   }
 
   /** Returns the first events, as many as fit into a page. */
-  private static List<JpaEventStore.Found> cut(List<JpaEventStore.Found> found) {
+  static List<JpaEventStore.Found> cut(List<JpaEventStore.Found> found) {
     long bytes = 0;
     for (int i = 0; i < found.size(); i++) {
       bytes += found.get(i).event().bytes();
@@ -143,6 +174,7 @@ public class TopicReader {
             Decision<PublishedEvent> event =
                 Decision.from(() -> encryption.decrypt(each.event(), body));
             if (event.refusal() != null && decrypted.isEmpty()) {
+              requireRetained(topicId, each.event().position());
               throw event.refusal();
             }
             if (event.refusal() != null) {

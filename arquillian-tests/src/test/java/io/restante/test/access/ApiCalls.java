@@ -27,6 +27,7 @@ import java.util.TreeSet;
  *   <li>{@code message}, a message of the queue, and its {@code version}
  *   <li>{@code job}, the id of a redrive
  *   <li>{@code position} of an event in the topic, and {@code group}, a group of the topic
+ *   <li>{@code key} of a latest event of the topic
  *   <li>{@code scope} of an inbox
  *   <li>{@code home}, a domain that has a mailbox {@code stays}
  *   <li>{@code change} and {@code confirmation} of a retention change that the caller has previewed
@@ -216,6 +217,8 @@ public final class ApiCalls {
           entry(new Route("DELETE", TOPIC), new Sample(TOPICS, null)),
           entry(new Route("POST", TOPIC + "/pause"), new Sample(TOPICS, null)),
           entry(new Route("POST", TOPIC + "/resume"), new Sample(TOPICS, null)),
+          entry(new Route("GET", TOPIC + "/latest"), new Sample(READ, null)),
+          entry(new Route("DELETE", TOPIC + "/latest/{key}"), new Sample(TOPICS, null)),
           // A purge also needs the grant topic:read.
           entry(new Route("POST", TOPIC + "/purge"), new Sample(TOPICS, "{\"through\":1}")),
           entry(
@@ -282,15 +285,26 @@ public final class ApiCalls {
     Map<String, String> parameters =
         new HashMap<>(
             Map.of(
-                "sequence", "1",
-                "scope", "orders",
-                "queue", "orders",
-                "message", "mail",
-                "version", "1",
-                "job", "none",
-                "topic", "orders",
-                "group", "orders",
-                "position", "1"));
+                "sequence",
+                "1",
+                "scope",
+                "orders",
+                "queue",
+                "orders",
+                "message",
+                "mail",
+                "version",
+                "1",
+                "job",
+                "none",
+                "key",
+                "order-17",
+                "topic",
+                "orders",
+                "group",
+                "orders",
+                "position",
+                "1"));
     parameters.putAll(some);
     return parameters;
   }
@@ -329,6 +343,9 @@ public final class ApiCalls {
    * {@code group}, in which this event is a dead letter.
    */
   public static Map<String, String> topicFor(Route route, MailboxFixture fixture) {
+    if (route.template().startsWith(TOPIC + "/latest")) {
+      return Map.of("topic", RestTopic.withLatest(fixture, "order-17").name());
+    }
     RestTopic topic = RestTopic.in(fixture, Map.of());
     if (!route.equals(new Route("DELETE", TOPIC))) {
       topic.publish("first").expect(201);

@@ -19,6 +19,7 @@ import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.request.Refusals;
 import io.restante.test.start.Timers;
+import io.restante.test.topic.RestTopic;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -63,7 +64,7 @@ class KeyRotationIT {
    * counted, too.
    */
   private static final List<String> ENCRYPTED =
-      List.of("envelope", "queue_body", "idempotency_record", "mailbox_webhook");
+      List.of("envelope", "queue_body", "topic_latest", "idempotency_record", "mailbox_webhook");
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -74,6 +75,7 @@ class KeyRotationIT {
   private static RestMailbox mailbox;
   private static RestMailbox drained;
   private static RestQueue queue;
+  private static RestTopic topic;
   private static long oldKey;
   private static long newKey;
   private static long oldHashKey;
@@ -94,6 +96,9 @@ class KeyRotationIT {
     submit(IntStream.range(0, ENVELOPES).mapToObj(i -> "m" + i).toList());
     queue = RestQueue.in(fixture, Map.of());
     queue.enqueueAll(IntStream.range(0, ENVELOPES).mapToObj(i -> "q" + i).toList());
+    topic = RestTopic.withLatest(fixture, "before");
+    topic.publish("copied", Map.of("key", "during")).expect(201);
+    topic.publish("retained").expect(201);
     drained.submit("drained").expect(201);
     drain = keyed(0, "drain").drain(1).expect(200);
     oldCursor = mailbox.pull("limit=10").expect(200).text("nextCursor");
@@ -142,6 +147,10 @@ class KeyRotationIT {
       assertThat(replayed.header("Idempotency-Replayed")).hasValue("true");
       assertThat(replayed.text()).isEqualTo(drain.text());
     }
+    topic.purge(2).expect(200);
+    assertThat(number("SELECT encryption_key FROM topic_latest WHERE event_id = 'copied'"))
+        .as("a copy gets the current key")
+        .isEqualTo(newKey);
     String newCursor = mailbox.pull("limit=10").expect(200).text("nextCursor");
     mailbox.as(own.admin(1)).pull("cursor=" + newCursor).expect(200);
     for (int node = 0; node < 2; node++) {
@@ -249,6 +258,9 @@ class KeyRotationIT {
   @Order(5)
   void removalOfTheOldKeyInvalidatesItsCursorsAndKeepsBodiesReadable() throws Exception {
     Refusals.require(mailbox.as(own.admin(1)).pull("cursor=" + oldCursor), 400, "CURSOR_INVALID");
+    assertThat(RestTopic.ids(topic.as(own.admin(1)).latest("")))
+        .containsExactly("latest", "copied");
+    assertThat(RestTopic.ids(topic.as(own.admin(1)).read(""))).containsExactly("retained");
     mailbox.as(own.admin(0)).pull("cursor=" + oldCursor).expect(200);
     assertReadable(1);
     assertThat(state(1).path("keys").findValuesAsText("key"))

@@ -106,13 +106,13 @@ class HotStatementsIT {
           """
           INSERT INTO topic
             SELECT 0, t.domain_id, CONCAT('more-', s.seq), t.max_events, t.max_bytes,
-              t.payload_limit_bytes, t.when_full, t.retain_seconds, t.max_groups, t.paused,
-              t.created_at
+              t.payload_limit_bytes, t.when_full, t.retain_seconds, t.pin_seconds, t.max_groups,
+              t.latest_per_key, t.paused, t.created_at
               FROM (SELECT * FROM topic LIMIT 1) t JOIN seq_1_to_1000 s
           """,
           """
           INSERT INTO topic_counter
-            SELECT t.id, 1, 1, 1, 0, 0, 0, 0, t.created_at, 1, 1, NULL FROM topic t
+            SELECT t.id, 1, 1, 1, 0, 0, 0, 0, 0, 0, t.created_at, 1, 1, NULL FROM topic t
               WHERE t.id NOT IN (SELECT c.topic_id FROM topic_counter c)
           """);
 

@@ -93,7 +93,8 @@ class ContradictoryRowIT {
       topic_counter_sound: removed_events = -1; removed_events = total_events + 1
       topic_counter_sound: removed_bytes = -1; removed_bytes = total_bytes + 1
       topic_event_counts: position = 0; body_bytes = -1
-      topic_bounds: max_groups = 0; max_groups = 100001
+      topic_bounds: max_groups = 0; max_groups = 100001; pin_seconds = 59
+      topic_counter_sound: latest_events = -1; latest_bytes = -1
       topic_group_bounds: max_window = 0; max_window = 100001; max_dead_letters = 0; max_attempts = 0
       topic_group_bounds: max_lease_seconds = 0; retry_max_millis = 0; retry_factor = 0
       topic_group_ordering: ordering = 'SOME'

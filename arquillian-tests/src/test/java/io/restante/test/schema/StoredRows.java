@@ -40,7 +40,7 @@ final class StoredRows {
     queueId = Rows.count("SELECT id FROM queue WHERE domain_id = ?", domainId);
     fillMailbox(mailbox, sender);
     fillQueue(queue);
-    RestTopic topic = RestTopic.in(fixture, Map.of());
+    RestTopic topic = RestTopic.withLatest(fixture, "k");
     RestGroup group = RestGroup.of(topic, Map.of("maxAttempts", 1, "ordering", "STRICT_PER_KEY"));
     group.publishWithKeys("e1", "e2");
     group.settle("nack", group.lease(1).get(0)).expect(200);

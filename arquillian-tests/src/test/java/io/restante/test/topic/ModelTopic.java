@@ -2,6 +2,8 @@ package io.restante.test.topic;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,7 +43,12 @@ final class ModelTopic {
   }
 
   record Settings(
-      int maxEvents, int maxBytes, int payloadLimit, boolean dropsOldest, int retainSeconds) {}
+      int maxEvents,
+      int maxBytes,
+      int payloadLimit,
+      boolean dropsOldest,
+      int retainSeconds,
+      boolean latestPerKey) {}
 
   /**
    * The content of an event.
@@ -96,6 +103,15 @@ final class ModelTopic {
 
   List<Event> retained() {
     return events.values().stream().filter(event -> event.position() >= first).toList();
+  }
+
+  /** Returns the last removed event of each key. The model assumes that they have room. */
+  List<Event> latest() {
+    Map<String, Event> latest = new HashMap<>();
+    events.values().stream()
+        .filter(event -> event.position() < first && event.content().key() != null)
+        .forEach(event -> latest.put(event.content().key(), event));
+    return latest.values().stream().sorted(Comparator.comparingLong(Event::position)).toList();
   }
 
   long storedBytes() {
@@ -170,12 +186,16 @@ final class ModelTopic {
 
   /**
    * Removes as many events as the real topic did. They must be a tenth, rounded up or down, or as
-   * many as the new event needs.
+   * many as the new event needs. With {@code latestPerKey}, they are only those that it needs.
    */
   private void dropOldest(Content content) {
     long needed = first;
     while (!hasRoom(needed, content)) {
       needed++;
+    }
+    if (settings.latestPerKey()) {
+      first = needed;
+      return;
     }
     long stored = lastPosition() - first + 1;
     long fewest = Math.max(needed, first + stored / 10);

@@ -34,6 +34,14 @@ public final class RestTopic {
     return topic;
   }
 
+  /** Creates a topic whose first event is removed, and kept as the latest one of a key. */
+  public static RestTopic withLatest(MailboxFixture domain, String key) {
+    RestTopic topic = in(domain, Map.of("latestPerKey", true));
+    topic.publish("latest", Map.of("key", key)).expect(201);
+    topic.purge(1).expect(200);
+    return topic;
+  }
+
   /** Returns a topic, which may not exist. The caller is the administrator. */
   public static RestTopic named(MailboxFixture domain, String name) {
     return new RestTopic(domain.admin(), domain.domain(), name);
@@ -202,5 +210,14 @@ public final class RestTopic {
 
   public Reply purge(Map<String, ?> fields) {
     return caller.post(path() + "/purge", fields);
+  }
+
+  /** Reads a page of the latest events of keys. The query may be empty. */
+  public Reply latest(String query) {
+    return caller.get(path() + "/latest?" + query);
+  }
+
+  public Reply deleteLatest(String key) {
+    return caller.delete(path() + "/latest/" + key);
   }
 }

@@ -121,6 +121,8 @@ record TopicContractsIT(MailboxFixture domain) implements CountersContract, Encr
           "UPDATE topic_counter SET total_bytes = total_bytes + 1 WHERE topic_id = %d",
           "UPDATE topic_counter SET removed_events = removed_events + 1 WHERE topic_id = %d",
           "UPDATE topic_counter SET removed_bytes = removed_bytes + 1 WHERE topic_id = %d",
+          "UPDATE topic_counter SET latest_events = 1 WHERE topic_id = %d",
+          "UPDATE topic_counter SET latest_bytes = 1 WHERE topic_id = %d",
           "UPDATE topic_counter SET next_position = 3 WHERE topic_id = %d",
           "UPDATE topic_event SET body_bytes = body_bytes + 1 WHERE position = 4 AND topic_id = %d",
           "UPDATE topic_event SET total_bytes = total_bytes + 1"

@@ -54,16 +54,23 @@ class TopicModelIT {
 
   @ParameterizedTest
   @CsvSource({
-    "8,    100000, false, 0,  1",
-    "1000, 400,    false, 60, 2",
-    "30,   100000, true,  0,  3",
-    "1000, 900,    true,  90, 4"
+    "8,    100000, false, 0,  false, 1",
+    "1000, 400,    false, 60, false, 2",
+    "30,   100000, true,  0,  false, 3",
+    "1000, 900,    true,  90, false, 4",
+    "1000, 700,    true,  90, true,  5"
   })
   void topicBehavesLikeTheModel(
-      int maxEvents, int maxBytes, boolean dropsOldest, int retainSeconds, long seed) {
+      int maxEvents,
+      int maxBytes,
+      boolean dropsOldest,
+      int retainSeconds,
+      boolean latestPerKey,
+      long seed) {
     Instant start = Instant.now().truncatedTo(ChronoUnit.MILLIS);
     StoppedClock.at(start);
-    Settings settings = new Settings(maxEvents, maxBytes, LARGEST, dropsOldest, retainSeconds);
+    Settings settings =
+        new Settings(maxEvents, maxBytes, LARGEST, dropsOldest, retainSeconds, latestPerKey);
     RestTopic topic = RestTopic.in(domain, Run.fields(settings));
     ModelTopic model = new ModelTopic(settings, start, () -> topic.counter("firstPosition"));
     Run run = new Run(topic, model, new Random(seed), start);
@@ -91,11 +98,18 @@ class TopicModelIT {
 
     static Map<String, Object> fields(Settings settings) {
       return Map.of(
-          "maxEvents", settings.maxEvents(),
-          "maxBytes", settings.maxBytes(),
-          "payloadLimitBytes", settings.payloadLimit(),
-          "whenFull", settings.dropsOldest() ? "DROP_OLDEST" : "REFUSE",
-          "retainSeconds", settings.retainSeconds());
+          "maxEvents",
+          settings.maxEvents(),
+          "maxBytes",
+          settings.maxBytes(),
+          "payloadLimitBytes",
+          settings.payloadLimit(),
+          "whenFull",
+          settings.dropsOldest() ? "DROP_OLDEST" : "REFUSE",
+          "retainSeconds",
+          settings.retainSeconds(),
+          "latestPerKey",
+          settings.latestPerKey());
     }
 
     void step() {
@@ -279,7 +293,13 @@ class TopicModelIT {
       int maxEvents = Math.max(1, old.maxEvents() + random.nextInt(7) - 3);
       int maxBytes = Math.max(LARGEST, old.maxBytes() + random.nextInt(201) - 100);
       Settings changed =
-          new Settings(maxEvents, maxBytes, LARGEST, old.dropsOldest(), old.retainSeconds());
+          new Settings(
+              maxEvents,
+              maxBytes,
+              LARGEST,
+              old.dropsOldest(),
+              old.retainSeconds(),
+              old.latestPerKey());
       topic.put(Map.of("maxEvents", maxEvents, "maxBytes", maxBytes)).expect(200);
       model.change(changed);
       log.add("change to " + changed);
@@ -311,6 +331,9 @@ class TopicModelIT {
 
     void compareAll() {
       compare(topic.readAll(1 + random.nextInt(50)), model.retained());
+      if (model.settings().latestPerKey()) {
+        compare(topic.latest("").expect(200).json().path("events"), model.latest());
+      }
     }
 
     private void compare(Iterable<JsonNode> events, List<Event> wanted) {

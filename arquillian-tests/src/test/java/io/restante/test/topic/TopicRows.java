@@ -30,7 +30,9 @@ public final class TopicRows {
       """
       SELECT c.total_events - c.removed_events, COUNT(e.position),
         c.total_bytes - c.removed_bytes, COALESCE(SUM(e.body_bytes), 0),
-        COUNT(e.position) - COUNT(b.position)
+        COUNT(e.position) - COUNT(b.position),
+        c.latest_events, (SELECT COUNT(*) FROM topic_latest l WHERE l.topic_id = t.id),
+        c.latest_bytes, (SELECT SUM(l.body_bytes) FROM topic_latest l WHERE l.topic_id = t.id)
         FROM domain d JOIN topic t ON t.domain_id = d.id JOIN topic_counter c ON c.topic_id = t.id
         LEFT JOIN topic_event e ON e.topic_id = t.id AND e.position >= c.first_position
         LEFT JOIN topic_body b ON b.topic_id = e.topic_id AND b.position = e.position
@@ -86,6 +88,8 @@ public final class TopicRows {
     assertThat(sums.get(0)).as("stored events").isEqualTo(sums.get(1));
     assertThat(sums.get(2)).as("stored bytes").isEqualTo(sums.get(3));
     assertThat(sums.get(4)).as("events without a body").isZero();
+    assertThat(sums.get(5)).as("latest events").isEqualTo(sums.get(6));
+    assertThat(sums.get(7)).as("latest bytes").isEqualTo(sums.get(8));
     assertThat(numbers(WRONG_TOTALS, topic, database))
         .as("events with wrong totals")
         .containsOnly(0L);

@@ -13,13 +13,14 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
+import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
 /**
  * The comparison of the counters in table {@code topic_counter} with the rows of {@code
- * topic_event}. It reads the rows of all retained events, but no bodies.
+ * topic_event} and {@code topic_latest}. It reads the rows of all retained events, but no bodies.
  */
 @ApplicationScoped
 class JpaTopicCountStore implements CountedResources<TopicTotals> {
@@ -37,8 +38,12 @@ class JpaTopicCountStore implements CountedResources<TopicTotals> {
           """
           SELECT d.name, t.name, c.inconsistent_since,
             c.total_events - c.removed_events, c.total_bytes - c.removed_bytes, c.next_position,
+            c.latest_events, c.latest_bytes,
             COUNT(e.position), COALESCE(SUM(e.body_bytes), 0),
             COALESCE(MAX(e.position) + 1, c.first_position),
+            (SELECT COUNT(*) FROM topic_latest l WHERE l.topic_id = t.id AND t.latest_per_key),
+            (SELECT COALESCE(SUM(l.body_bytes), 0) FROM topic_latest l
+              WHERE l.topic_id = t.id AND t.latest_per_key),
             COALESCE(SUM(e.total_events <> c.removed_events + e.events
               OR e.total_bytes <> c.removed_bytes + e.bytes), 0)
             FROM topic_counter c JOIN topic t ON t.id = c.topic_id
@@ -69,8 +74,8 @@ class JpaTopicCountStore implements CountedResources<TopicTotals> {
   private static final Sql REPAIR =
       new Sql(
           "UPDATE topic_counter SET total_events = removed_events + ?,"
-              + " total_bytes = removed_bytes + ?, next_position = ?, inconsistent_since = NULL"
-              + " WHERE topic_id = ?");
+              + " total_bytes = removed_bytes + ?, next_position = ?, inconsistent_since = NULL,"
+              + " latest_events = ?, latest_bytes = ? WHERE topic_id = ?");
 
   private static final Sql MARK =
       new Sql("UPDATE topic_counter SET inconsistent_since = ? WHERE topic_id = ?");
@@ -123,8 +128,8 @@ class JpaTopicCountStore implements CountedResources<TopicTotals> {
               String domain = row.text();
               String name = row.text();
               Instant inconsistentSince = row.instant();
-              TopicTotals counters = new TopicTotals(row.number(), row.number(), row.number());
-              TopicTotals rows = new TopicTotals(row.number(), row.number(), row.number());
+              TopicTotals counters = totals(row);
+              TopicTotals rows = totals(row);
               return new Comparison<>(
                   domain,
                   name,
@@ -151,7 +156,13 @@ class JpaTopicCountStore implements CountedResources<TopicTotals> {
   public void repair(long id, TopicTotals totals) {
     REPAIR_EVENTS.execute(entities, id, id);
     REPAIR.execute(
-        entities, totals.storedEvents(), totals.storedBytes(), totals.nextPosition(), id);
+        entities,
+        totals.storedEvents(),
+        totals.storedBytes(),
+        totals.nextPosition(),
+        totals.latestEvents(),
+        totals.latestBytes(),
+        id);
   }
 
   @Override
@@ -165,5 +176,9 @@ class JpaTopicCountStore implements CountedResources<TopicTotals> {
   @Override
   public long countMarked() {
     return COUNT_MARKED.list(entities, Row::number).get(0);
+  }
+
+  private static TopicTotals totals(Row row) throws SQLException {
+    return new TopicTotals(row.number(), row.number(), row.number(), row.number(), row.number());
   }
 }

@@ -18,6 +18,9 @@ class RemovedEvents {
   @Inject private RemovedEventsTransaction transaction;
 
   void delete() {
+    for (long topic : transaction.withUnusedLatest(TOPICS)) {
+      BoundedSweep.run(limit -> transaction.deleteLatest(topic, limit), BATCHES);
+    }
     long after = 0;
     List<RemovedEventsTransaction.Removed> topics;
     do {

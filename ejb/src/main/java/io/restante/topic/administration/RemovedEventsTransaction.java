@@ -18,11 +18,16 @@ import java.util.List;
 @Stateless
 @TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
 public class RemovedEventsTransaction {
-  /** The ids of removed events are forgotten later, so the rows of events outlive their bodies. */
+  /**
+   * The ids of removed events are forgotten later, so the rows of events outlive their bodies. A
+   * deleted topic begins at position 1 again, because earlier runs have left the events of its dead
+   * letters.
+   */
   private static final Sql TOPICS =
       new Sql(
           """
-          SELECT c.topic_id, t.id IS NULL, c.bodies_from, c.events_from,
+          SELECT c.topic_id, t.id IS NULL,
+            IF(t.id IS NULL, 1, c.bodies_from), IF(t.id IS NULL, 1, c.events_from),
             IF(t.id IS NULL, c.next_position, c.first_position)
             FROM topic_counter c FORCE INDEX (PRIMARY) LEFT JOIN topic t ON t.id = c.topic_id
             WHERE c.topic_id > ? AND (t.id IS NULL OR c.bodies_from < c.first_position
@@ -39,13 +44,29 @@ public class RemovedEventsTransaction {
           + " WHERE d.topic_id = %1$s.topic_id AND d.position = %1$s.position)"
           + " ORDER BY position LIMIT ? RETURNING position";
 
+  private static final Sql UNUSED_LATEST =
+      new Sql(
+          """
+          SELECT c.topic_id
+            FROM topic_counter c FORCE INDEX (PRIMARY) LEFT JOIN topic t ON t.id = c.topic_id
+            WHERE c.topic_id > 0 AND t.latest_per_key IS NOT TRUE AND (
+              SELECT l.position FROM topic_latest l FORCE INDEX (PRIMARY)
+                WHERE l.topic_id = c.topic_id ORDER BY l.position LIMIT 1) IS NOT NULL
+            ORDER BY c.topic_id LIMIT ?
+          """);
+
+  private static final Sql DELETE_LATEST =
+      new Sql("DELETE FROM topic_latest WHERE topic_id = ? ORDER BY position LIMIT ?");
+
   private static final Sql SAVE =
       new Sql(
           "UPDATE topic_counter SET bodies_from = GREATEST(bodies_from, ?),"
               + " events_from = GREATEST(events_from, ?) WHERE topic_id = ?");
 
   private static final Sql DELETE_COUNTERS =
-      new Sql("DELETE FROM topic_counter WHERE topic_id = ?");
+      new Sql(
+          "DELETE FROM topic_counter WHERE topic_id = ?"
+              + " AND NOT EXISTS (SELECT 1 FROM topic_latest l WHERE l.topic_id = ?)");
 
   @PersistenceContext private EntityManager entities;
   @Inject private JpaEventStore events;
@@ -96,11 +117,25 @@ public class RemovedEventsTransaction {
   }
 
   /**
+   * Returns topics with rows of latest events that were deleted or have switched off {@code
+   * latestPerKey}. Neither can be undone.
+   */
+  @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
+  public List<Long> withUnusedLatest(int limit) {
+    return UNUSED_LATEST.list(entities, Row::number, limit);
+  }
+
+  /** Deletes up to {@code limit} latest events. Returns how many there were. */
+  public int deleteLatest(long topicId, int limit) {
+    return DELETE_LATEST.execute(entities, topicId, limit);
+  }
+
+  /**
    * Stores how far the rows are deleted. If a deleted topic has no more rows, deletes its counters.
    */
   public void save(Removed topic, long bodiesFrom, long eventsFrom) {
     if (topic.deleted() && eventsFrom == topic.end()) {
-      DELETE_COUNTERS.execute(entities, topic.topicId());
+      DELETE_COUNTERS.execute(entities, topic.topicId(), topic.topicId());
     } else {
       SAVE.execute(entities, bodiesFrom, eventsFrom, topic.topicId());
     }

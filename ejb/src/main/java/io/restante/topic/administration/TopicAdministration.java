@@ -10,16 +10,18 @@ import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
+import io.restante.identifier.Identifiers;
 import io.restante.resource.Change;
 import io.restante.resource.DomainService;
+import io.restante.topic.Cuts;
 import io.restante.topic.TopicAddress;
 import io.restante.topic.TopicDirectory;
 import io.restante.topic.TopicSettings;
 import io.restante.topic.TopicState;
 import io.restante.topic.group.store.JpaGroupStore;
-import io.restante.topic.store.EventTotals;
-import io.restante.topic.store.JpaEventStore;
+import io.restante.topic.store.JpaLatestStore;
 import io.restante.topic.store.JpaTopicStore;
+import io.restante.topic.store.LatestTotals;
 import io.restante.topic.store.Topic;
 import io.restante.topic.store.TopicCounters;
 import jakarta.ejb.Stateless;
@@ -41,7 +43,8 @@ import java.util.function.UnaryOperator;
 @Stateless
 public class TopicAdministration {
   @Inject private JpaTopicStore store;
-  @Inject private JpaEventStore events;
+  @Inject private JpaLatestStore latest;
+  @Inject private Cuts cuts;
   @Inject private JpaGroupStore groups;
   @Inject private TopicDirectory directory;
   @Inject private DomainService domains;
@@ -60,10 +63,9 @@ public class TopicAdministration {
     Optional<Topic> present = store.find(address).flatMap(entry -> store.lockToChange(entry.id()));
     if (present.isPresent()) {
       Topic topic = present.get();
-      counters(topic).requireConsistent();
-      topic.apply(settings.apply(topic.settings()));
+      apply(topic, settings);
       record(caller, "topic.change", address);
-      return Change.unchanged(topic.state(address, counters(topic), groups.count(topic.id())));
+      return Change.unchanged(state(address, topic));
     }
     TopicSettings wanted = settings.apply(TopicSettings.DEFAULT);
     Instant now = clock.instant();
@@ -71,7 +73,18 @@ public class TopicAdministration {
     store.add(topic, now);
     directory.forget(address);
     record(caller, "topic.create", address);
-    return Change.created(topic.state(address, counters(topic), groups.count(topic.id())));
+    return Change.created(state(address, topic));
+  }
+
+  private void apply(Topic topic, UnaryOperator<TopicSettings> settings) {
+    TopicCounters counters = counters(topic);
+    counters.requireConsistent();
+    TopicSettings wanted = settings.apply(topic.settings());
+    topic.change(wanted, counters);
+    if (!wanted.latestPerKey() && counters.latest().events() > 0) {
+      // A maintenance task deletes their rows.
+      store.save(List.of(counters.withLatest(LatestTotals.NONE)));
+    }
   }
 
   /** Returns the committed state of a topic. Reads outside the caller's transaction. */
@@ -82,7 +95,8 @@ public class TopicAdministration {
     }
     return store
         .find(address)
-        .flatMap(entry -> store.read(entry, groups.count(entry.id())))
+        .flatMap(entry -> store.topic(entry.id()))
+        .map(topic -> state(address, topic))
         .orElseThrow(NotFoundException::new);
   }
 
@@ -97,14 +111,17 @@ public class TopicAdministration {
 
   /**
    * Removes events. This is one update of the counters, however many events there are. A
-   * maintenance task deletes their rows later.
+   * maintenance task deletes their rows later. With {@code latestPerKey}, the same transaction
+   * copies the latest events, so the number of events is limited.
    *
-   * @throws RestanteException RESOURCE_EXHAUSTED if a group needs one of the events
+   * @throws RestanteException RESOURCE_EXHAUSTED if a group needs one of the events, or the latest
+   *     events have no room
    */
   public Purged purge(Caller caller, TopicAddress address, Purge purge) {
     authorizePurge(address, purge).check(access, caller);
     long through = purge.through();
-    TopicCounters before = counters(requireLocked(address));
+    Topic topic = requireLocked(address);
+    TopicCounters before = counters(topic);
     before.requireConsistent();
     before.requireGeneration(purge.expectedGeneration());
     if (before.storedEvents() == 0) {
@@ -115,55 +132,58 @@ public class TopicAdministration {
           "through",
           "must be %d to %d".formatted(before.firstPosition(), before.nextPosition() - 1));
     }
-    // After a restore, no event may have such a position. Then nothing is removed.
-    TopicCounters after =
-        events
-            .lastUpTo(before.topicId(), end(before, purge))
-            .filter(last -> last.position() >= before.firstPosition())
-            .map(last -> cut(before, last))
-            .orElse(before);
-    store.save(List.of(after));
-    Purged purged =
-        new Purged(
-            before.storedEvents() - after.storedEvents(),
-            before.storedBytes() - after.storedBytes(),
-            after.firstPosition());
+    Purged purged = remove(before, topic.settings(), purge);
     audit.record(
         entry(caller, "topic.purge", address)
             .withDetail("%d events through %d".formatted(purged.events(), through)));
     return purged;
   }
 
-  /**
-   * Returns the last position that a purge may remove.
-   *
-   * @throws RestanteException RESOURCE_EXHAUSTED if a group needs one of the events, unless the
-   *     purge is forced or may stop there
-   */
-  private long end(TopicCounters topic, Purge purge) {
-    Optional<JpaGroupStore.Need> need =
+  private Purged remove(TopicCounters before, TopicSettings settings, Purge purge) {
+    Cuts.Limit limit =
         purge.force()
-            ? Optional.empty()
-            : groups
-                .oldestNeed(topic.topicId(), topic.firstPosition())
-                .filter(oldest -> oldest.checkpoint() < purge.through());
-    if (need.isPresent() && !purge.upToNeeded()) {
+            ? new Cuts.Limit(purge.through(), null)
+            : cuts.limit(before, settings, purge.through());
+    if (limit.group() != null && !purge.upToNeeded()) {
       throw new RestanteException(
           ErrorCode.RESOURCE_EXHAUSTED,
           "The group %s needs the events after position %d. Nothing was removed."
-              .formatted(need.get().group(), need.get().checkpoint()));
+              .formatted(limit.group(), limit.through()));
     }
-    return need.map(JpaGroupStore.Need::checkpoint).orElse(purge.through());
+    TopicCounters after = cuts.remove(before, settings, limit.through(), Cuts.MOST_EVENTS);
+    boolean hasMore = cuts.lastRetained(after, limit.through()).isPresent();
+    if (hasMore && after.equals(before)) {
+      throw new RestanteException(
+          ErrorCode.RESOURCE_EXHAUSTED,
+          "The latest events of the topic have no more room. Nothing was removed."
+              + " Delete keys, or raise maxEvents and maxBytes.");
+    }
+    boolean lost = purge.force() && cuts.isNeeded(before, after.firstPosition() - 1);
+    store.save(List.of(lost ? after.nextGeneration() : after));
+    return new Purged(
+        before.storedEvents() - after.storedEvents(),
+        before.storedBytes() - after.storedBytes(),
+        after.firstPosition(),
+        settings.latestPerKey() ? hasMore : null,
+        limit.group() == null ? null : cuts.neededBy(after).orElse(null));
   }
 
-  /** Removes events. The generation rises if a group needs one of them. */
-  private TopicCounters cut(TopicCounters topic, EventTotals last) {
-    boolean needed =
-        groups
-            .oldestNeed(topic.topicId(), topic.firstPosition())
-            .filter(need -> need.checkpoint() < last.position())
-            .isPresent();
-    return needed ? topic.cut(last).nextGeneration() : topic.cut(last);
+  /**
+   * Deletes the latest event of a key, and updates the counters in the same transaction. Retained
+   * events of the key stay.
+   *
+   * @throws NotFoundException if the key has no latest event
+   */
+  public void deleteLatest(Caller caller, TopicAddress address, String key) {
+    requireManager(caller, address);
+    Identifiers.require("key", key);
+    Topic topic = requireLocked(address);
+    topic.requireLatestPerKey();
+    TopicCounters counters = counters(topic);
+    counters.requireConsistent();
+    int bytes = latest.delete(topic.id(), key).orElseThrow(NotFoundException::new);
+    store.save(List.of(counters.withLatest(counters.latest().replace(bytes, 0))));
+    record(caller, "topic.latest.delete", address);
   }
 
   /**
@@ -199,6 +219,11 @@ public class TopicAdministration {
           ErrorCode.CONFLICT,
           "The topic has events. Purge them, or delete the topic with force=true.");
     }
+    if (counters.latest().events() > 0) {
+      throw new RestanteException(
+          ErrorCode.CONFLICT,
+          "The topic has latest events. Switch off latestPerKey, or delete it with force=true.");
+    }
   }
 
   private TopicState change(
@@ -207,7 +232,7 @@ public class TopicAdministration {
     Topic topic = requireLocked(address);
     change.accept(topic);
     record(caller, action, address);
-    return topic.state(address, counters(topic), groups.count(topic.id()));
+    return state(address, topic);
   }
 
   private Topic requireLocked(TopicAddress address) {
@@ -217,9 +242,14 @@ public class TopicAdministration {
         .orElseThrow(NotFoundException::new);
   }
 
-  /** Returns the counters of a topic that this transaction has locked. */
   private TopicCounters counters(Topic topic) {
-    return store.counters(topic.id()).orElseThrow();
+    return store.counters(topic.id()).orElseThrow(NotFoundException::new);
+  }
+
+  private TopicState state(TopicAddress address, Topic topic) {
+    TopicCounters counters = counters(topic);
+    return topic.state(
+        address, counters, groups.count(topic.id()), cuts.neededBy(counters).orElse(null));
   }
 
   /** Requires the grants to purge a topic. An administrator who purges does not read the events. */

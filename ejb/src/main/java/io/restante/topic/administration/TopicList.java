@@ -57,6 +57,6 @@ public final class TopicList implements ListedKind<TopicState> {
   @Override
   public TopicState read(String domain, String name, Row row) throws SQLException {
     Topic topic = new Topic(row);
-    return topic.state(new TopicAddress(domain, name), TopicCounters.read(row), row.number());
+    return topic.state(new TopicAddress(domain, name), TopicCounters.read(row), row.number(), null);
   }
 }

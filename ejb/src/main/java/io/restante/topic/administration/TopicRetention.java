@@ -1,9 +1,11 @@
 package io.restante.topic.administration;
 
+import io.restante.database.BoundedSweep;
 import io.restante.database.Row;
 import io.restante.database.Sql;
-import io.restante.topic.group.store.JpaGroupStore;
-import io.restante.topic.store.EventTotals;
+import io.restante.topic.Cuts;
+import io.restante.topic.GroupAddress;
+import io.restante.topic.TopicSettings;
 import io.restante.topic.store.JpaEventStore;
 import io.restante.topic.store.JpaTopicStore;
 import io.restante.topic.store.TopicCounters;
@@ -14,13 +16,15 @@ import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 import java.time.Clock;
-import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
 
 /**
  * Removes events that are older than {@code retainSeconds} of their topic and that no group needs.
  * A transaction locks the counters of one topic and updates them, however many events it removes.
+ * With {@code latestPerKey}, it removes up to 500 events and copies the latest ones. A crash undoes
+ * both.
  */
 @Stateless
 @TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
@@ -38,10 +42,15 @@ public class TopicRetention {
             ORDER BY t.id LIMIT ?
           """);
 
+  private static final Sql WITH_PIN =
+      new Sql(
+          "SELECT t.id FROM topic t FORCE INDEX (PRIMARY)"
+              + " WHERE t.id > ? AND t.pin_seconds > 0 ORDER BY t.id LIMIT ?");
+
   @PersistenceContext private EntityManager entities;
   @Inject private JpaTopicStore topics;
   @Inject private JpaEventStore events;
-  @Inject private JpaGroupStore groups;
+  @Inject private Cuts cuts;
   @Inject private Clock clock;
 
   /**
@@ -54,35 +63,54 @@ public class TopicRetention {
     return WITH_OLD_EVENTS.list(entities, Row::number, after, clock.instant(), limit);
   }
 
-  /** Removes the old events of a topic. */
-  public void removeOld(long topicId) {
-    topics.lock(new TreeSet<>(List.of(topicId)), true).forEach(this::removeOld);
+  /**
+   * Returns topics with {@code pinSeconds}, by ascending id.
+   *
+   * @param after the last id of the page before, or 0
+   */
+  @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
+  public List<Long> topicsWithPin(long after, int limit) {
+    return WITH_PIN.list(entities, Row::number, after, limit);
   }
 
-  private void removeOld(JpaTopicStore.Locked locked) {
-    TopicCounters counters = locked.counters();
-    long seconds = locked.topic().settings().retainSeconds();
-    if (seconds == 0 || counters.isInconsistent()) {
-      return;
+  /**
+   * Returns the group that needs the oldest event, if that is older than half of {@code
+   * pinSeconds}.
+   */
+  @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
+  public Optional<GroupAddress> groupAtRisk(long topicId) {
+    long seconds = topics.topic(topicId).map(topic -> topic.settings().pinSeconds()).orElse(0L);
+    return topics
+        .counters(topicId)
+        .flatMap(cuts::neededBy)
+        .filter(
+            need -> seconds > 0 && !need.since().plusSeconds(seconds / 2).isAfter(clock.instant()))
+        .flatMap(
+            need ->
+                topics.entries(List.of(topicId)).stream()
+                    .findFirst()
+                    .map(topic -> new GroupAddress(topic.address(), need.group())));
+  }
+
+  /** Removes old events of a topic. Returns true if another transaction should continue. */
+  public boolean removeOld(long topicId) {
+    return topics.lock(new TreeSet<>(List.of(topicId)), true).stream().anyMatch(this::removeOld);
+  }
+
+  private boolean removeOld(JpaTopicStore.Locked locked) {
+    TopicCounters before = locked.counters();
+    TopicSettings settings = locked.topic().settings();
+    if (settings.retainSeconds() == 0 || before.isInconsistent()) {
+      return false;
     }
-    Instant until = clock.instant().minusSeconds(seconds);
-    long retained =
-        events
-            .first(
-                counters.topicId(),
-                counters.firstPosition(),
-                counters.nextPosition(),
-                event -> event.publishedAt().isAfter(until))
-            .map(EventTotals::position)
-            .orElse(counters.nextPosition());
-    long needed =
-        groups
-            .oldestNeed(counters.topicId(), counters.firstPosition())
-            .map(JpaGroupStore.Need::checkpoint)
-            .orElse(Long.MAX_VALUE);
-    events
-        .lastUpTo(counters.topicId(), Math.min(retained - 1, needed))
-        .filter(last -> last.position() >= counters.firstPosition())
-        .ifPresent(last -> topics.save(List.of(counters.cut(last))));
+    long old =
+        events.publishedUntil(before, clock.instant().minusSeconds(settings.retainSeconds()));
+    long through = cuts.limit(before, settings, old).through();
+    TopicCounters after = cuts.remove(before, settings, through, BoundedSweep.BATCH_SIZE);
+    if (after.equals(before)) {
+      return false;
+    }
+    topics.save(List.of(after));
+    return after.firstPosition() <= through;
   }
 }

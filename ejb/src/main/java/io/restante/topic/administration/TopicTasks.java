@@ -1,5 +1,6 @@
 package io.restante.topic.administration;
 
+import io.restante.database.BoundedSweep;
 import io.restante.job.MaintenanceTask;
 import io.restante.notification.ArrivalNumber;
 import io.restante.resource.ResourceKind;
@@ -10,6 +11,7 @@ import java.util.List;
 @ApplicationScoped
 class TopicTasks {
   private static final int TOPICS = 1_000;
+  private static final int BATCHES = 100;
 
   @Produces
   ArrivalNumber arrivals() {
@@ -27,7 +29,9 @@ class TopicTasks {
     do {
       topics = retention.topicsWithOldEvents(after, TOPICS);
       for (long topic : topics) {
-        retention.removeOld(topic);
+        for (int batch = 0; batch < BATCHES && retention.removeOld(topic); batch++) {
+          BoundedSweep.pause();
+        }
         after = topic;
       }
     } while (topics.size() == TOPICS);
@@ -36,5 +40,10 @@ class TopicTasks {
   @Produces
   MaintenanceTask delete(RemovedEvents events) {
     return MaintenanceTask.at("6/10", "delete rows of removed events", events::delete);
+  }
+
+  @Produces
+  MaintenanceTask warn(PinWarnings warnings) {
+    return MaintenanceTask.at("8/10", "warn of groups that may lose events", warnings::refresh);
   }
 }

@@ -7,11 +7,17 @@ import io.restante.consistency.ResourceTotals;
  *
  * @param nextPosition the next position. By the rows, it is one more than the last one
  */
-public record TopicTotals(long storedEvents, long storedBytes, long nextPosition)
+public record TopicTotals(
+    long storedEvents, long storedBytes, long nextPosition, long latestEvents, long latestBytes)
     implements ResourceTotals<TopicTotals> {
   @Override
   public TopicTotals notBelow(TopicTotals given) {
-    return new TopicTotals(storedEvents, storedBytes, Math.max(nextPosition, given.nextPosition));
+    return new TopicTotals(
+        storedEvents,
+        storedBytes,
+        Math.max(nextPosition, given.nextPosition),
+        latestEvents,
+        latestBytes);
   }
 
   @Override
@@ -21,6 +27,7 @@ public record TopicTotals(long storedEvents, long storedBytes, long nextPosition
 
   @Override
   public String text() {
-    return "stored %d (%d bytes), next %d".formatted(storedEvents, storedBytes, nextPosition);
+    return "stored %d (%d bytes), next %d, latest %d (%d bytes)"
+        .formatted(storedEvents, storedBytes, nextPosition, latestEvents, latestBytes);
   }
 }

@@ -10,26 +10,42 @@ import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 import java.util.List;
 
-/** The encrypted table of events. If the current key changes, the events are encrypted again. */
-@ApplicationScoped
-class EncryptedEvents implements EncryptedTable {
-  private static final Sql READ =
-      new Sql(
-          "SELECT e.event_id, b.encryption_key, b.body FROM topic_body b JOIN topic_event e"
-              + " ON e.topic_id = b.topic_id AND e.position = b.position"
-              + " WHERE b.topic_id = ? AND b.position = ?");
-
-  private static final Sql STORE =
-      new Sql(
-          "UPDATE topic_body SET body = ?, encryption_key = ? WHERE topic_id = ? AND position = ?");
+/** The encrypted tables of events. If the current key changes, the events are encrypted again. */
+abstract class EncryptedEvents implements EncryptedTable {
 
   @PersistenceContext private EntityManager entities;
   @Inject private EventEncryption encryption;
 
-  @Override
-  public String name() {
-    return "topic_body";
+  /** The bodies of retained events. */
+  @ApplicationScoped
+  static class Retained extends EncryptedEvents {
+    @Override
+    public String name() {
+      return "topic_body";
+    }
+
+    @Override
+    String tables() {
+      return "topic_body JOIN topic_event USING (topic_id, position)";
+    }
   }
+
+  /** The bodies of the latest events of keys. */
+  @ApplicationScoped
+  static class Latest extends EncryptedEvents {
+    @Override
+    public String name() {
+      return "topic_latest";
+    }
+
+    @Override
+    String tables() {
+      return name();
+    }
+  }
+
+  /** Returns the tables with the id and the body of an event, for {@code FROM}. */
+  abstract String tables();
 
   @Override
   public List<String> primaryKey() {
@@ -38,20 +54,27 @@ class EncryptedEvents implements EncryptedTable {
 
   @Override
   public int encryptAgain(RowKey row) {
-    return READ
-        .list(
-            entities,
-            found -> encryption.encryptAgain(row.id(), found.text(), EncryptedBody.of(found)),
-            row.id(),
-            row.sequence())
-        .stream()
-        .flatMap(body -> body.stream())
-        .mapToInt(body -> store(row, body))
-        .sum();
+    return new Sql(
+            "SELECT event_id, encryption_key, body FROM "
+                + tables()
+                + " WHERE topic_id = ? AND position = ?")
+            .list(
+                entities,
+                found -> encryption.encryptAgain(row.id(), found.text(), EncryptedBody.of(found)),
+                row.id(),
+                row.sequence())
+            .stream()
+            .flatMap(body -> body.stream())
+            .mapToInt(body -> store(row, body))
+            .sum();
   }
 
   private int store(RowKey row, EncryptedBody body) {
-    STORE.execute(entities, body.bytes(), body.encryptionKey(), row.id(), row.sequence());
+    new Sql(
+            "UPDATE "
+                + name()
+                + " SET body = ?, encryption_key = ? WHERE topic_id = ? AND position = ?")
+        .execute(entities, body.bytes(), body.encryptionKey(), row.id(), row.sequence());
     return body.bytes().length;
   }
 }

@@ -9,6 +9,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -109,7 +110,7 @@ public class JpaEventStore {
    * @param body null if it does not exist, or is larger than the limit of the read
    */
   public record Found(StoredEvent event, EncryptedBody body) {
-    private static Found read(Row row) throws SQLException {
+    static Found read(Row row) throws SQLException {
       return new Found(StoredEvent.read(row), EncryptedBody.of(row));
     }
   }
@@ -263,6 +264,18 @@ public class JpaEventStore {
       }
     }
     return found;
+  }
+
+  /** Returns the position before the first retained event that was published after a time. */
+  public long publishedUntil(TopicCounters topic, Instant time) {
+    return first(
+                topic.topicId(),
+                topic.firstPosition(),
+                topic.nextPosition(),
+                event -> event.publishedAt().isAfter(time))
+            .map(EventTotals::position)
+            .orElse(topic.nextPosition())
+        - 1;
   }
 
   private static Sql inRange(String index, String condition) {

@@ -6,7 +6,6 @@ import io.restante.database.RowLock;
 import io.restante.database.Sql;
 import io.restante.topic.TopicAddress;
 import io.restante.topic.TopicSettings;
-import io.restante.topic.TopicState;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
@@ -45,7 +44,7 @@ public class JpaTopicStore {
       new Sql(
           "SELECT "
               + String.join(", ", TopicCounters.COLUMNS)
-              + " FROM topic_counter WHERE topic_id = ?");
+              + " FROM topic_counter c JOIN topic t ON t.id = c.topic_id WHERE c.topic_id = ?");
 
   private static final Sql EXISTING =
       new Sql(
@@ -56,7 +55,8 @@ public class JpaTopicStore {
       new Sql(
           "INSERT INTO topic_counter (topic_id, generation, first_position, next_position,"
               + " total_events, total_bytes, removed_events, removed_bytes, last_published_at,"
-              + " bodies_from, events_from) VALUES (?, 1, 1, 1, 0, 0, 0, 0, ?, 1, 1)");
+              + " bodies_from, events_from, latest_events, latest_bytes)"
+              + " VALUES (?, 1, 1, 1, 0, 0, 0, 0, ?, 1, 1, 0, 0)");
 
   private static final Sql SAVE_COUNTERS =
       new Sql(
@@ -70,12 +70,15 @@ public class JpaTopicStore {
             removed_events BIGINT PATH '$[5]',
             removed_bytes BIGINT PATH '$[6]',
             last_published_at DATETIME(3) PATH '$[7]',
-            generation BIGINT PATH '$[8]')) k
+            generation BIGINT PATH '$[8]',
+            latest_events BIGINT PATH '$[9]',
+            latest_bytes BIGINT PATH '$[10]')) k
             STRAIGHT_JOIN topic_counter c FORCE INDEX (PRIMARY) ON c.topic_id = k.topic_id
             SET c.first_position = k.first_position, c.next_position = k.next_position,
               c.total_events = k.total_events, c.total_bytes = k.total_bytes,
               c.removed_events = k.removed_events, c.removed_bytes = k.removed_bytes,
-              c.last_published_at = k.last_published_at, c.generation = k.generation
+              c.last_published_at = k.last_published_at, c.generation = k.generation,
+              c.latest_events = k.latest_events, c.latest_bytes = k.latest_bytes
           """);
 
   @PersistenceContext private EntityManager entities;
@@ -107,15 +110,9 @@ public class JpaTopicStore {
     return entries("where t.id in :ids").setParameter("ids", ids).getResultList();
   }
 
-  /**
-   * Returns the state of a topic, read without a lock. Not for decisions, because it may change.
-   */
-  public Optional<TopicState> read(TopicEntry entry, long groups) {
-    return Optional.ofNullable(entities.find(Topic.class, entry.id()))
-        .flatMap(
-            topic ->
-                counters(entry.id())
-                    .map(counters -> topic.state(entry.address(), counters, groups)));
+  /** Returns a topic, read without a lock unless this transaction has locked it. */
+  public Optional<Topic> topic(long id) {
+    return Optional.ofNullable(entities.find(Topic.class, id));
   }
 
   /** Returns the counters of a topic, read without a lock unless this transaction has locked it. */

@@ -14,6 +14,8 @@ import java.util.List;
  * @param bytes the size of the event, as limits count it
  * @param totals the position, the time, and the totals up to this event
  * @param sequence the number of the transaction that published the event
+ * @param nullPayload whether the payload is {@code null}. Such an event removes its key from the
+ *     latest events
  */
 public record StoredEvent(
     long topicId,
@@ -23,7 +25,8 @@ public record StoredEvent(
     String key,
     int bytes,
     EventTotals totals,
-    long sequence) {
+    long sequence,
+    boolean nullPayload) {
   static final List<String> COLUMNS =
       List.of(
           "topic_id",
@@ -36,7 +39,8 @@ public record StoredEvent(
           "total_events",
           "total_bytes",
           "published_at",
-          "sequence");
+          "sequence",
+          "null_payload");
 
   static StoredEvent read(Row row) throws SQLException {
     return new StoredEvent(
@@ -47,7 +51,8 @@ public record StoredEvent(
         row.text(),
         row.integer(),
         EventTotals.read(row),
-        row.number());
+        row.number(),
+        row.flag());
   }
 
   public long position() {
@@ -76,5 +81,6 @@ public record StoredEvent(
     row.setLong(9, totals.bytes());
     row.setObject(10, BulkInsert.utc(totals.publishedAt()));
     row.setLong(11, sequence);
+    row.setBoolean(12, nullPayload);
   }
 }

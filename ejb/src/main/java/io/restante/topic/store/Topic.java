@@ -3,6 +3,7 @@ package io.restante.topic.store;
 import io.restante.database.Row;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
+import io.restante.topic.NeededBy;
 import io.restante.topic.TopicAddress;
 import io.restante.topic.TopicSettings;
 import io.restante.topic.TopicState;
@@ -36,7 +37,9 @@ public class Topic {
           "payload_limit_bytes",
           "when_full",
           "retain_seconds",
-          "max_groups");
+          "pin_seconds",
+          "max_groups",
+          "latest_per_key");
 
   /** The Retry-After of publishes to a paused topic. */
   private static final Duration PAUSED_RETRY_AFTER = Duration.ofSeconds(30);
@@ -72,8 +75,14 @@ public class Topic {
   @Column(name = "retain_seconds")
   private long retainSeconds;
 
+  @Column(name = "pin_seconds")
+  private long pinSeconds;
+
   @Column(name = "max_groups")
   private int maxGroups;
+
+  @Column(name = "latest_per_key")
+  private boolean latestPerKey;
 
   protected Topic() {}
 
@@ -96,7 +105,9 @@ public class Topic {
     payloadLimitBytes = row.integer();
     whenFull = WhenFull.valueOf(row.text());
     retainSeconds = row.number();
+    pinSeconds = row.number();
     maxGroups = row.integer();
+    latestPerKey = row.flag();
   }
 
   public long id() {
@@ -105,16 +116,40 @@ public class Topic {
 
   public TopicSettings settings() {
     return new TopicSettings(
-        maxEvents, maxBytes, payloadLimitBytes, whenFull, retainSeconds, maxGroups);
+        maxEvents,
+        maxBytes,
+        payloadLimitBytes,
+        whenFull,
+        retainSeconds,
+        pinSeconds,
+        maxGroups,
+        latestPerKey);
   }
 
-  public void apply(TopicSettings settings) {
+  /**
+   * Changes the settings.
+   *
+   * @throws RestanteException CONFLICT if {@code latestPerKey} is switched on after events were
+   *     removed
+   */
+  public void change(TopicSettings settings, TopicCounters counters) {
+    if (settings.latestPerKey() && !latestPerKey && counters.removedEvents() > 0) {
+      throw new RestanteException(
+          ErrorCode.CONFLICT,
+          "Events were removed from the topic, so latestPerKey would miss keys. Use a new topic.");
+    }
+    apply(settings);
+  }
+
+  private void apply(TopicSettings settings) {
     maxEvents = settings.maxEvents();
     maxBytes = settings.maxBytes();
     payloadLimitBytes = settings.payloadLimitBytes();
     whenFull = settings.whenFull();
     retainSeconds = settings.retainSeconds();
+    pinSeconds = settings.pinSeconds();
     maxGroups = settings.maxGroups();
+    latestPerKey = settings.latestPerKey();
   }
 
   public void pause() {
@@ -139,7 +174,21 @@ public class Topic {
     }
   }
 
-  public TopicState state(TopicAddress address, TopicCounters counters, long groups) {
+  /**
+   * Requires that the topic keeps the latest event of each key.
+   *
+   * @throws RestanteException UNSUPPORTED_CAPABILITY if it does not
+   */
+  public void requireLatestPerKey() {
+    if (!latestPerKey) {
+      throw new RestanteException(
+          ErrorCode.UNSUPPORTED_CAPABILITY,
+          "The topic keeps no latest events. Use a topic with latestPerKey.");
+    }
+  }
+
+  public TopicState state(
+      TopicAddress address, TopicCounters counters, long groups, NeededBy neededBy) {
     return new TopicState(
         address,
         settings(),
@@ -150,7 +199,10 @@ public class Topic {
         counters.nextPosition() - 1,
         counters.storedEvents(),
         counters.storedBytes(),
+        counters.latest().events(),
+        counters.latest().bytes(),
         groups,
+        neededBy,
         createdAt);
   }
 }

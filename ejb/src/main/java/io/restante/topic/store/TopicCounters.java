@@ -21,6 +21,7 @@ import java.util.List;
  * @param nextPosition the position of the next event
  * @param totalEvents the number of all events that were ever published
  * @param removedEvents how many of them are removed
+ * @param latest the removed events that are kept as the latest of their keys
  */
 public record TopicCounters(
     long topicId,
@@ -31,6 +32,7 @@ public record TopicCounters(
     long totalBytes,
     long removedEvents,
     long removedBytes,
+    LatestTotals latest,
     Instant lastPublishedAt,
     Instant inconsistentSince) {
   public static final List<String> COLUMNS =
@@ -43,6 +45,8 @@ public record TopicCounters(
           "total_bytes",
           "removed_events",
           "removed_bytes",
+          "latest_events",
+          "latest_bytes",
           "last_published_at",
           "inconsistent_since");
 
@@ -59,6 +63,7 @@ public record TopicCounters(
         row.number(),
         row.number(),
         row.number(),
+        new LatestTotals(row.number(), row.number()),
         row.instant(),
         row.instant());
   }
@@ -73,7 +78,11 @@ public record TopicCounters(
         .write(totalBytes)
         .write(removedEvents)
         .write(removedBytes);
-    JsonList.write(json, lastPublishedAt).write(generation).writeEnd();
+    JsonList.write(json, lastPublishedAt)
+        .write(generation)
+        .write(latest.events())
+        .write(latest.bytes())
+        .writeEnd();
   }
 
   public long storedEvents() {
@@ -174,6 +183,7 @@ public record TopicCounters(
         totalBytes + bytes,
         removedEvents,
         removedBytes,
+        latest,
         now.isAfter(lastPublishedAt) ? now : lastPublishedAt,
         inconsistentSince);
   }
@@ -189,12 +199,29 @@ public record TopicCounters(
         totalBytes,
         removedEvents,
         removedBytes,
+        latest,
         lastPublishedAt,
         inconsistentSince);
   }
 
-  /** Removes all events up to and including the given one. */
-  public TopicCounters cut(EventTotals last) {
+  public TopicCounters withLatest(LatestTotals changed) {
+    return new TopicCounters(
+        topicId,
+        generation,
+        firstPosition,
+        nextPosition,
+        totalEvents,
+        totalBytes,
+        removedEvents,
+        removedBytes,
+        changed,
+        lastPublishedAt,
+        inconsistentSince);
+  }
+
+  /** Removes all events up to and including the last one of a cut. */
+  public TopicCounters cut(Cut cut) {
+    EventTotals last = cut.last();
     return new TopicCounters(
         topicId,
         generation,
@@ -204,6 +231,7 @@ public record TopicCounters(
         totalBytes,
         last.events(),
         last.bytes(),
+        cut.latest(),
         lastPublishedAt,
         inconsistentSince);
   }

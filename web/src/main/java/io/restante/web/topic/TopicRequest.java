@@ -13,7 +13,9 @@ public record TopicRequest(
     Integer payloadLimitBytes,
     WhenFull whenFull,
     Long retainSeconds,
-    Integer maxGroups) {
+    Long pinSeconds,
+    Integer maxGroups,
+    Boolean latestPerKey) {
   TopicSettings applyTo(TopicSettings present) {
     return new TopicSettings(
         maxEvents == null ? present.maxEvents() : maxEvents,
@@ -21,6 +23,8 @@ public record TopicRequest(
         payloadLimitBytes == null ? present.payloadLimitBytes() : payloadLimitBytes,
         whenFull == null ? present.whenFull() : whenFull,
         retainSeconds == null ? present.retainSeconds() : retainSeconds,
-        maxGroups == null ? present.maxGroups() : maxGroups);
+        pinSeconds == null ? present.pinSeconds() : pinSeconds,
+        maxGroups == null ? present.maxGroups() : maxGroups,
+        latestPerKey == null ? present.latestPerKey() : latestPerKey);
   }
 }

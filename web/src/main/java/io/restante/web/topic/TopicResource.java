@@ -46,6 +46,7 @@ public class TopicResource {
   @Inject private Writes writes;
 
   @PUT
+  @Extension(name = OpenApiRefusals.ALSO, value = "CONFLICT")
   @Consumes(MediaType.APPLICATION_JSON)
   @Operation(
       summary = "Create or change a topic",

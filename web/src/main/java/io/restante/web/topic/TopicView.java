@@ -1,6 +1,7 @@
 package io.restante.web.topic;
 
 import io.restante.resource.ResourcePage;
+import io.restante.topic.NeededBy;
 import io.restante.topic.TopicSettings;
 import io.restante.topic.TopicState;
 import io.restante.topic.WhenFull;
@@ -23,7 +24,9 @@ public record TopicView(
     int payloadLimitBytes,
     WhenFull whenFull,
     long retainSeconds,
+    long pinSeconds,
     int maxGroups,
+    boolean latestPerKey,
     boolean paused,
     boolean inconsistent,
     long generation,
@@ -31,7 +34,10 @@ public record TopicView(
     long lastPosition,
     long storedEvents,
     long storedBytes,
+    long latestEvents,
+    long latestBytes,
     long groups,
+    NeededBy neededBy,
     Instant createdAt) {
   static TopicView of(TopicState state) {
     TopicSettings settings = state.settings();
@@ -43,7 +49,9 @@ public record TopicView(
         settings.payloadLimitBytes(),
         settings.whenFull(),
         settings.retainSeconds(),
+        settings.pinSeconds(),
         settings.maxGroups(),
+        settings.latestPerKey(),
         state.paused(),
         state.inconsistent(),
         state.generation(),
@@ -51,7 +59,10 @@ public record TopicView(
         state.lastPosition(),
         state.storedEvents(),
         state.storedBytes(),
+        state.latestEvents(),
+        state.latestBytes(),
         state.groups(),
+        state.neededBy(),
         state.createdAt());
   }
 

@@ -1,0 +1,108 @@
+package io.restante.web.topic;
+
+import io.restante.access.Authorization;
+import io.restante.access.Capability;
+import io.restante.idempotency.StoredAnswer;
+import io.restante.topic.EventQuery;
+import io.restante.topic.LatestReader;
+import io.restante.topic.TopicAddress;
+import io.restante.topic.administration.TopicAdministration;
+import io.restante.web.error.OpenApiRefusals;
+import io.restante.web.idempotency.Writes;
+import io.restante.web.request.QueryNumbers;
+import io.restante.web.request.RequestFacts;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.extensions.Extension;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+
+/** Routes for the removed events that a topic keeps as the latest of their keys. */
+@Path("/v1/domains/{domain}/topics/{topic}/latest")
+@ApplicationScoped
+@Produces(MediaType.APPLICATION_JSON)
+@Tag(name = "Events")
+public class LatestResource {
+
+  @Inject private LatestReader reader;
+  @Inject private TopicAdministration topics;
+  @Inject private Writes writes;
+
+  /**
+   * A page of latest events.
+   *
+   * @param through the events of the topic after this position complete the state
+   */
+  public record LatestPage(
+      List<EventView> events, long through, boolean hasMore, String nextCursor) {}
+
+  @GET
+  @Extension(
+      name = OpenApiRefusals.ALSO,
+      value = "UNSUPPORTED_CAPABILITY STORAGE_DAMAGED OVERLOADED")
+  @Operation(
+      summary = "Read the last removed event of each key",
+      description =
+          "Needs a topic with `latestPerKey`. All pages, followed by the events of the topic"
+              + " after `through`, are the state of all keys.")
+  public LatestPage read(
+      @PathParam("domain") String domain,
+      @PathParam("topic") String topic,
+      @Parameter(description = "`nextCursor` of the previous page") @QueryParam("cursor")
+          String cursor,
+      @Parameter(description = "1 to 1000. Default: 100") @QueryParam("limit") String limit,
+      @Context HttpServletRequest http) {
+    LatestReader.Page page =
+        reader.page(
+            RequestFacts.of(http).caller(),
+            new TopicAddress(domain, topic),
+            cursor,
+            (int)
+                QueryNumbers.parse(
+                    "limit", limit, EventQuery.DEFAULT_LIMIT, 1, EventQuery.MAX_LIMIT));
+    return new LatestPage(
+        page.events().stream().map(EventView::of).toList(),
+        page.through(),
+        page.hasMore(),
+        page.nextCursor());
+  }
+
+  @DELETE
+  @Path("{key}")
+  @Extension(name = OpenApiRefusals.ALSO, value = "UNSUPPORTED_CAPABILITY")
+  @Operation(
+      summary = "Delete the last removed event of a key",
+      description = "Events of the key that are still in the topic stay there.")
+  @APIResponse(responseCode = "204", description = "Deleted")
+  public Response delete(
+      @PathParam("domain") String domain,
+      @PathParam("topic") String topic,
+      @PathParam("key") String key,
+      @Context HttpServletRequest http) {
+    RequestFacts facts = RequestFacts.of(http);
+    TopicAddress address = new TopicAddress(domain, topic);
+    return writes.run(
+        facts,
+        new Deletion(key),
+        Authorization.on(address.domain(), address.resource(), Capability.TOPIC_MANAGE),
+        () -> {
+          topics.deleteLatest(facts.caller(), address, key);
+          return new StoredAnswer(Response.Status.NO_CONTENT.getStatusCode(), null);
+        });
+  }
+
+  private record Deletion(String key) {}
+}
