@@ -1,6 +1,7 @@
 -- Topics and their events.
 
 -- The topics and their settings.
+-- filter_headers: a JSON object. For each header that is stored unencrypted, it has the position from which on this holds.
 CREATE TABLE IF NOT EXISTS topic (
   id                  BIGINT      NOT NULL AUTO_INCREMENT,
   domain_id           BIGINT      NOT NULL,
@@ -13,6 +14,7 @@ CREATE TABLE IF NOT EXISTS topic (
   pin_seconds         BIGINT      NOT NULL,
   max_groups          INT         NOT NULL,
   latest_per_key      BOOLEAN     NOT NULL,
+  filter_headers      TEXT        CHARACTER SET ascii COLLATE ascii_nopad_bin NULL,
   paused              BOOLEAN     NOT NULL,
   created_at          DATETIME(3) NOT NULL,
   PRIMARY KEY (id),
@@ -64,6 +66,7 @@ CREATE TABLE IF NOT EXISTS topic_counter (
 -- total_events, total_bytes: of the events up to this one. With them, binary search finds the events to remove.
 -- sequence: the number of the transaction that published the event.
 -- null_payload: the payload is null, so the event removes its key from topic_latest.
+-- filter_headers: a JSON object with the first 129 characters of the topic's filter headers, or NULL if there are none.
 CREATE TABLE IF NOT EXISTS topic_event (
   topic_id     BIGINT       NOT NULL,
   position     BIGINT       NOT NULL,
@@ -77,6 +80,7 @@ CREATE TABLE IF NOT EXISTS topic_event (
   published_at DATETIME(3)  NOT NULL,
   sequence     BIGINT       NOT NULL,
   null_payload BOOLEAN      NOT NULL,
+  filter_headers TEXT       NULL,
   PRIMARY KEY (topic_id, position),
   UNIQUE KEY topic_event_id (topic_id, event_id),
   KEY topic_event_key (topic_id, event_key, position),
@@ -107,6 +111,7 @@ CREATE TABLE IF NOT EXISTS topic_latest (
   published_at   DATETIME(3)  NOT NULL,
   sequence       BIGINT       NOT NULL,
   null_payload   BOOLEAN      NOT NULL,
+  filter_headers TEXT         NULL,
   encryption_key INT UNSIGNED NOT NULL,
   body           MEDIUMBLOB   NOT NULL,
   PRIMARY KEY (topic_id, position),

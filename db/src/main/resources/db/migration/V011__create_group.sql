@@ -2,12 +2,12 @@
 
 -- A group stores only what is unfinished: an event has a row from its first lease to its acknowledgement.
 
--- The groups and their settings. filter is a JSON object with the lists "types" and "keys".
+-- The groups and their settings. filter is a JSON object with the lists "types" and "keys", and the object "headers".
 CREATE TABLE IF NOT EXISTS topic_group (
   id                BIGINT      NOT NULL AUTO_INCREMENT,
   topic_id          BIGINT      NOT NULL,
   name              VARCHAR(60) CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,
-  filter            MEDIUMTEXT  CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,
+  filter            MEDIUMTEXT  NOT NULL,
   ordering          VARCHAR(16) CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,
   parked_head       VARCHAR(16) CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,
   max_window        INT         NOT NULL,

@@ -2,7 +2,11 @@ package io.restante.topic;
 
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Identifiers;
+import io.restante.identifier.UnicodeText;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * Selects the events that a group gets. Each list has patterns: an identifier, or the beginning of
@@ -10,12 +14,19 @@ import java.util.List;
  *
  * @param types patterns of types, at most 128; or null for none
  * @param keys patterns of keys, at most 128; or null for none
+ * @param headers for up to 8 of the topic's {@code filterHeaders}, 1 to 16 patterns of values; or
+ *     null for none. These patterns may have any characters
  */
-public record EventFilter(List<String> types, List<String> keys) {
+public record EventFilter(
+    List<String> types, List<String> keys, Map<String, List<String>> headers) {
   /** Selects all events. */
-  public static final EventFilter ALL = new EventFilter(List.of(), List.of());
+  public static final EventFilter ALL = new EventFilter(List.of(), List.of(), Map.of());
+
+  /** The greatest length of a pattern for the value of a header, in characters. */
+  public static final int LONGEST_HEADER_PATTERN = 128;
 
   private static final int MOST = 128;
+  private static final int MOST_OF_HEADER = 16;
   private static final String ANY = "*";
 
   /**
@@ -24,11 +35,12 @@ public record EventFilter(List<String> types, List<String> keys) {
   public EventFilter {
     types = require("filter.types", types);
     keys = require("filter.keys", keys);
+    headers = headers == null ? Map.of() : requireHeaders(headers);
   }
 
   /** Returns true if the group gets all events. */
   public boolean selectsAll() {
-    return types.isEmpty() && keys.isEmpty();
+    return types.isEmpty() && keys.isEmpty() && headers.isEmpty();
   }
 
   /** Returns true if the filter names keys, and none of them is a prefix. */
@@ -36,9 +48,12 @@ public record EventFilter(List<String> types, List<String> keys) {
     return !keys.isEmpty() && keys.stream().noneMatch(key -> key.endsWith(ANY));
   }
 
-  /** Returns true if the group gets an event with this type and key. */
-  public boolean matches(String type, String key) {
-    return matches(types, type) && matches(keys, key);
+  /** Returns true if the group gets an event with this type, key and these headers. */
+  public boolean matches(String type, String key, Map<String, String> values) {
+    return matches(types, type)
+        && matches(keys, key)
+        && headers.entrySet().stream()
+            .allMatch(header -> matches(header.getValue(), values.get(header.getKey())));
   }
 
   private static boolean matches(List<String> patterns, String text) {
@@ -70,5 +85,26 @@ public record EventFilter(List<String> types, List<String> keys) {
       }
     }
     return patterns.stream().distinct().sorted().toList();
+  }
+
+  private static Map<String, List<String>> requireHeaders(Map<String, List<String>> headers) {
+    String field = "filter.headers";
+    Map<String, List<String>> valid = new TreeMap<>();
+    for (String name : TopicSettings.requireHeaderNames(field, headers.keySet())) {
+      List<String> patterns = headers.get(name);
+      if (patterns == null || patterns.isEmpty() || patterns.size() > MOST_OF_HEADER) {
+        throw new ValidationFailedException(
+            field, "must have 1 to " + MOST_OF_HEADER + " patterns for each name");
+      }
+      for (String pattern : patterns) {
+        if (pattern == null || pattern.length() > LONGEST_HEADER_PATTERN) {
+          throw new ValidationFailedException(
+              field, "must have patterns of at most " + LONGEST_HEADER_PATTERN + " characters");
+        }
+        UnicodeText.require(field, pattern);
+      }
+      valid.put(name, patterns.stream().distinct().sorted().toList());
+    }
+    return Collections.unmodifiableMap(valid);
   }
 }

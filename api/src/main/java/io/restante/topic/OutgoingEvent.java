@@ -15,7 +15,7 @@ import java.util.Objects;
  * @param key an identifier of what the event is about, or null
  * @param payload a JSON value, as text. It is stored encrypted, as are headers and details
  * @param headers up to 32 headers, or null for none. Names are identifiers, and values have up to
- *     1,024 characters
+ *     1,024 characters. The topic's {@code filterHeaders} are also stored unencrypted
  * @param details further facts about the event
  * @param expected the state of the topic that the producer expects
  */

@@ -1,6 +1,9 @@
 package io.restante.topic;
 
 import io.restante.error.ValidationFailedException;
+import io.restante.identifier.Identifiers;
+import java.util.Collection;
+import java.util.List;
 import java.util.Objects;
 
 /**
@@ -16,6 +19,8 @@ import java.util.Objects;
  *     finished it, 60 or more. 0 sets no limit
  * @param maxGroups the greatest number of consumer groups
  * @param latestPerKey whether the last removed event of each key stays readable
+ * @param filterHeaders the names of up to 8 headers that are also stored unencrypted, so that
+ *     groups can filter by them
  */
 public record TopicSettings(
     long maxEvents,
@@ -25,13 +30,16 @@ public record TopicSettings(
     long retainSeconds,
     long pinSeconds,
     int maxGroups,
-    boolean latestPerKey) {
+    boolean latestPerKey,
+    List<String> filterHeaders) {
   /** The settings of a topic that is created without any. */
   public static final TopicSettings DEFAULT =
-      new TopicSettings(100_000, 1L << 30, 256 << 10, WhenFull.REFUSE, 0, 0, 1_000, false);
+      new TopicSettings(
+          100_000, 1L << 30, 256 << 10, WhenFull.REFUSE, 0, 0, 1_000, false, List.of());
 
   private static final int LARGEST_PAYLOAD = 1 << 20;
   private static final int MOST_GROUPS = 100_000;
+  private static final int MOST_HEADERS = 8;
   private static final long SHORTEST = 60;
 
   /** 100 years. */
@@ -55,6 +63,17 @@ public record TopicSettings(
     requireSeconds("pinSeconds", pinSeconds);
     require(maxGroups >= 1 && maxGroups <= MOST_GROUPS, "maxGroups", "must be 1 to " + MOST_GROUPS);
     Objects.requireNonNull(whenFull);
+    filterHeaders = requireHeaderNames("filterHeaders", filterHeaders);
+  }
+
+  /** Returns the names of headers for filters, sorted, if they are valid. */
+  static List<String> requireHeaderNames(String field, Collection<String> names) {
+    require(names.size() <= MOST_HEADERS, field, "must have at most " + MOST_HEADERS + " names");
+    return names.stream()
+        .map(name -> Identifiers.require(field, name))
+        .distinct()
+        .sorted()
+        .toList();
   }
 
   private static void requireSeconds(String field, long seconds) {

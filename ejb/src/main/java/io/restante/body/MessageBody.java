@@ -2,11 +2,11 @@ package io.restante.body;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonReader;
 import jakarta.json.JsonString;
+import jakarta.json.spi.JsonProvider;
 import java.io.StringReader;
 import java.nio.ByteBuffer;
 import java.util.Map;
@@ -17,9 +17,12 @@ import java.util.TreeMap;
  * the limits of the queue or topic.
  */
 public record MessageBody(String payload, Map<String, String> headers) {
+  /** The methods of {@code jakarta.json.Json} would look up the provider with each call. */
+  private static final JsonProvider JSON = JsonProvider.provider();
+
   /** Returns the length of the headers, the headers as JSON, and the payload. */
   public byte[] bytes() {
-    byte[] first = headers.isEmpty() ? new byte[0] : headersAsJson().getBytes(UTF_8);
+    byte[] first = headers.isEmpty() ? new byte[0] : headersAsJson(headers).getBytes(UTF_8);
     byte[] second = payload.getBytes(UTF_8);
     return ByteBuffer.allocate(Integer.BYTES + first.length + second.length)
         .putInt(first.length)
@@ -38,15 +41,15 @@ public record MessageBody(String payload, Map<String, String> headers) {
         first == 0 ? Map.of() : headersOf(headers));
   }
 
-  private String headersAsJson() {
-    JsonObjectBuilder json = Json.createObjectBuilder();
+  public static String headersAsJson(Map<String, String> headers) {
+    JsonObjectBuilder json = JSON.createObjectBuilder();
     new TreeMap<>(headers).forEach(json::add);
     return json.build().toString();
   }
 
-  private static Map<String, String> headersOf(String json) {
+  public static Map<String, String> headersOf(String json) {
     Map<String, String> headers = new TreeMap<>();
-    try (JsonReader reader = Json.createReader(new StringReader(json))) {
+    try (JsonReader reader = JSON.createReader(new StringReader(json))) {
       JsonObject object = reader.readObject();
       object.forEach((name, value) -> headers.put(name, ((JsonString) value).getString()));
     }

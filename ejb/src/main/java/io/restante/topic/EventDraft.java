@@ -4,11 +4,13 @@ import io.restante.body.EncryptedBody;
 import io.restante.keys.KeyedDigest;
 import io.restante.topic.store.EventId;
 import io.restante.topic.store.TopicEntry;
+import java.util.Map;
 
 /**
  * An event that is ready to be stored.
  *
  * @param bytes the size of the event, as limits count it
+ * @param headers all headers. Only the locked topic knows which of them are stored unencrypted
  * @param digest recognizes the event if it is published again
  */
 record EventDraft(
@@ -18,6 +20,7 @@ record EventDraft(
     String key,
     int bytes,
     boolean nullPayload,
+    Map<String, String> headers,
     KeyedDigest digest,
     EncryptedBody body,
     OutgoingEvent.Expected expected) {

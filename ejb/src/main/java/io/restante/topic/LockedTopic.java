@@ -6,6 +6,7 @@ import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
 import io.restante.topic.store.Cut;
 import io.restante.topic.store.EventTotals;
+import io.restante.topic.store.FilterHeaders;
 import io.restante.topic.store.JpaTopicStore;
 import io.restante.topic.store.Topic;
 import io.restante.topic.store.TopicCounters;
@@ -16,6 +17,7 @@ import java.util.List;
 final class LockedTopic {
   private final Topic topic;
   private final TopicSettings settings;
+  private final FilterHeaders filterHeaders;
   private TopicCounters counters;
 
   /** The cuts that may make room for a new event, the shortest first. */
@@ -27,12 +29,17 @@ final class LockedTopic {
   LockedTopic(JpaTopicStore.Locked locked) {
     this.topic = locked.topic();
     this.settings = topic.settings();
+    this.filterHeaders = topic.filterHeaders();
     this.counters = locked.counters();
     this.writtenFirst = counters.firstPosition();
   }
 
   TopicSettings settings() {
     return settings;
+  }
+
+  FilterHeaders filterHeaders() {
+    return filterHeaders;
   }
 
   TopicCounters counters() {

@@ -165,7 +165,8 @@ public final class LockedTopics implements Participant {
             event.bytes(),
             totals,
             transaction,
-            event.nullPayload());
+            event.nullPayload(),
+            topic.filterHeaders().select(event.headers()));
     published.put(event.id(), stored);
     if (event.key() != null) {
       lastOfKeys.put(event.keyOfTopic(), stored.position());

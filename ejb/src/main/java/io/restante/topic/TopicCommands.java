@@ -81,6 +81,7 @@ public class TopicCommands {
             event.key(),
             encrypted.bytes(),
             event.payload().strip().equals("null"),
+            event.headers(),
             encrypted.digest(),
             encrypted.body(),
             event.expected()));

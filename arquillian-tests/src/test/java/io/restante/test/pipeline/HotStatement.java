@@ -33,7 +33,7 @@ record HotStatement(String text, String sql, List<Step> plan) {
           "(?i)(?:from|update|into|join) (?:envelope|mailbox|tombstone|idempotency_record|queue|queue_counter"
               + "|queue_message|queue_body|queue_place|queue_order|queue_timer|queue_receipt"
               + "|topic|topic_counter|topic_event|topic_body|topic_group|topic_progress|topic_delivery"
-              + "|topic_busy_key|topic_dead_letter|topic_receipt)\\b");
+              + "|topic_busy_key|topic_latest|topic_dead_letter|topic_receipt)\\b");
 
   private static final Pattern VALUE =
       Pattern.compile(

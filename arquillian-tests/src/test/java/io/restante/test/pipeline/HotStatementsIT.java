@@ -107,7 +107,7 @@ class HotStatementsIT {
           INSERT INTO topic
             SELECT 0, t.domain_id, CONCAT('more-', s.seq), t.max_events, t.max_bytes,
               t.payload_limit_bytes, t.when_full, t.retain_seconds, t.pin_seconds, t.max_groups,
-              t.latest_per_key, t.paused, t.created_at
+              t.latest_per_key, t.filter_headers, t.paused, t.created_at
               FROM (SELECT * FROM topic LIMIT 1) t JOIN seq_1_to_1000 s
           """,
           """
@@ -126,6 +126,7 @@ class HotStatementsIT {
   private static RestQueue strict;
   private static RestQueue empty;
   private static RestTopic topic;
+  private static RestTopic withLatest;
 
   private static OwnServer own;
   private static Collection<HotStatement> statements;
@@ -157,6 +158,7 @@ class HotStatementsIT {
       statement.execute(MORE_QUEUES);
       topic = RestTopic.in(fixture, Map.of());
       publish(0, FILLING);
+      fillLatest(fixture);
       for (String more : MORE_TOPICS) {
         statement.execute(more);
       }
@@ -164,7 +166,7 @@ class HotStatementsIT {
       statement.execute(
           "ANALYZE TABLE domain, envelope, mailbox, tombstone, idempotency_record, queue, queue_counter,"
               + " queue_message, queue_body, queue_place, queue_order, queue_timer, queue_receipt,"
-              + " topic, topic_counter, topic_event, topic_body");
+              + " topic, topic_counter, topic_event, topic_body, topic_latest");
     }
     // Read before the rows become old, because a timer may delete them at once.
     long from = Files.size(log);
@@ -172,6 +174,7 @@ class HotStatementsIT {
     use(fixture, mailbox);
     useQueues();
     useTopic();
+    useLatest();
     Awaitility.await()
         .atMost(Duration.ofMinutes(2))
         .untilAsserted(() -> assertThat(missing(text(log, from))).isEmpty());
@@ -352,6 +355,24 @@ class HotStatementsIT {
     for (int from = first; from < end; from += 100) {
       topic.publishAll(IntStream.range(from, from + 100).mapToObj(i -> "e" + i).toList());
     }
+  }
+
+  private static void fillLatest(MailboxFixture fixture) {
+    withLatest = RestTopic.in(fixture, Map.of("latestPerKey", true));
+    for (int from = 0; from < 500; from += 100) {
+      withLatest
+          .publishBatch(
+              IntStream.range(from, from + 100)
+                  .mapToObj(i -> withLatest.item("e" + i, Map.of("key", "k" + i)))
+                  .toList())
+          .expect(200);
+    }
+    withLatest.purge(490).expect(200);
+  }
+
+  private static void useLatest() {
+    withLatest.purge(500).expect(200);
+    withLatest.latest("limit=10").expect(200);
   }
 
   /** Publishes and reads events, and removes old ones in both ways. */

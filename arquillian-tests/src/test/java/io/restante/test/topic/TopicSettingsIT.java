@@ -45,6 +45,7 @@ record TopicSettingsIT(MailboxFixture domain) {
             "pinSeconds=0",
             "maxGroups=1000",
             "latestPerKey=false",
+            "filterHeaders=[]",
             "latestEvents=0",
             "latestBytes=0",
             "paused=false",

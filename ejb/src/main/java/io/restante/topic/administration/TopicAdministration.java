@@ -80,10 +80,26 @@ public class TopicAdministration {
     TopicCounters counters = counters(topic);
     counters.requireConsistent();
     TopicSettings wanted = settings.apply(topic.settings());
+    topic.settings().filterHeaders().stream()
+        .filter(header -> !wanted.filterHeaders().contains(header))
+        .forEach(header -> requireUnused(topic, header));
     topic.change(wanted, counters);
     if (!wanted.latestPerKey() && counters.latest().events() > 0) {
       // A maintenance task deletes their rows.
       store.save(List.of(counters.withLatest(LatestTotals.NONE)));
+    }
+  }
+
+  /**
+   * Requires that no group filters by a header. Without the header, it would skip all new events.
+   */
+  private void requireUnused(Topic topic, String header) {
+    Optional<String> group = groups.anyWithHeader(topic.id(), header);
+    if (group.isPresent()) {
+      throw new RestanteException(
+          ErrorCode.CONFLICT,
+          "The group %s filters by the header %s. Change its filter first."
+              .formatted(group.get(), header));
     }
   }
 

@@ -4,9 +4,11 @@ import io.restante.database.JsonList;
 import io.restante.database.Row;
 import io.restante.database.RowLock;
 import io.restante.database.Sql;
+import io.restante.topic.EventFilter;
 import io.restante.topic.TopicAddress;
 import io.restante.topic.TopicSettings;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 import jakarta.persistence.TypedQuery;
@@ -82,6 +84,7 @@ public class JpaTopicStore {
           """);
 
   @PersistenceContext private EntityManager entities;
+  @Inject private JpaEventStore events;
 
   /**
    * A locked topic.
@@ -140,6 +143,18 @@ public class JpaTopicStore {
   /** Returns the settings of a locked topic. */
   public TopicSettings settings(long id) {
     return entities.find(Topic.class, id).settings();
+  }
+
+  /**
+   * Requires that a locked topic has the headers of a filter for all events above a checkpoint. See
+   * {@link FilterHeaders#requireStored}.
+   */
+  public void requireFilterable(long id, EventFilter filter, long checkpoint) {
+    if (!filter.headers().isEmpty()) {
+      long first =
+          events.firstFrom(id, checkpoint + 1).map(EventTotals::position).orElse(Long.MAX_VALUE);
+      entities.find(Topic.class, id).filterHeaders().requireStored(filter, first);
+    }
   }
 
   /** Returns the ids of those topics that exist, read without a lock. */

@@ -6,6 +6,7 @@ import io.restante.topic.EventFilter;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 
 /**
  * A row of table {@code topic_event}: an event without its body.
@@ -16,6 +17,7 @@ import java.util.List;
  * @param sequence the number of the transaction that published the event
  * @param nullPayload whether the payload is {@code null}. Such an event removes its key from the
  *     latest events
+ * @param filterHeaders the values of the topic's {@link FilterHeaders}
  */
 public record StoredEvent(
     long topicId,
@@ -26,7 +28,8 @@ public record StoredEvent(
     int bytes,
     EventTotals totals,
     long sequence,
-    boolean nullPayload) {
+    boolean nullPayload,
+    Map<String, String> filterHeaders) {
   static final List<String> COLUMNS =
       List.of(
           "topic_id",
@@ -40,7 +43,8 @@ public record StoredEvent(
           "total_bytes",
           "published_at",
           "sequence",
-          "null_payload");
+          "null_payload",
+          "filter_headers");
 
   static StoredEvent read(Row row) throws SQLException {
     return new StoredEvent(
@@ -52,7 +56,8 @@ public record StoredEvent(
         row.integer(),
         EventTotals.read(row),
         row.number(),
-        row.flag());
+        row.flag(),
+        FilterHeaders.fromColumn(row.text()));
   }
 
   public long position() {
@@ -65,7 +70,7 @@ public record StoredEvent(
   }
 
   public boolean matches(EventFilter filter) {
-    return filter.matches(type, key);
+    return filter.matches(type, key, filterHeaders);
   }
 
   /** Sets the parameters of an insert with {@link #COLUMNS}. */
@@ -82,5 +87,6 @@ public record StoredEvent(
     row.setObject(10, BulkInsert.utc(totals.publishedAt()));
     row.setLong(11, sequence);
     row.setBoolean(12, nullPayload);
+    row.setString(13, FilterHeaders.toColumn(filterHeaders));
   }
 }

@@ -39,7 +39,8 @@ public class Topic {
           "retain_seconds",
           "pin_seconds",
           "max_groups",
-          "latest_per_key");
+          "latest_per_key",
+          "filter_headers");
 
   /** The Retry-After of publishes to a paused topic. */
   private static final Duration PAUSED_RETRY_AFTER = Duration.ofSeconds(30);
@@ -84,13 +85,16 @@ public class Topic {
   @Column(name = "latest_per_key")
   private boolean latestPerKey;
 
+  @Column(name = "filter_headers")
+  private String filterHeaders;
+
   protected Topic() {}
 
   public Topic(long domainId, String name, TopicSettings settings, Instant createdAt) {
     this.domainId = domainId;
     this.name = name;
     this.createdAt = createdAt;
-    apply(settings);
+    apply(settings, 1);
   }
 
   /** Reads a topic from the next columns of a row: {@link #COLUMNS}. */
@@ -108,6 +112,7 @@ public class Topic {
     pinSeconds = row.number();
     maxGroups = row.integer();
     latestPerKey = row.flag();
+    filterHeaders = row.text();
   }
 
   public long id() {
@@ -123,7 +128,12 @@ public class Topic {
         retainSeconds,
         pinSeconds,
         maxGroups,
-        latestPerKey);
+        latestPerKey,
+        filterHeaders().names());
+  }
+
+  public FilterHeaders filterHeaders() {
+    return FilterHeaders.parse(filterHeaders);
   }
 
   /**
@@ -138,10 +148,10 @@ public class Topic {
           ErrorCode.CONFLICT,
           "Events were removed from the topic, so latestPerKey would miss keys. Use a new topic.");
     }
-    apply(settings);
+    apply(settings, counters.nextPosition());
   }
 
-  private void apply(TopicSettings settings) {
+  private void apply(TopicSettings settings, long nextPosition) {
     maxEvents = settings.maxEvents();
     maxBytes = settings.maxBytes();
     payloadLimitBytes = settings.payloadLimitBytes();
@@ -150,6 +160,7 @@ public class Topic {
     pinSeconds = settings.pinSeconds();
     maxGroups = settings.maxGroups();
     latestPerKey = settings.latestPerKey();
+    filterHeaders = filterHeaders().changedTo(settings.filterHeaders(), nextPosition);
   }
 
   public void pause() {

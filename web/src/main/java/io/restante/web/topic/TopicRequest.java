@@ -2,6 +2,7 @@ package io.restante.web.topic;
 
 import io.restante.topic.TopicSettings;
 import io.restante.topic.WhenFull;
+import java.util.List;
 
 /**
  * The settings of a topic to create or change. An absent field keeps its value, or gets the default
@@ -15,7 +16,8 @@ public record TopicRequest(
     Long retainSeconds,
     Long pinSeconds,
     Integer maxGroups,
-    Boolean latestPerKey) {
+    Boolean latestPerKey,
+    List<String> filterHeaders) {
   TopicSettings applyTo(TopicSettings present) {
     return new TopicSettings(
         maxEvents == null ? present.maxEvents() : maxEvents,
@@ -25,6 +27,7 @@ public record TopicRequest(
         retainSeconds == null ? present.retainSeconds() : retainSeconds,
         pinSeconds == null ? present.pinSeconds() : pinSeconds,
         maxGroups == null ? present.maxGroups() : maxGroups,
-        latestPerKey == null ? present.latestPerKey() : latestPerKey);
+        latestPerKey == null ? present.latestPerKey() : latestPerKey,
+        filterHeaders == null ? present.filterHeaders() : filterHeaders);
   }
 }

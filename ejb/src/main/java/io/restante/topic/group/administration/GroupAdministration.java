@@ -13,6 +13,7 @@ import io.restante.resource.Change;
 import io.restante.resource.ResourceLists;
 import io.restante.resource.ResourcePage;
 import io.restante.resource.ResourceQuery;
+import io.restante.topic.EventFilter;
 import io.restante.topic.EventStatus;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.GroupSettings;
@@ -96,7 +97,9 @@ public class GroupAdministration {
     Instant now = clock.instant();
     Group group =
         new Group(topic.topicId(), address.group(), settings.apply(GroupSettings.DEFAULT), now);
-    store.add(group, place(address, topic, start == null ? GroupStart.BEGINNING : start), now);
+    long checkpoint = place(address, topic, start == null ? GroupStart.BEGINNING : start);
+    topics.requireFilterable(topic.topicId(), group.settings().filter(), checkpoint);
+    store.add(group, checkpoint, now);
     directory.forget(address);
     record(caller, "group.create", address);
     return Change.created(state(address));
@@ -137,6 +140,7 @@ public class GroupAdministration {
             ErrorCode.HISTORY_UNAVAILABLE,
             "Events after the checkpoint were removed. Move the group by a seek first.");
       }
+      topics.requireFilterable(topic.topicId(), wanted.filter(), progress.checkpoint());
       restart.run(progress, progress.checkpoint(), true);
     } else if (wanted.maxWindow() > group.settings().maxWindow()) {
       // Notifies consumers that wait for room in the window.
@@ -207,7 +211,10 @@ public class GroupAdministration {
     TopicCounters topic = lockTopic(address);
     GroupProgress progress = lock(require(address)).progress();
     requireGeneration(progress, expectedGeneration);
-    restart.run(progress, place(address, topic, to), !resume);
+    long checkpoint = place(address, topic, to);
+    EventFilter filter = store.group(progress.groupId()).orElseThrow().settings().filter();
+    topics.requireFilterable(topic.topicId(), filter, checkpoint);
+    restart.run(progress, checkpoint, !resume);
     record(caller, "group.seek", address);
     return state(address);
   }

@@ -24,6 +24,7 @@ import jakarta.persistence.Table;
 import java.io.StringReader;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -175,6 +176,7 @@ public class Group {
     return Json.createObjectBuilder()
         .add("types", Json.createArrayBuilder(filter.types()))
         .add("keys", Json.createArrayBuilder(filter.keys()))
+        .add("headers", Json.createObjectBuilder(filter.headers()))
         .build()
         .toString();
   }
@@ -182,8 +184,12 @@ public class Group {
   private static EventFilter filter(String json) {
     try (JsonReader reader = JSON.createReader(new StringReader(json))) {
       JsonObject object = reader.readObject();
+      Map<String, List<String>> headers = new HashMap<>();
+      object
+          .getJsonObject("headers")
+          .forEach((name, patterns) -> headers.put(name, texts(patterns.asJsonArray())));
       return new EventFilter(
-          texts(object.getJsonArray("types")), texts(object.getJsonArray("keys")));
+          texts(object.getJsonArray("types")), texts(object.getJsonArray("keys")), headers);
     }
   }
 

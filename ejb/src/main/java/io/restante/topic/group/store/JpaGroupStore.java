@@ -103,6 +103,11 @@ public class JpaGroupStore {
               + NEEDS_AFTER
               + " >= ? ORDER BY needs, p.group_id LIMIT 1");
 
+  private static final Sql WITH_HEADER =
+      new Sql(
+          "SELECT g.name FROM topic_group g WHERE g.topic_id = ?"
+              + " AND JSON_CONTAINS(JSON_KEYS(g.filter, '$.headers'), JSON_QUOTE(?)) LIMIT 1");
+
   private static final Sql COUNT =
       new Sql("SELECT COUNT(*) FROM topic_group g WHERE g.topic_id = ?");
 
@@ -198,6 +203,11 @@ public class JpaGroupStore {
         .list(entities, row -> new Need(row.number(), row.text()), topicId, firstPosition - 1)
         .stream()
         .findFirst();
+  }
+
+  /** Returns the name of a group whose filter has a header. */
+  public Optional<String> anyWithHeader(long topicId, String header) {
+    return WITH_HEADER.list(entities, Row::text, topicId, header).stream().findFirst();
   }
 
   public long count(long topicId) {

@@ -14,6 +14,7 @@ import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
@@ -42,11 +43,12 @@ public record GroupRequest(
     Long expectedGeneration) {
 
   /** The events that a group gets. */
-  public record Filter(List<String> types, List<String> keys) {
+  public record Filter(List<String> types, List<String> keys, Map<String, List<String>> headers) {
     static Filter of(EventFilter filter) {
       return new Filter(
           filter.types().isEmpty() ? null : filter.types(),
-          filter.keys().isEmpty() ? null : filter.keys());
+          filter.keys().isEmpty() ? null : filter.keys(),
+          filter.headers().isEmpty() ? null : filter.headers());
     }
   }
 
@@ -56,7 +58,9 @@ public record GroupRequest(
   GroupSettings applyTo(GroupSettings present) {
     RetryPolicy retry = present.retry();
     return new GroupSettings(
-        filter == null ? present.filter() : new EventFilter(filter.types(), filter.keys()),
+        filter == null
+            ? present.filter()
+            : new EventFilter(filter.types(), filter.keys(), filter.headers()),
         or(ordering, present.ordering()),
         or(parkedHead, present.parkedHead()),
         or(maxWindow, present.maxWindow()),

@@ -64,7 +64,8 @@ public class GroupResource {
   @Consumes(MediaType.APPLICATION_JSON)
   @Extension(
       name = OpenApiRefusals.ALSO,
-      value = "CONFLICT REVISION_CONFLICT HISTORY_UNAVAILABLE RESOURCE_EXHAUSTED")
+      value =
+          "CONFLICT REVISION_CONFLICT HISTORY_UNAVAILABLE RESOURCE_EXHAUSTED UNSUPPORTED_CAPABILITY")
   @Operation(
       summary = "Create or change a consumer group",
       description =
@@ -158,7 +159,7 @@ public class GroupResource {
   @POST
   @Path("seek")
   @Consumes(MediaType.APPLICATION_JSON)
-  @Extension(name = OpenApiRefusals.ALSO, value = "REVISION_CONFLICT HISTORY_UNAVAILABLE")
+  @Extension(name = OpenApiRefusals.ALSO, value = "CONFLICT REVISION_CONFLICT HISTORY_UNAVAILABLE")
   @Operation(
       summary = "Move a consumer group to another place",
       description =
