@@ -67,7 +67,13 @@ record HotStatement(String text, String sql, List<Step> plan) {
 
   /** Parts of the statements by which timers read the counters of all queues and topics. */
   private static final List<String> OF_ALL =
-      List.of("c.first_timer <= ?", "c.topic_id > ?", "t.retain_seconds > ?", "t.pin_seconds > ?", "p.unfinished > ?", "p.received_at <= ?");
+      List.of(
+          "c.first_timer <= ?",
+          "c.topic_id > ?",
+          "t.retain_seconds > ?",
+          "t.pin_seconds > ?",
+          "p.unfinished > ?",
+          "p.received_at <= ?");
 
   void requireIndexed() {
     assertThat(plan)
