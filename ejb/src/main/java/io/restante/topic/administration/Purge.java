@@ -1,5 +1,9 @@
 package io.restante.topic.administration;
 
+import io.restante.access.Authorization;
+import io.restante.access.Capability;
+import io.restante.topic.TopicAddress;
+
 /**
  * The events to remove.
  *
@@ -8,4 +12,19 @@ package io.restante.topic.administration;
  * @param upToNeeded whether the purge stops before the first event that a group needs
  * @param force whether events are removed that a group needs. Only for administrators
  */
-public record Purge(long through, Long expectedGeneration, boolean upToNeeded, boolean force) {}
+public record Purge(long through, Long expectedGeneration, boolean upToNeeded, boolean force) {
+
+  /**
+   * Returns the grants that this purge needs. An administrator who purges does not read the events.
+   */
+  public Authorization authorization(TopicAddress address) {
+    String domain = address.domain();
+    return (access, caller) -> {
+      access.require(
+          caller, force ? Capability.ADMIN : Capability.TOPIC_MANAGE, domain, address.resource());
+      if (!access.allows(caller, Capability.TOPIC_READ, domain, address.resource())) {
+        access.require(caller, Capability.TOPIC_READ, domain, address.resource());
+      }
+    };
+  }
+}

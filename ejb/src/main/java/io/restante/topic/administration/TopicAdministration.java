@@ -1,7 +1,6 @@
 package io.restante.topic.administration;
 
 import io.restante.access.AccessControl;
-import io.restante.access.Authorization;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
 import io.restante.audit.AuditEntry;
@@ -134,7 +133,7 @@ public class TopicAdministration {
    *     events have no room
    */
   public Purged purge(Caller caller, TopicAddress address, Purge purge) {
-    authorizePurge(address, purge).check(access, caller);
+    purge.authorization(address).check(access, caller);
     long through = purge.through();
     Topic topic = requireLocked(address);
     TopicCounters before = counters(topic);
@@ -223,6 +222,7 @@ public class TopicAdministration {
             "The topic has groups. Delete them, or delete the topic with force=true.");
       }
     }
+    groups.lockAll(topic.id());
     store.delete(topic);
     directory.forget(address);
     record(caller, force ? "topic.delete.force" : "topic.delete", address);
@@ -266,21 +266,6 @@ public class TopicAdministration {
     TopicCounters counters = counters(topic);
     return topic.state(
         address, counters, groups.count(topic.id()), cuts.neededBy(counters).orElse(null));
-  }
-
-  /** Requires the grants to purge a topic. An administrator who purges does not read the events. */
-  public static Authorization authorizePurge(TopicAddress address, Purge purge) {
-    String domain = address.domain();
-    return (access, caller) -> {
-      access.require(
-          caller,
-          purge.force() ? Capability.ADMIN : Capability.TOPIC_MANAGE,
-          domain,
-          address.resource());
-      if (!access.allows(caller, Capability.TOPIC_READ, domain, address.resource())) {
-        access.require(caller, Capability.TOPIC_READ, domain, address.resource());
-      }
-    };
   }
 
   private void requireManager(Caller caller, TopicAddress address) {

@@ -113,6 +113,10 @@ final class EventReceive {
 
   /** Examines events, and chooses those that the filter selects and whose keys are free. */
   private void chooseNew(EventRun run) {
+    if (run.hasGaps() && group.hasLostEventsNow()) {
+      ended = true;
+      return;
+    }
     long issued = group.window().issued();
     List<StoredEvent> selected =
         run.events().stream()
@@ -176,7 +180,15 @@ final class EventReceive {
           .content(stored)
           .ifPresentOrElse(
               content -> leased.add(new LeasedEvent(group.lease(event, holder, lease), content)),
-              () -> group.park(event, ErrorCode.STORAGE_DAMAGED.name()));
+              () -> parkDamaged(event));
+    }
+  }
+
+  private void parkDamaged(UnfinishedEvent event) {
+    if (group.hasLostEventsNow()) {
+      ended = true;
+    } else {
+      group.park(event, ErrorCode.STORAGE_DAMAGED.name());
     }
   }
 }

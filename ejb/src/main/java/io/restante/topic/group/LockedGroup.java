@@ -145,6 +145,11 @@ public final class LockedGroup {
     return event.matches(settings.filter());
   }
 
+  /** Returns true if a forced cut has removed needed events, also since the group was locked. */
+  boolean hasLostEventsNow() {
+    return beans.groups().read(id()).hasLostEvents();
+  }
+
   /** Begins a receive, or fails as {@link StoredGroup#requireDelivering} does. */
   void beginReceive() {
     stored.requireDelivering(pause);
@@ -178,7 +183,10 @@ public final class LockedGroup {
         events.requireLeased(token.position(), token.fence(), now, "Stop processing the event.");
     return switch (settlement) {
       case ACK -> {
-        finish(event);
+        remove(event);
+        if (event.hasDeadLetter()) {
+          forget(event.position());
+        }
         yield MessageState.ACKED;
       }
       case NACK -> fail(event, how.reason());
@@ -337,6 +345,9 @@ public final class LockedGroup {
     if (settings.isStrict() && !finished.isEmpty()) {
       order.advance(finished);
       store.run();
+      if (hasLostEventsNow()) {
+        return;
+      }
     }
 
     if (includes(finished, window.checkpoint() + 1)) {
@@ -371,13 +382,6 @@ public final class LockedGroup {
     events.put(event);
     modified = true;
     return event;
-  }
-
-  private void finish(UnfinishedEvent event) {
-    remove(event);
-    if (event.hasDeadLetter()) {
-      forget(event.position());
-    }
   }
 
   private void remove(UnfinishedEvent event) {

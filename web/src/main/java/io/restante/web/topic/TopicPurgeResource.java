@@ -78,7 +78,7 @@ public class TopicPurgeResource {
     return writes.run(
         facts,
         request,
-        TopicAdministration.authorizePurge(address, purge),
+        purge.authorization(address),
         () -> Responses.json(200, topics.purge(facts.caller(), address, purge)));
   }
 }

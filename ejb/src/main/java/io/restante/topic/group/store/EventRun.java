@@ -23,4 +23,8 @@ public record EventRun(long topicId, long first, long end, List<StoredEvent> eve
   public boolean contains(long topic, long position) {
     return topic == topicId && position >= first && position < end;
   }
+
+  public boolean hasGaps() {
+    return events.size() < end - first;
+  }
 }

@@ -67,11 +67,11 @@ public class JpaDeadEventStore {
   private static final Sql DELETE_EVENTS = new Sql(DELETE_REMOVED.formatted("topic_event"));
 
   private static final Sql DELETED =
-      new Sql("SELECT bodies_from, events_from FROM topic_counter WHERE topic_id = ?");
+      new Sql("SELECT first_position, events_from FROM topic_counter WHERE topic_id = ?");
 
   @PersistenceContext private EntityManager entities;
 
-  /** The positions before which the rows of bodies and of events are deleted. */
+  /** The positions before which the rows of bodies and of events may be deleted. */
   private record Deleted(long bodies, long events) {}
 
   /** Stores dead letters. If one exists already, it is replaced. */

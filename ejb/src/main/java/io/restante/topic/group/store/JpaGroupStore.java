@@ -108,6 +108,11 @@ public class JpaGroupStore {
           "SELECT g.name FROM topic_group g WHERE g.topic_id = ?"
               + " AND JSON_CONTAINS(JSON_KEYS(g.filter, '$.headers'), JSON_QUOTE(?)) LIMIT 1");
 
+  private static final Sql LOCK_ALL =
+      new Sql(
+          "SELECT p.generation FROM topic_progress p FORCE INDEX (topic_progress_topic)"
+              + " WHERE p.topic_id = ? ORDER BY p.group_id FOR UPDATE");
+
   private static final Sql COUNT =
       new Sql("SELECT COUNT(*) FROM topic_group g WHERE g.topic_id = ?");
 
@@ -181,6 +186,13 @@ public class JpaGroupStore {
 
   public Optional<StoredGroup> lock(long id) {
     return lock(new TreeSet<>(List.of(id)), true).stream().findFirst();
+  }
+
+  /**
+   * Locks all groups of a topic by ascending id. The deletion of the topic would lock them by name.
+   */
+  public void lockAll(long topicId) {
+    LOCK_ALL.list(entities, Row::number, topicId);
   }
 
   /** Returns the ids of those groups that exist, read without a lock. */
