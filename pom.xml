@@ -71,6 +71,7 @@
     <version.jqwik>1.9.3</version.jqwik>
     <version.assertj>3.27.6</version.assertj>
     <version.awaitility>4.3.0</version.awaitility>
+    <version.cloudevents>4.0.1</version.cloudevents>
     <version.hdrhistogram>2.2.2</version.hdrhistogram>
     <version.elasticmq>1.6.14</version.elasticmq>
     <version.kafka>4.2.0</version.kafka>
@@ -402,6 +403,16 @@
         <groupId>org.awaitility</groupId>
         <artifactId>awaitility</artifactId>
         <version>${version.awaitility}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.cloudevents</groupId>
+        <artifactId>cloudevents-http-basic</artifactId>
+        <version>${version.cloudevents}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.cloudevents</groupId>
+        <artifactId>cloudevents-json-jackson</artifactId>
+        <version>${version.cloudevents}</version>
       </dependency>
       <dependency>
         <groupId>com.tngtech.archunit</groupId>

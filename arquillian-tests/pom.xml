@@ -148,6 +148,17 @@
       <artifactId>jackson-datatype-jsr310</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- The official SDK writes and reads the events of CloudEventsSdkIT. -->
+    <dependency>
+      <groupId>io.cloudevents</groupId>
+      <artifactId>cloudevents-http-basic</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.cloudevents</groupId>
+      <artifactId>cloudevents-json-jackson</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- OpenApiIT loads the classes of the web module. Some of them extend types of Undertow. -->
     <dependency>
       <groupId>io.undertow</groupId>

@@ -59,20 +59,25 @@ public class TopicReader {
    * @throws RestanteException HISTORY_UNAVAILABLE if events after the given position were removed
    */
   public EventPage page(TopicEntry entry, EventQuery query) {
+    return page(entry, query, PageMemory.LARGEST_PAGE);
+  }
+
+  /** Returns a page that has at most {@code maxBytes}, or a single larger event. */
+  public EventPage page(TopicEntry entry, EventQuery query, int maxBytes) {
     // A read without a position begins with the events that are left, so it can try again.
     for (int attempt = 1; query.after() == null && attempt < ATTEMPTS; attempt++) {
       try {
-        return read(entry, query);
+        return read(entry, query, maxBytes);
       } catch (RestanteException e) {
         if (e.code() != ErrorCode.HISTORY_UNAVAILABLE) {
           throw e;
         }
       }
     }
-    return read(entry, query);
+    return read(entry, query, maxBytes);
   }
 
-  private EventPage read(TopicEntry entry, EventQuery query) {
+  private EventPage read(TopicEntry entry, EventQuery query, int maxBytes) {
     TopicCounters topic = topics.counters(entry.id()).orElseThrow(NotFoundException::new);
     topic.requireGeneration(query.expectedGeneration());
     long first = first(topic, query);
@@ -84,7 +89,7 @@ public class TopicReader {
     List<JpaEventStore.Found> found =
         first == range.end() ? List.of() : events.read(range, rows, PageMemory.FREE / rows);
     List<PublishedEvent> taken =
-        decrypt(entry.id(), cut(found.subList(0, Math.min(found.size(), query.limit()))));
+        decrypt(entry.id(), cut(found.subList(0, Math.min(found.size(), query.limit())), maxBytes));
     long position =
         taken.size() == found.size() ? range.end() - 1 : taken.get(taken.size() - 1).position();
     if (taken.size() < position - first + 1) {
@@ -144,10 +149,14 @@ public class TopicReader {
 
   /** Returns the first events, as many as fit into a page. */
   static List<JpaEventStore.Found> cut(List<JpaEventStore.Found> found) {
+    return cut(found, PageMemory.LARGEST_PAGE);
+  }
+
+  private static List<JpaEventStore.Found> cut(List<JpaEventStore.Found> found, int maxBytes) {
     long bytes = 0;
     for (int i = 0; i < found.size(); i++) {
       bytes += found.get(i).event().bytes();
-      if (i > 0 && bytes > PageMemory.LARGEST_PAGE) {
+      if (i > 0 && bytes > maxBytes) {
         return found.subList(0, i);
       }
     }

@@ -6,15 +6,13 @@ import io.restante.notification.Arrivals;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /** A caller that watches a mailbox for new mail. Only one thread at a time may use this. */
-public final class MailWatch implements AutoCloseable {
+public final class MailWatch {
   private final MailWatches watches;
   private final Caller caller;
   private final MailboxAddress address;
   private final long mailboxId;
-  private final AtomicBoolean closed = new AtomicBoolean();
 
   /** The next sequence of the mailbox at the last notification, or 0 to notify in any case. */
   private long seen;
@@ -69,12 +67,5 @@ public final class MailWatch implements AutoCloseable {
     boolean hasChanged = next != seen;
     seen = next;
     return hasChanged;
-  }
-
-  @Override
-  public void close() {
-    if (closed.compareAndSet(false, true)) {
-      watches.leave(caller.principalId());
-    }
   }
 }

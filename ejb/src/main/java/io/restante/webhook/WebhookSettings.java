@@ -6,7 +6,7 @@ import io.restante.time.Ticker;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 
-/** Reads the settings of webhooks and event streams, which may change while the node runs. */
+/** Reads the settings of webhooks, which may change while the node runs. */
 @ApplicationScoped
 class WebhookSettings {
   private LiveConfig<WebhookConfig> config;

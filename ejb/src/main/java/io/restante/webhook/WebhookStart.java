@@ -1,5 +1,6 @@
 package io.restante.webhook;
 
+import io.restante.notification.StreamLimits;
 import jakarta.annotation.PostConstruct;
 import jakarta.ejb.Singleton;
 import jakarta.ejb.Startup;
@@ -16,9 +17,10 @@ public class WebhookStart {
   private static final Logger LOG = Logger.getLogger(WebhookStart.class);
 
   @Inject private WebhookSettings settings;
+  @Inject private StreamLimits streams;
 
   @PostConstruct
   void read() {
-    LOG.infof("Allowing %s.", settings.get());
+    LOG.infof("Allowing %s; %s.", settings.get(), streams.config());
   }
 }

@@ -229,6 +229,7 @@ public final class ApiCalls {
               new Sample(
                   PUBLISH,
                   "{\"items\":[{\"topic\":\"{topic}\",\"eventId\":\"batch\",\"type\":\"t\",\"payload\":1}]}")),
+          entry(new Route("GET", TOPIC + "/stream"), new Sample(READ, null)),
           entry(new Route("GET", TOPIC + "/events"), new Sample(READ, null)),
           entry(new Route("GET", TOPIC + "/events/{position}"), new Sample(READ, null)),
           // Routes that manage groups also need the grant topic:read.

@@ -139,16 +139,19 @@ record GroupIdleIT(RestGroup group) {
         .containsExactly("b2");
   }
 
-  @Test void waitingConsumerGetsAnEventWhoseLeaseWasShortened() throws Exception {
-group.publish("e1", "e2");
-List<RestGroup.Delivery> leased = group.lease(2);
-CompletableFuture<Reply> waiting = group.ackAndWait(leased.get(0));
+  @Test
+  void waitingConsumerGetsAnEventWhoseLeaseWasShortened() throws Exception {
+    group.publish("e1", "e2");
+    List<RestGroup.Delivery> leased = group.lease(2);
+    CompletableFuture<Reply> waiting = group.ackAndWait(leased.get(0));
 
-group.result("renew", leased.get(1), Map.of("leaseSeconds", 1));
+    group.result("renew", leased.get(1), Map.of("leaseSeconds", 1));
 
-assertThat(RestGroup.ids(RestGroup.deliveries(waiting.get(15, TimeUnit.SECONDS)))).containsExactly("e2"); }
+    assertThat(RestGroup.ids(RestGroup.deliveries(waiting.get(15, TimeUnit.SECONDS))))
+        .containsExactly("e2");
+  }
 
-@Test
+  @Test
   void groupThatIsFarBehindFindsItsExactKeysInOrder() {
     RestGroup few = ofKeys("a", "b");
     group.publishWithKeys("b1", "b2", "b3", "a1");

@@ -55,15 +55,17 @@ class GroupOrderIT {
     assertThat(group.get().json().at("/lag/events").asInt()).isEqualTo(301);
   }
 
-  @Test void nextEventOfAKeyMakesNoRoomInAFullWindow() {
-group.put(Map.of("maxWindow", 2)).expect(200);
-group.publishWithKeys("a1", "a2", "b1", "c1");
+  @Test
+  void nextEventOfAKeyMakesNoRoomInAFullWindow() {
+    group.put(Map.of("maxWindow", 2)).expect(200);
+    group.publishWithKeys("a1", "a2", "b1", "c1");
 
-group.result("ack", group.lease(100).get(0));
+    group.result("ack", group.lease(100).get(0));
 
-assertThat(RestGroup.ids(group.lease(100))).containsExactly("a2"); }
+    assertThat(RestGroup.ids(group.lease(100))).containsExactly("a2");
+  }
 
-@Test
+  @Test
   void acknowledgementInAReceiveFreesTheKeyForThisReceive() {
     group.publishWithKeys("a1", "a2");
     Delivery first = group.take(Map.of("maxEvents", 2));

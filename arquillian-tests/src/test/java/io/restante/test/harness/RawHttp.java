@@ -1,6 +1,8 @@
 package io.restante.test.harness;
 
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -8,6 +10,7 @@ import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.stream.Stream;
 
 /** A connection over which a test sends any bytes, such as malformed or incomplete requests. */
 public final class RawHttp implements AutoCloseable {
@@ -85,6 +88,17 @@ public final class RawHttp implements AutoCloseable {
         line.append((char) c);
       }
       return line.toString().stripTrailing();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Returns the remaining lines as they arrive. No other method may read afterwards. */
+  public Stream<String> lines() {
+    try {
+      return new BufferedReader(
+              new InputStreamReader(socket.getInputStream(), StandardCharsets.ISO_8859_1))
+          .lines();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

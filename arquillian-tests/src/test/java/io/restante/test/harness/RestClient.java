@@ -83,6 +83,13 @@ public final class RestClient {
     return new RestClient(base, Map.copyOf(more));
   }
 
+  /** Returns the same client without a header. */
+  public RestClient without(String header) {
+    Map<String, String> fewer = new LinkedHashMap<>(headers);
+    fewer.remove(header);
+    return new RestClient(base, Map.copyOf(fewer));
+  }
+
   /** Returns the same client with an {@code Idempotency-Key}. */
   public RestClient withKey(String key) {
     return with("Idempotency-Key", key);

@@ -12,6 +12,9 @@ import io.restante.test.harness.Together;
 import io.restante.test.harness.TwoNodes;
 import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.topic.Publisher.Published;
+import io.restante.test.webhook.EventStream;
+import java.net.URI;
+import java.net.http.HttpRequest;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -70,6 +73,19 @@ class TopicsOnTwoNodesIT {
       assertThat(RestTopic.ids(waiting.get(25, TimeUnit.SECONDS))).containsExactly("e" + round);
       assertThat(Duration.ofNanos(System.nanoTime() - published))
           .isLessThan(Duration.ofSeconds(12));
+    }
+  }
+
+  @Test
+  void streamGetsEventsThatArePublishedOnTheOtherNode() {
+    RestTopic here = RestTopic.in(domain, Map.of());
+    URI there = URI.create(own.baseUri(1) + here.path() + "/stream");
+
+    try (EventStream stream = EventStream.open(HttpRequest.newBuilder(there), own.adminToken())) {
+      for (int position = 1; position <= 3; position++) {
+        here.publish("e" + position).expect(201);
+        assertThat(stream.awaitId(position).values("data")).hasSize(position);
+      }
     }
   }
 

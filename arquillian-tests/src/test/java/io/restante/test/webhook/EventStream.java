@@ -36,8 +36,13 @@ public final class EventStream implements AutoCloseable {
 
   /** Opens the event stream of a mailbox. The base is {@code http://…/restante/v1}. */
   public static EventStream open(URI base, String mailboxPath, String token) {
+    return open(HttpRequest.newBuilder(URI.create(base + mailboxPath + "/events")), token);
+  }
+
+  /** Opens any event stream. */
+  public static EventStream open(HttpRequest.Builder target, String token) {
     HttpRequest request =
-        HttpRequest.newBuilder(URI.create(base + mailboxPath + "/events"))
+        target
             .header("Authorization", "Bearer " + token)
             .header("Accept", "text/event-stream")
             .timeout(LIMIT)
@@ -76,6 +81,28 @@ public final class EventStream implements AutoCloseable {
 
   public void awaitMails(int number) {
     await().atMost(LIMIT).untilAsserted(() -> assertThat(mails()).isGreaterThanOrEqualTo(number));
+  }
+
+  /** Returns the values of a field, such as {@code id} or {@code data}, in their order. */
+  public List<String> values(String field) {
+    String start = field + ": ";
+    return lines.stream()
+        .filter(line -> line.startsWith(start))
+        .map(line -> line.substring(start.length()))
+        .toList();
+  }
+
+  /** Waits until an event or a heartbeat with this id has arrived completely. */
+  public EventStream awaitId(long id) {
+    await()
+        .pollDelay(Duration.ZERO)
+        .atMost(LIMIT)
+        .until(
+            () ->
+                lines.stream()
+                    .dropWhile(line -> !line.equals("id: " + id))
+                    .anyMatch(String::isEmpty));
+    return this;
   }
 
   public void awaitEnd() {

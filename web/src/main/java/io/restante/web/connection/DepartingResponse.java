@@ -11,6 +11,8 @@ import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import org.xnio.Buffers;
 import org.xnio.IoUtils;
@@ -43,6 +45,9 @@ final class DepartingResponse extends AbstractStreamSinkConduit<StreamSinkCondui
 
   /** True while bytes are stored, or were written but not flushed. */
   private boolean waiting;
+
+  /** Completes when {@link #waiting} ends. */
+  private volatile CompletableFuture<Void> sent = CompletableFuture.completedFuture(null);
 
   /** True after the caller has written the last byte. */
   private boolean ended;
@@ -77,6 +82,12 @@ final class DepartingResponse extends AbstractStreamSinkConduit<StreamSinkCondui
         });
     // Listeners are called in the reverse order, so only the connection and the server wait.
     exchange.addExchangeCompleteListener(DepartingResponse::complete);
+  }
+
+  /** Completes when the response has no stored bytes: they were sent, or it was closed. */
+  static CompletionStage<Void> sent(HttpServerExchange exchange) {
+    DepartingResponse response = exchange.getAttachment(KEY);
+    return response == null ? CompletableFuture.completedStage(null) : response.sent;
   }
 
   @Override
@@ -251,6 +262,7 @@ final class DepartingResponse extends AbstractStreamSinkConduit<StreamSinkCondui
   private void startWaiting() {
     if (!waiting) {
       waiting = true;
+      sent = new CompletableFuture<>();
       memory.add(this);
       deadline =
           getWriteThread()
@@ -266,6 +278,7 @@ final class DepartingResponse extends AbstractStreamSinkConduit<StreamSinkCondui
     waiting = false;
     memory.remove(this);
     deadline.remove();
+    sent.complete(null);
   }
 
   private void requireOpen() throws ClosedChannelException {

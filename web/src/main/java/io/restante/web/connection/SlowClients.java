@@ -2,10 +2,13 @@ package io.restante.web.connection;
 
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
+import io.undertow.server.HttpServerExchange;
 import io.undertow.servlet.ServletExtension;
 import io.undertow.servlet.api.DeploymentInfo;
 import io.undertow.servlet.handlers.ServletRequestContext;
 import jakarta.servlet.ServletContext;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 
 /**
  * The extension that puts the handlers of this package in front of the application. Undertow finds
@@ -27,6 +30,16 @@ public final class SlowClients implements ServletExtension {
                   next.handleRequest(exchange);
                 },
                 memory));
+  }
+
+  /**
+   * Returns a way to wait until the connection has accepted all bytes that were written to the
+   * current response. Writes never wait, so an endless response must wait for this. Continue on
+   * another thread: the stage completes on the thread of the connection.
+   */
+  public static Supplier<CompletionStage<Void>> whenSent() {
+    HttpServerExchange exchange = ServletRequestContext.requireCurrent().getExchange();
+    return () -> DepartingResponse.sent(exchange);
   }
 
   /**

@@ -30,12 +30,22 @@ public class JsonBodyReader implements MessageBodyReader<Record> {
       MediaType mediaType,
       MultivaluedMap<String, String> headers,
       InputStream stream) {
+    requireUtf8(mediaType);
+    return (Record) Json.read(stream, genericType);
+  }
+
+  /** Reads the body for a route that selects its type by the headers of the request. */
+  public static <T extends Record> T read(InputStream stream, MediaType mediaType, Class<T> type) {
+    requireUtf8(mediaType);
+    return type.cast(Json.read(stream, type));
+  }
+
+  private static void requireUtf8(MediaType mediaType) {
     String charset = mediaType.getParameters().get(MediaType.CHARSET_PARAMETER);
     if (charset != null && !charset.equalsIgnoreCase(StandardCharsets.UTF_8.name())) {
       throw new RestanteException(
           ErrorCode.UNSUPPORTED_MEDIA_TYPE,
           "The charset of the request body is not supported. Send UTF-8.");
     }
-    return (Record) Json.read(stream, genericType);
   }
 }

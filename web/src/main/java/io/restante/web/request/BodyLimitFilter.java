@@ -39,6 +39,11 @@ public class BodyLimitFilter implements ContainerRequestFilter {
     }
   }
 
+  /** Returns a body with a lower limit than that of its route. */
+  public static InputStream limit(InputStream body, long limit) {
+    return new LimitedStream(body, limit);
+  }
+
   private static boolean isAbove(String length, long limit) {
     try {
       return Long.parseLong(length) > limit;

@@ -13,7 +13,7 @@ import java.util.function.Function;
 
 /** The items of a batch. */
 public final class Items {
-  private static final int MAX = 100;
+  public static final int MAX = 100;
 
   private Items() {}
 

@@ -4,6 +4,8 @@ import io.restante.error.ValidationFailedException;
 import io.restante.topic.EventQuery;
 import io.restante.web.request.QueryNumbers;
 import jakarta.ws.rs.QueryParam;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
@@ -66,12 +68,27 @@ public class EventParameters {
         number("expectedGeneration", expectedGeneration));
   }
 
+  /** Returns the query of the URL that continues this read at a cursor. */
+  String continueAt(String nextCursor) {
+    return "cursor="
+        + nextCursor
+        + parameter("limit", limit)
+        + parameter("type", type)
+        + parameter("key", key)
+        + parameter("waitSeconds", waitSeconds)
+        + parameter("expectedGeneration", expectedGeneration);
+  }
+
+  private static String parameter(String name, String value) {
+    return value == null ? "" : "&" + name + "=" + URLEncoder.encode(value, StandardCharsets.UTF_8);
+  }
+
   Duration waiting() {
     return Duration.ofSeconds(
         QueryNumbers.parse("waitSeconds", waitSeconds, 0, 0, MAX_WAIT_SECONDS));
   }
 
-  private static Long number(String name, String text) {
+  static Long number(String name, String text) {
     return text == null ? null : Long.valueOf(QueryNumbers.parse(name, text, 0, 0, Long.MAX_VALUE));
   }
 

@@ -9,6 +9,8 @@ import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.request.Authentication;
 import io.restante.web.request.QueryNumbers;
 import io.restante.web.request.RequestFacts;
+import io.restante.web.topic.cloudevents.CloudEvent;
+import io.restante.web.topic.cloudevents.CloudEventPage;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
@@ -20,10 +22,16 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
 import org.eclipse.microprofile.openapi.annotations.extensions.Extension;
+import org.eclipse.microprofile.openapi.annotations.headers.Header;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
 /** Routes that read events. They change nothing. */
@@ -37,6 +45,7 @@ public class EventResource {
   @Inject private Authentication authentication;
 
   @GET
+  @Produces({MediaType.APPLICATION_JSON, CloudEvent.BATCH})
   @Extension(
       name = OpenApiRefusals.ALSO,
       value = "HISTORY_UNAVAILABLE REVISION_CONFLICT STORAGE_DAMAGED OVERLOADED")
@@ -46,10 +55,32 @@ public class EventResource {
           "Begins with the first retained event, or where `after`, `from` or `cursor` says. If"
               + " there is no event, the request waits up to `waitSeconds` for one. If events are"
               + " large, or few have the `type`, a page may be shorter than `limit`.")
-  public CompletionStage<EventView.Page> read(
+  @APIResponse(
+      responseCode = "200",
+      description = "The page, in the form that Accept prefers",
+      headers = {
+        @Header(
+            name = HttpHeaders.LINK,
+            description = "With CloudEvents: the next page",
+            schema = @Schema(type = SchemaType.STRING)),
+        @Header(
+            name = CloudEventPage.HAS_MORE,
+            description = "With CloudEvents: `hasMore`",
+            schema = @Schema(type = SchemaType.BOOLEAN))
+      },
+      content = {
+        @Content(
+            mediaType = MediaType.APPLICATION_JSON,
+            schema = @Schema(implementation = EventView.Page.class)),
+        @Content(
+            mediaType = CloudEvent.BATCH,
+            schema = @Schema(type = SchemaType.ARRAY, implementation = Object.class))
+      })
+  public CompletionStage<Response> read(
       @PathParam("domain") String domain,
       @PathParam("topic") String topic,
       @BeanParam EventParameters parameters,
+      @Context HttpHeaders headers,
       @Context HttpServletRequest http) {
     Caller caller = RequestFacts.of(http).caller();
     TopicAddress address = new TopicAddress(domain, topic);
@@ -59,6 +90,8 @@ public class EventResource {
     EventQuery query = parameters.query(cursor -> cursors.decrypt(list, cursor));
     Duration wait = parameters.waiting();
     String authorization = http.getHeader(HttpHeaders.AUTHORIZATION);
+    boolean cloudEvents = CloudEventPage.isPreferred(headers);
+    String path = http.getContextPath() + "/v1/domains/" + domain + "/topics/" + topic + "/events?";
     return topics
         .read(caller, address, query, wait)
         .thenApply(
@@ -66,7 +99,11 @@ public class EventResource {
               if (!wait.isZero()) {
                 authentication.caller(authorization);
               }
-              return EventView.Page.of(page, cursors.encrypt(list, page.position()));
+              String next = cursors.encrypt(list, page.position());
+              return cloudEvents
+                  ? CloudEventPage.response(address, page, path + parameters.continueAt(next))
+                  : Response.ok(EventView.Page.of(page, next), MediaType.APPLICATION_JSON_TYPE)
+                      .build();
             });
   }
 

@@ -1,16 +1,6 @@
 package io.restante.web.topic;
 
-import io.restante.idempotency.Answer;
-import io.restante.idempotency.Replay;
-import io.restante.idempotency.StoredAnswer;
-import io.restante.pipeline.Decision;
 import io.restante.ratelimit.RateLimit;
-import io.restante.ratelimit.RateLimits;
-import io.restante.topic.OutgoingEvent;
-import io.restante.topic.PublishReceipt;
-import io.restante.topic.TopicService;
-import io.restante.web.idempotency.Idempotency;
-import io.restante.web.idempotency.Responses;
 import io.restante.web.request.BodyLimit;
 import io.restante.web.request.Limited;
 import io.restante.web.request.RequestFacts;
@@ -25,9 +15,7 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import java.util.List;
 import java.util.concurrent.CompletionStage;
-import java.util.stream.IntStream;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -41,15 +29,10 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Consumes(MediaType.APPLICATION_JSON)
 @Tag(name = "Events")
 public class PublishBatchResource {
-  /** Enough for 100 bodies of 256 KiB, the default limit. */
-  private static final int BATCH_LIMIT = 40 << 20;
-
-  @Inject private TopicService topics;
-  @Inject private Idempotency idempotency;
-  @Inject private RateLimits limits;
+  @Inject private BatchPublisher batches;
 
   @POST
-  @BodyLimit(BATCH_LIMIT)
+  @BodyLimit(BatchPublisher.BODY_LIMIT)
   @Limited(RateLimit.SUBMIT)
   @Operation(
       summary = "Publish up to 100 events",
@@ -65,27 +48,7 @@ public class PublishBatchResource {
       @PathParam("domain") String domain,
       PublishRequest.Batch request,
       @Context HttpServletRequest http) {
-    RequestFacts facts = RequestFacts.of(http);
-    List<Decision<OutgoingEvent>> events = request.toEvents(domain);
-    limits.takeMore(RateLimit.SUBMIT, facts.caller().principalId(), events.size() - 1);
-    Answer.Renderer<List<Decision<PublishReceipt>>> renderer =
-        outcome -> batch(outcome, request, facts);
-    return topics
-        .publish(
-            facts.caller(),
-            events,
-            idempotency.key(facts, request).map(key -> new Replay<>(key, renderer)))
-        .thenApply(answer -> Responses.of(answer, renderer::render));
-  }
-
-  private static StoredAnswer batch(
-      List<Decision<PublishReceipt>> outcome, PublishRequest.Batch request, RequestFacts facts) {
-    return Responses.json(
-        200,
-        new PublishView.Batch(
-            IntStream.range(0, outcome.size())
-                .mapToObj(
-                    i -> PublishView.Item.of(outcome.get(i), request.eventId(i), facts.requestId()))
-                .toList()));
+    return batches.publish(
+        RequestFacts.of(http), request, request.toEvents(domain), request::eventId);
   }
 }

@@ -1,25 +1,27 @@
 package io.restante.web.webhook;
 
-import io.restante.error.ErrorCode;
-import io.restante.error.RestanteException;
+import io.restante.access.Caller;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.request.RequestFacts;
+import io.restante.web.stream.EventStreams;
 import io.restante.webhook.MailWatch;
 import io.restante.webhook.MailWatches;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.HttpMethod;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.sse.OutboundSseEvent;
 import jakarta.ws.rs.sse.Sse;
 import jakarta.ws.rs.sse.SseEventSink;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.extensions.Extension;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
@@ -33,7 +35,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Tag(name = "Webhooks")
 public class MailEventResource {
   @Inject private MailWatches watches;
-  @Inject private MailEventStreams streams;
+  @Inject private EventStreams streams;
 
   @GET
   @Produces(MediaType.SERVER_SENT_EVENTS)
@@ -57,12 +59,48 @@ public class MailEventResource {
       @Context SseEventSink sink,
       @Context Sse sse,
       @Context HttpServletRequest http) {
-    if (HttpMethod.HEAD.equals(http.getMethod())) {
-      throw new RestanteException(
-          ErrorCode.NOT_ALLOWED, "An event stream does not support HEAD. Send GET.");
+    Caller caller = RequestFacts.of(http).caller();
+    streams.begin(
+        http,
+        sink,
+        sse,
+        () -> new MailEvents(watches.open(caller, new MailboxAddress(domain, mailbox)), sse));
+  }
+
+  private static final class MailEvents implements EventStreams.Source {
+    /** The time after which a client reconnects if its connection broke. */
+    private static final long RETRY_MILLIS = 3_000;
+
+    /** The time between two events. One event announces all mail that arrived in this time. */
+    private static final Duration PAUSE = Duration.ofMillis(100);
+
+    private final MailWatch watch;
+    private final Sse sse;
+    private boolean announced;
+
+    MailEvents(MailWatch watch, Sse sse) {
+      this.watch = watch;
+      this.sse = sse;
     }
-    MailWatch watch =
-        watches.open(RequestFacts.of(http).caller(), new MailboxAddress(domain, mailbox));
-    streams.begin(watch, sink, sse, http.getHeader(HttpHeaders.AUTHORIZATION));
+
+    @Override
+    public CompletionStage<List<OutboundSseEvent>> next() {
+      return watch
+          .next()
+          .thenApply(
+              mail -> {
+                announced = mail;
+                return List.of(mail ? mailEvent() : sse.newEventBuilder().comment("").build());
+              });
+    }
+
+    @Override
+    public Duration pause() {
+      return announced ? PAUSE : Duration.ZERO;
+    }
+
+    private OutboundSseEvent mailEvent() {
+      return sse.newEventBuilder().name("mail").reconnectDelay(RETRY_MILLIS).data("{}").build();
+    }
   }
 }

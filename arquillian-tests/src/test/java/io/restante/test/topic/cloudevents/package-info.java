@@ -1,0 +1,2 @@
+/** Tests of topics with CloudEvents. */
+package io.restante.test.topic.cloudevents;

@@ -1,0 +1,31 @@
+package io.restante.notification;
+
+import io.restante.config.Settings;
+import java.time.Duration;
+
+/**
+ * The settings of event streams.
+ *
+ * @param heartbeat the time between two heartbeats; {@code restante.stream.heartbeat}
+ * @param perPrincipal the greatest number of open streams of a principal on a node; {@code
+ *     restante.stream.maximum-per-principal}
+ * @param perNode the greatest number of open streams on a node; {@code restante.stream.maximum}
+ */
+public record StreamConfig(Duration heartbeat, int perPrincipal, int perNode) {
+  static StreamConfig read(Settings settings) {
+    return new StreamConfig(
+        settings.duration(
+            "restante.stream.heartbeat",
+            Duration.ofSeconds(15),
+            Duration.ofSeconds(1),
+            Duration.ofMinutes(5)),
+        (int) settings.number("restante.stream.maximum-per-principal", 10, 1, 100_000),
+        (int) settings.number("restante.stream.maximum", 1_000, 1, 100_000));
+  }
+
+  @Override
+  public String toString() {
+    return "at most %d event streams, %d of a principal, with a heartbeat every %s"
+        .formatted(perNode, perPrincipal, heartbeat);
+  }
+}

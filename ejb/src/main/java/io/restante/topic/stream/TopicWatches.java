@@ -1,0 +1,115 @@
+package io.restante.topic.stream;
+
+import io.restante.access.Caller;
+import io.restante.error.NotFoundException;
+import io.restante.notification.StreamLimits;
+import io.restante.topic.EventPage;
+import io.restante.topic.EventQuery;
+import io.restante.topic.PublishedEvent;
+import io.restante.topic.TopicAddress;
+import io.restante.topic.TopicReader;
+import io.restante.topic.TopicService;
+import io.restante.topic.store.TopicEntry;
+import jakarta.annotation.Resource;
+import jakarta.enterprise.concurrent.ManagedExecutorService;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * The callers that follow topics by event streams. A watch reads its own pages until it reaches the
+ * end of the topic, and then uses {@link SharedPages}. While it waits, it has no thread and no
+ * connection to the database.
+ */
+@ApplicationScoped
+public class TopicWatches {
+  /** A watch that falls further behind reads its own pages again, so that the database filters. */
+  private static final int MAX_SHARED_LAG = 1_000;
+
+  @Inject private TopicService topics;
+  @Inject private TopicReader reader;
+  @Inject private SharedPages shared;
+  @Inject private StreamLimits limits;
+
+  @Resource private ManagedExecutorService executor;
+
+  /** Begins to follow a topic. Fails if a read with this query would fail. */
+  public Watch open(Caller caller, TopicAddress address, EventQuery query) {
+    TopicEntry topic = new TopicEntry(topics.requireReader(caller, address), address);
+    // After the stream has begun, its status cannot show a refusal.
+    reader.page(topic, new EventQuery(query.after(), null, query.type(), query.key(), 1, null));
+    return new Watch(caller, topic, query);
+  }
+
+  /**
+   * The progress of a watch.
+   *
+   * @param events the next events that match, if any
+   * @param position the watch has examined all events up to this position
+   * @param heartbeat whether a heartbeat is due
+   */
+  public record Step(List<PublishedEvent> events, long position, boolean heartbeat) {}
+
+  /** A caller that follows a topic. Only one thread at a time may use this. */
+  public final class Watch {
+    private final Caller caller;
+    private final TopicEntry topic;
+    private EventQuery query;
+    private boolean atEnd;
+    private long lastHeartbeat = System.nanoTime();
+
+    private Watch(Caller caller, TopicEntry topic, EventQuery query) {
+      this.caller = caller;
+      this.topic = topic;
+      this.query = query;
+    }
+
+    /**
+     * Waits for the next page or heartbeat. Fails like a read, for example if the next event was
+     * removed or the grant has ended.
+     */
+    public CompletionStage<Step> next() {
+      return atEnd
+          ? shared
+              .after(topic, query.after(), untilHeartbeat())
+              .thenApplyAsync(page -> page == null ? read() : share(page), executor)
+          : CompletableFuture.completedStage(read());
+    }
+
+    private Step read() {
+      EventPage page = reader.page(topic, query, SharedPages.PAGE_BYTES);
+      atEnd = !page.hasMore();
+      return advance(page.events(), page.position());
+    }
+
+    private Step share(EventPage page) {
+      atEnd = page.lastPosition() - page.position() <= MAX_SHARED_LAG;
+      return advance(page.events().stream().filter(this::matches).toList(), page.position());
+    }
+
+    private boolean matches(PublishedEvent event) {
+      return (query.type() == null || query.type().equals(event.type()))
+          && (query.key() == null || query.key().equals(event.key()));
+    }
+
+    private Step advance(List<PublishedEvent> events, long position) {
+      // The rows of a deleted topic stay for a while, and a new topic may have its name.
+      if (topics.requireReader(caller, topic.address()) != topic.id()) {
+        throw new NotFoundException();
+      }
+      query = query.continueAfter(position);
+      boolean heartbeat = untilHeartbeat().isNegative();
+      if (heartbeat) {
+        lastHeartbeat = System.nanoTime();
+      }
+      return new Step(events, position, heartbeat);
+    }
+
+    private Duration untilHeartbeat() {
+      return limits.config().heartbeat().minusNanos(System.nanoTime() - lastHeartbeat);
+    }
+  }
+}

@@ -1,0 +1,65 @@
+package io.restante.web.topic;
+
+import io.restante.idempotency.Answer;
+import io.restante.idempotency.Replay;
+import io.restante.idempotency.StoredAnswer;
+import io.restante.pipeline.Decision;
+import io.restante.ratelimit.RateLimit;
+import io.restante.ratelimit.RateLimits;
+import io.restante.topic.OutgoingEvent;
+import io.restante.topic.PublishReceipt;
+import io.restante.topic.TopicService;
+import io.restante.web.idempotency.Idempotency;
+import io.restante.web.idempotency.Responses;
+import io.restante.web.request.RequestFacts;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.core.Response;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+
+/** Publishes the events of a batch, in any form, and responds with the result of each. */
+@ApplicationScoped
+class BatchPublisher {
+  /** Enough for 100 bodies of 256 KiB, the default limit. */
+  static final int BODY_LIMIT = 40 << 20;
+
+  @Inject private TopicService topics;
+  @Inject private Idempotency idempotency;
+  @Inject private RateLimits limits;
+
+  /**
+   * Publishes events.
+   *
+   * @param request the body, which a retry with the same Idempotency-Key must repeat
+   * @param eventId returns the event id of an item, or null if it is unknown
+   */
+  CompletionStage<Response> publish(
+      RequestFacts facts,
+      Record request,
+      List<Decision<OutgoingEvent>> events,
+      IntFunction<String> eventId) {
+    limits.takeMore(RateLimit.SUBMIT, facts.caller().principalId(), events.size() - 1);
+    Answer.Renderer<List<Decision<PublishReceipt>>> renderer =
+        outcome -> batch(outcome, eventId, facts);
+    return topics
+        .publish(
+            facts.caller(),
+            events,
+            idempotency.key(facts, request).map(key -> new Replay<>(key, renderer)))
+        .thenApply(answer -> Responses.of(answer, renderer::render));
+  }
+
+  private static StoredAnswer batch(
+      List<Decision<PublishReceipt>> outcome, IntFunction<String> eventId, RequestFacts facts) {
+    return Responses.json(
+        200,
+        new PublishView.Batch(
+            IntStream.range(0, outcome.size())
+                .mapToObj(
+                    i -> PublishView.Item.of(outcome.get(i), eventId.apply(i), facts.requestId()))
+                .toList()));
+  }
+}

@@ -1,0 +1,129 @@
+package io.restante.web.topic;
+
+import io.restante.access.Caller;
+import io.restante.topic.EventQuery;
+import io.restante.topic.PublishedEvent;
+import io.restante.topic.TopicAddress;
+import io.restante.topic.stream.TopicWatches;
+import io.restante.web.error.OpenApiRefusals;
+import io.restante.web.json.Json;
+import io.restante.web.request.RequestFacts;
+import io.restante.web.stream.EventStreams;
+import io.restante.web.stream.Heartbeat;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.BeanParam;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.HeaderParam;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.sse.OutboundSseEvent;
+import jakarta.ws.rs.sse.Sse;
+import jakarta.ws.rs.sse.SseEventSink;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.extensions.Extension;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+
+/** The route that sends the events of a topic to a reader while it is connected. */
+@Path("/v1/domains/{domain}/topics/{topic}/stream")
+@ApplicationScoped
+@Tag(name = "Events")
+public class TopicStreamResource {
+  @Inject private TopicWatches watches;
+  @Inject private EventStreams streams;
+
+  /** The parameters of a stream. */
+  public static class Selection {
+    @Parameter(description = "Only events after this position")
+    @QueryParam("after")
+    private String after;
+
+    @Parameter(description = "Only events of this type")
+    @QueryParam("type")
+    private String type;
+
+    @Parameter(description = "Only events with this key")
+    @QueryParam("key")
+    private String key;
+
+    @Parameter(description = "The last `id` of an earlier stream. Replaces `after`")
+    @HeaderParam(HttpHeaders.LAST_EVENT_ID_HEADER)
+    private String lastEventId;
+
+    EventQuery query() {
+      Long start = EventParameters.number("after", after);
+      if (lastEventId != null && !lastEventId.isEmpty()) {
+        start = EventParameters.number(HttpHeaders.LAST_EVENT_ID_HEADER, lastEventId);
+      }
+      return new EventQuery(start, null, type, key, EventQuery.DEFAULT_LIMIT, null);
+    }
+  }
+
+  @GET
+  @Produces(MediaType.SERVER_SENT_EVENTS)
+  @Extension(
+      name = OpenApiRefusals.ALSO,
+      value = "HISTORY_UNAVAILABLE RESOURCE_EXHAUSTED STORAGE_DAMAGED OVERLOADED")
+  @Operation(
+      summary = "Stream the events of a topic, oldest first",
+      description =
+          "Server-sent events. `id` is the position, and `data` is the event. Comments are"
+              + " heartbeats. The stream ends when a read would fail, or when the node stops."
+              + " Then connect again with `Last-Event-ID`.")
+  @APIResponse(
+      responseCode = "200",
+      description = "The event stream",
+      content =
+          @Content(
+              mediaType = MediaType.SERVER_SENT_EVENTS,
+              schema = @Schema(implementation = String.class)))
+  public void stream(
+      @PathParam("domain") String domain,
+      @PathParam("topic") String topic,
+      @BeanParam Selection selection,
+      @Context SseEventSink sink,
+      @Context Sse sse,
+      @Context HttpServletRequest http) {
+    Caller caller = RequestFacts.of(http).caller();
+    TopicAddress address = new TopicAddress(domain, topic);
+    streams.begin(
+        http, sink, sse, () -> source(watches.open(caller, address, selection.query()), sse));
+  }
+
+  private static EventStreams.Source source(TopicWatches.Watch watch, Sse sse) {
+    return () -> watch.next().thenApply(step -> events(step, sse));
+  }
+
+  private static List<OutboundSseEvent> events(TopicWatches.Step step, Sse sse) {
+    List<OutboundSseEvent> events = new ArrayList<>();
+    for (PublishedEvent event : step.events()) {
+      events.add(
+          sse.newEventBuilder().id(Long.toString(event.position())).data(line(event)).build());
+    }
+    if (step.heartbeat()) {
+      // With the id, a client resumes after the events that its filter has excluded.
+      events.add(new Heartbeat(Long.toString(step.position())));
+    }
+    return events;
+  }
+
+  /** Returns the event as one line. A payload from the session bean may have line breaks. */
+  private static String line(PublishedEvent event) {
+    return new String(Json.write(EventView.of(event)), StandardCharsets.UTF_8)
+        .replace('\r', ' ')
+        .replace('\n', ' ');
+  }
+}

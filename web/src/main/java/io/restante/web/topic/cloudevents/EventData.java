@@ -1,0 +1,130 @@
+package io.restante.web.topic.cloudevents;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.restante.error.ValidationFailedException;
+import io.restante.web.json.Json;
+import io.restante.web.json.RawJson;
+import jakarta.ws.rs.core.MediaType;
+import java.io.ByteArrayInputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.util.Base64;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * The data of a CloudEvent as a payload. The payload depends only on the data and its media type,
+ * so the binary and the structured form of an event are the same content.
+ *
+ * @param payload JSON data as it is, text as a string, and other data as a string in base64
+ * @param contentType the media type, or null
+ */
+record EventData(RawJson payload, String contentType, boolean base64) {
+  static final String DATA = "data";
+
+  /**
+   * The field with binary data, and the header that marks its payload. No attribute has this name.
+   */
+  static final String BASE64 = "data_base64";
+
+  static final RawJson NONE = new RawJson("null");
+
+  private static final Pattern JSON = Pattern.compile("(?i)[^/;]+/([^;]*\\+)?json *(;.*)?");
+  private static final Pattern TEXT =
+      Pattern.compile("(?i)(text/[^; ]+|[^/;]+/([^;]*\\+)?xml) *(; *charset=\"?utf-8\"?)?");
+
+  /** Converts the fields {@code data} and {@code data_base64} of the structured form. */
+  static EventData ofFields(RawJson data, RawJson base64, String contentType) {
+    if (base64.equals(NONE)) {
+      return data.equals(NONE) || isJson(contentType)
+          ? ofJson(data, contentType)
+          : ofBytes(string(data).orElseThrow(EventData::notString).getBytes(UTF_8), contentType);
+    }
+    if (!data.equals(NONE)) {
+      throw new ValidationFailedException("data and data_base64", "exclude each other");
+    }
+    return ofBytes(
+        decode(base64)
+            .orElseThrow(
+                () -> new ValidationFailedException(BASE64, "must be base64 with padding")),
+        contentType);
+  }
+
+  /** Converts bytes. Without a media type, they count as JSON if they are well-formed JSON. */
+  static EventData ofBytes(byte[] bytes, String contentType) {
+    if (bytes.length == 0) {
+      return ofJson(NONE, contentType);
+    }
+    if (isJson(contentType)) {
+      try {
+        return ofJson(
+            (RawJson) Json.read(new ByteArrayInputStream(bytes), RawJson.class), contentType);
+      } catch (ValidationFailedException malformed) {
+        if (contentType != null) {
+          throw new ValidationFailedException(
+              DATA, "must be well-formed JSON, as its media type says");
+        }
+      }
+    }
+    Optional<String> text =
+        contentType != null && TEXT.matcher(contentType).matches() ? utf8(bytes) : Optional.empty();
+    byte[] payload = Json.write(text.orElseGet(() -> Base64.getEncoder().encodeToString(bytes)));
+    return new EventData(new RawJson(new String(payload, UTF_8)), contentType, text.isEmpty());
+  }
+
+  /**
+   * Converts a stored payload. If the headers contradict it, it counts as JSON: any producer can
+   * set headers.
+   */
+  static EventData ofPayload(RawJson payload, String contentType, boolean base64) {
+    if (base64 && decode(payload).isPresent()) {
+      return new EventData(payload, contentType, true);
+    }
+    boolean fits = isJson(contentType) || payload.equals(NONE) || isString(payload);
+    return ofJson(payload, fits ? contentType : null);
+  }
+
+  /** Returns the text of a JSON string, or nothing for another value. */
+  static Optional<String> string(RawJson value) {
+    return isString(value)
+        ? Optional.of(
+            (String)
+                Json.read(new ByteArrayInputStream(value.text().getBytes(UTF_8)), String.class))
+        : Optional.empty();
+  }
+
+  /** Returns the text, or nothing if the bytes are not well-formed UTF-8. */
+  static Optional<String> utf8(byte[] bytes) {
+    try {
+      return Optional.of(UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString());
+    } catch (CharacterCodingException malformed) {
+      return Optional.empty();
+    }
+  }
+
+  private static EventData ofJson(RawJson data, String contentType) {
+    boolean implied = contentType == null && !data.equals(NONE);
+    return new EventData(data, implied ? MediaType.APPLICATION_JSON : contentType, false);
+  }
+
+  private static Optional<byte[]> decode(RawJson base64) {
+    try {
+      return string(base64).filter(text -> text.length() % 4 == 0).map(Base64.getDecoder()::decode);
+    } catch (IllegalArgumentException | ValidationFailedException malformed) {
+      return Optional.empty();
+    }
+  }
+
+  private static boolean isString(RawJson value) {
+    return value.text().startsWith("\"");
+  }
+
+  private static boolean isJson(String contentType) {
+    return contentType == null || JSON.matcher(contentType).matches();
+  }
+
+  private static ValidationFailedException notString() {
+    return new ValidationFailedException(DATA, "must be a string if its media type is not JSON");
+  }
+}
