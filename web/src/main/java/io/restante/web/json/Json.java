@@ -2,6 +2,7 @@ package io.restante.web.json;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
@@ -44,6 +45,7 @@ import java.util.stream.Collectors;
  *   <li>malformed UTF-8, or text with lone surrogates
  *   <li>content after the end of the document
  *   <li>more than 16 levels
+ *   <li>more than 100,000 tokens outside its payloads
  * </ul>
  *
  * <p>The error names the field and never repeats its value.
@@ -100,8 +102,8 @@ public final class Json {
    * @throws RestanteException if the stream throws it, for example because the body is too large
    */
   public static Object read(InputStream stream, Type type) {
-    try {
-      Object value = MAPPER.readValue(utf8Reader(stream), MAPPER.constructType(type));
+    try (JsonParser json = new BoundedParser(MAPPER.createParser(utf8Reader(stream)))) {
+      Object value = MAPPER.readValue(json, MAPPER.constructType(type));
       if (value == null) {
         throw new ValidationFailedException("The request body", "must be an object");
       }

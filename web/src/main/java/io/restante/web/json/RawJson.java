@@ -50,7 +50,7 @@ public record RawJson(String text) {
     public RawJson deserialize(JsonParser json, DeserializationContext context) throws IOException {
       StringWriter text = new StringWriter();
       try (JsonGenerator copy = json.getCodec().getFactory().createGenerator(text)) {
-        copyValue(json, copy);
+        copyValue(BoundedParser.unbounded(json), copy);
       }
       return new RawJson(WellFormedText.require(json, text.toString()));
     }
