@@ -26,7 +26,7 @@ record GroupReferenceIT(RestGroup group) {
     group.redrive(Map.of("max", 1)).expect(200);
     group.result("nack", group.take(), Map.of("reason", "SECOND"));
     String both = "resource = '%s' AND messageId = 'e1'".formatted(group.resource());
-    await().atMost(LIMIT).until(() -> DEAD_LETTERS.list(both).size() == 2);
+    await().atMost(LIMIT).until(() -> DEAD_LETTERS.count(both) == 2);
 
     DEAD_LETTERS.move(both + " AND reason = 'FIRST'", "restante.redrive");
     await().atMost(LIMIT).untilAsserted(() -> assertThat(outcomes()).containsExactly("STALE"));

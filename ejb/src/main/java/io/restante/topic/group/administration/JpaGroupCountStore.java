@@ -82,7 +82,7 @@ class JpaGroupCountStore implements CountedResources<GroupTotals> {
   private static final Sql SKIP =
       new Sql("UPDATE topic_progress SET next_fence = next_fence + ?, generation = generation + 1");
 
-  /** The first position of an empty topic jumps, too. Groups at its end have lost nothing. */
+  /** The first position of an empty topic jumps, too. Groups without lag have lost nothing. */
   private static final Sql FOLLOW_EMPTY_TOPICS =
       new Sql(
           """
