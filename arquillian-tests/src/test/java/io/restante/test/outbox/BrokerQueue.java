@@ -23,16 +23,6 @@ final class BrokerQueue {
     return TestServer.management().execute(list).asList();
   }
 
-  /**
-   * Counts the messages that match a filter. {@link #list} examines only the first 200 of the
-   * queue.
-   */
-  int count(String filter) {
-    ModelNode count = operation("count-messages", address);
-    count.get("filter").set(filter);
-    return TestServer.management().execute(count).asInt();
-  }
-
   /** Moves messages to another queue. Returns how many. */
   int move(String filter, String queue) {
     ModelNode move = operation("move-messages", address);

@@ -20,13 +20,15 @@ record GroupReferenceIT(RestGroup group) {
 
   @Test
   void onlyTheReferenceToTheLastFailureRedrivesTheEvent() {
+    // Artemis lists only the first 200 messages, and other tests leave more.
+    DEAD_LETTERS.remove("kind = 'group'");
     group.put(Map.of("maxAttempts", 1)).expect(200);
     group.publish("e1");
     group.result("nack", group.take(), Map.of("reason", "FIRST"));
     group.redrive(Map.of("max", 1)).expect(200);
     group.result("nack", group.take(), Map.of("reason", "SECOND"));
     String both = "resource = '%s' AND messageId = 'e1'".formatted(group.resource());
-    await().atMost(LIMIT).until(() -> DEAD_LETTERS.count(both) == 2);
+    await().atMost(LIMIT).until(() -> DEAD_LETTERS.list(both).size() == 2);
 
     DEAD_LETTERS.move(both + " AND reason = 'FIRST'", "restante.redrive");
     await().atMost(LIMIT).untilAsserted(() -> assertThat(outcomes()).containsExactly("STALE"));
