@@ -93,6 +93,7 @@ CREATE TABLE IF NOT EXISTS queue_counter (
 -- state.
 -- place: the place among the ready messages, or among the dead letters.
 -- key_place: the place among the messages with the same ordering key.
+-- finished_by: the digest of the atomic command that acknowledged the message. Otherwise zeros.
 CREATE TABLE IF NOT EXISTS queue_message (
   queue_id      BIGINT       NOT NULL,
   sequence      BIGINT       NOT NULL,
@@ -108,6 +109,7 @@ CREATE TABLE IF NOT EXISTS queue_message (
   holder        UUID         NOT NULL,
   state_time    DATETIME(3)  NOT NULL,
   place         BIGINT       NOT NULL,
+  finished_by   BINARY(16)   NOT NULL DEFAULT '',
   ordering_key  VARCHAR(128) CHARACTER SET ascii COLLATE ascii_nopad_bin NULL,
   key_place     BIGINT       NULL,
   expires_at    DATETIME(3)  NULL,

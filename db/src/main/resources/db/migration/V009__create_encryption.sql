@@ -4,7 +4,7 @@
 -- known without a search of the tables.
 -- The other columns belong to a pass over the table, which encrypts rows of an earlier key with the current key:
 -- in_pass: whether a pass is running.
--- after_id, after_sequence: the last row that the pass has read.
+-- after_id, after_key: the last row that the pass has read.
 -- found: the number of rows with this key in the current pass.
 -- encrypted_again: the number of rows that all passes have encrypted with a newer key.
 -- If a pass finds no row with the key, and no node still confirms the key, this row is deleted.
@@ -16,7 +16,7 @@ CREATE TABLE IF NOT EXISTS encryption_key_use (
   pass_began_at   DATETIME(3)  NULL,
   in_pass         BOOLEAN      NOT NULL DEFAULT FALSE,
   after_id        BIGINT       NOT NULL DEFAULT 0,
-  after_sequence  BIGINT       NOT NULL DEFAULT 0,
+  after_key       VARCHAR(128) CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL DEFAULT '0',
   found           BIGINT       NOT NULL DEFAULT 0,
   encrypted_again BIGINT       NOT NULL DEFAULT 0,
   PRIMARY KEY (id),

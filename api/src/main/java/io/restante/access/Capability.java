@@ -9,9 +9,8 @@ import java.util.Arrays;
  */
 public enum Capability {
   /**
-   * Includes all other capabilities, and deletes mailboxes, queues and topics that are not empty.
-   * On all resources of all domains, it also includes the administration of the instance: domains,
-   * principals, audit.
+   * Includes all other capabilities, and deletes resources that are not empty. On all resources of
+   * all domains, it also includes the administration of the instance: domains, principals, audit.
    */
   ADMIN("admin"),
   /** Submits envelopes. */
@@ -42,6 +41,12 @@ public enum Capability {
    * Creates, changes, shows, pauses and deletes consumer groups. Also needs {@link #TOPIC_READ}.
    */
   GROUP_MANAGE("group:manage"),
+  /** Reads and lists the records of a collection. */
+  RECORD_READ("record:read"),
+  /** Writes and deletes the records of a collection, and uses it as an inbox. */
+  RECORD_WRITE("record:write"),
+  /** Creates, changes, shows and deletes collections. */
+  RECORD_MANAGE("record:manage"),
   /** Lists the dead letters of a queue or a consumer group. */
   DEADLETTER_READ("deadletter:read"),
   /** Parks and redrives the dead letters of a queue or a consumer group. */

@@ -48,6 +48,7 @@ public class AccessControl {
           Capability.MAILBOX_RECEIVE,
           Capability.QUEUE_CONSUME,
           Capability.TOPIC_READ,
+          Capability.RECORD_READ,
           Capability.GROUP_CONSUME);
 
   /** All requests without a valid token share one bucket, however many addresses they come from. */

@@ -7,33 +7,54 @@ import io.restante.command.UnitOfWork;
 import io.restante.error.RestanteException;
 import io.restante.idempotency.StoredReplay;
 import io.restante.mailbox.SubmitReceipt;
-import io.restante.pipeline.Decision;
 import io.restante.pipeline.RequestSize;
+import io.restante.queue.AtomicAcknowledgement;
 import io.restante.queue.EnqueueReceipt;
 import io.restante.queue.MessageState;
+import io.restante.record.InboxEntry;
+import io.restante.resource.Change;
 import io.restante.resource.ResourceId;
+import io.restante.resource.ResourceKind;
+import io.restante.topic.PublishReceipt;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * A command that runs other commands, all of them or none. If an item is refused, the unit of work
+ * A command that runs other commands, all of them or none. If a member is refused, the unit of work
  * returns to the state before the first one. Acknowledgements run first, because they free room for
  * the messages.
+ *
+ * <p>Locks and crashes are those of every command: see {@link
+ * io.restante.command.CommandTransaction}.
  */
 record AtomicCommand(
-    List<ItemsCommand<MessageState>> acks,
-    List<ItemsCommand<EnqueueReceipt>> messages,
-    List<ItemsCommand<SubmitReceipt>> envelopes,
+    MemberList<MessageState> acks,
+    MemberList<Change<Long>> records,
+    MemberList<PublishReceipt> events,
+    MemberList<EnqueueReceipt> messages,
+    MemberList<SubmitReceipt> envelopes,
+    Optional<Inbox> inbox,
+    boolean keepRefusals,
     Optional<StoredReplay<AtomicResult>> replay)
     implements Command<AtomicResult> {
+  static final String INBOX = "inbox";
+
+  /** The record of the inbox, and the renderer of its value. */
+  record Inbox(InboxEntry entry, Function<AtomicResult.Committed, String> receipt) {}
 
   /** Queues come first, so that the workers of queues run the command if it names one. */
   @Override
   public Collection<ResourceId> resources() {
-    return parts().flatMap(part -> part.resources().stream()).toList();
+    return Stream.concat(
+            parts().flatMap(part -> part.resources().stream()),
+            inbox.map(used -> used.entry().collection()).stream())
+        .sorted(Comparator.comparing(resource -> resource.kind() != ResourceKind.QUEUE))
+        .toList();
   }
 
   @Override
@@ -41,59 +62,94 @@ record AtomicCommand(
     return parts()
         .map(Command::size)
         .reduce(
-            new RequestSize(0, 0),
+            inbox.isPresent() ? ONE : new RequestSize(0, 0),
             (a, b) -> new RequestSize(a.units() + b.units(), a.bytes() + b.bytes()));
   }
 
   @Override
   public void announce(UnitOfWork work) {
     parts().forEach(part -> part.announce(work));
-  }
-
-  /** Returns the refusals that were clear before the transaction. */
-  AtomicResult refusals() {
-    return new AtomicResult(
-        all(acks, ItemsCommand::refusals),
-        all(messages, ItemsCommand::refusals),
-        all(envelopes, ItemsCommand::refusals),
-        null);
+    inbox.ifPresent(used -> used.entry().announce(work));
   }
 
   @Override
   public AtomicResult execute(UnitOfWork work) {
-    Mark mark = work.mark(resources());
-    AtomicResult result =
-        new AtomicResult(
-            all(acks, part -> run(part, work)),
-            all(messages, part -> run(part, work)),
-            all(envelopes, part -> run(part, work)),
-            work.now());
-    if (result.refusal().isPresent()) {
-      mark.returnTo();
+    Optional<AtomicResult> earlier = handled(work).or(() -> repeated(work));
+    if (earlier.isPresent()) {
+      return earlier.get();
     }
-    return result;
+    AtomicResult result = executeMembers(work);
+    // A duplicate that was taken for a new message may have caused the refusal. Its insert was
+    // undone, so it cannot fail and repeat the batch.
+    return result instanceof AtomicResult.Refused && work.findDuplicates()
+        ? executeMembers(work)
+        : result;
   }
 
-  /** Returns false if a retry may have another outcome. */
   @Override
   public boolean isDecided(AtomicResult result) {
-    return result.refusal().map(refusal -> refusal.code().decided()).orElse(true);
+    return !(result instanceof AtomicResult.Refused refused) || refused.isFinal();
   }
 
-  private static <T> List<Decision<T>> run(ItemsCommand<T> part, UnitOfWork work) {
+  /**
+   * Returns the result if the inbox knows the key. Then deliveries with a valid lease are still
+   * acknowledged.
+   */
+  private Optional<AtomicResult> handled(UnitOfWork work) {
+    Optional<String> receipt;
     try {
-      return part.execute(work);
+      receipt = inbox.flatMap(used -> used.entry().receipt(work));
     } catch (RestanteException refusal) {
-      return List.of(Decision.refused(refusal));
+      return Optional.of(
+          new AtomicResult.Refused(
+              List.of(new AtomicResult.Refusal(INBOX, refusal)), keepRefusals));
     }
+    if (receipt.isPresent()) {
+      acks.execute(work, new ArrayList<>());
+    }
+    return receipt.map(AtomicResult.Handled::new);
   }
 
-  private static <T> List<Decision<T>> all(
-      List<ItemsCommand<T>> parts, Function<ItemsCommand<T>, List<Decision<T>>> decisions) {
-    return parts.stream().map(decisions).flatMap(List::stream).toList();
+  /** Returns the result if a message has the digest of this command. */
+  private Optional<AtomicResult> repeated(UnitOfWork work) {
+    return acks.commands()
+        .flatMap(
+            ack ->
+                ack instanceof AtomicAcknowledgement ofQueue
+                    ? ofQueue.committedAt(work).stream()
+                    : Stream.empty())
+        .findFirst()
+        .map(AtomicResult.Repeated::new);
+  }
+
+  private AtomicResult executeMembers(UnitOfWork work) {
+    Mark mark = work.mark(resources());
+    List<AtomicResult.Refusal> refusals = new ArrayList<>();
+    AtomicResult.Committed result =
+        new AtomicResult.Committed(
+            acks.execute(work, refusals),
+            records.execute(work, refusals),
+            events.execute(work, refusals),
+            messages.execute(work, refusals),
+            envelopes.execute(work, refusals),
+            work.now());
+    if (refusals.isEmpty()) {
+      try {
+        inbox.ifPresent(used -> used.entry().store(work, used.receipt().apply(result)));
+        return result;
+      } catch (RestanteException refusal) {
+        refusals.add(new AtomicResult.Refusal(INBOX, refusal));
+      }
+    }
+    mark.returnTo();
+    return new AtomicResult.Refused(refusals, keepRefusals);
+  }
+
+  Stream<MemberList<?>> lists() {
+    return Stream.of(acks, records, events, messages, envelopes);
   }
 
   private Stream<ItemsCommand<?>> parts() {
-    return Stream.of(acks, messages, envelopes).flatMap(List::stream);
+    return lists().flatMap(MemberList::commands);
   }
 }

@@ -2,20 +2,44 @@ package io.restante.atomic;
 
 import io.restante.mailbox.Submission;
 import io.restante.pipeline.Decision;
+import io.restante.queue.DeliverySettlement;
 import io.restante.queue.OutgoingMessage;
 import io.restante.queue.QueueAddress;
+import io.restante.record.RecordAddress;
+import io.restante.record.RecordChange;
+import io.restante.topic.GroupAddress;
+import io.restante.topic.OutgoingEvent;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 
 /**
- * The members of an atomic command.
+ * The members of an atomic command. Each list has the valid members, and the refusals of the
+ * others.
  *
- * @param messages the valid messages, and the refusals of the others
- * @param envelopes the valid envelopes, and the refusals of the others
+ * @param keepRefusals whether a refusal for lack of room is stored for the idempotency key
  */
 public record AtomicMembers(
-    List<Delivery> acks,
+    List<Decision<Ack>> acks,
+    List<Decision<RecordChange>> records,
+    List<Decision<OutgoingEvent>> events,
     List<Decision<OutgoingMessage>> messages,
-    List<Decision<Submission>> envelopes) {
-  /** A delivery to acknowledge. */
-  public record Delivery(QueueAddress queue, String token) {}
+    List<Decision<Submission>> envelopes,
+    Optional<Decision<Inbox>> inbox,
+    boolean keepRefusals) {
+  /**
+   * A delivery to acknowledge. Either the queue or the group is null.
+   *
+   * @param requestHash the hash of the whole request, by which a queue recognizes a repetition
+   */
+  public record Ack(
+      QueueAddress queue, GroupAddress group, DeliverySettlement delivery, byte[] requestHash) {}
+
+  /**
+   * The record by which the command recognizes its input.
+   *
+   * @param receipt renders the value of the record
+   */
+  public record Inbox(
+      RecordAddress record, byte[] inputHash, Function<AtomicResult.Committed, String> receipt) {}
 }

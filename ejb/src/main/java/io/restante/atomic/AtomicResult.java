@@ -1,57 +1,64 @@
 package io.restante.atomic;
 
+import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.mailbox.SubmitReceipt;
-import io.restante.pipeline.Decision;
 import io.restante.queue.EnqueueReceipt;
 import io.restante.queue.MessageState;
+import io.restante.resource.Change;
+import io.restante.topic.PublishReceipt;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
-/**
- * The result of an atomic command. If a member was refused, nothing was changed.
- *
- * @param committedAt the time of the transaction
- */
-public record AtomicResult(
-    List<Decision<MessageState>> acks,
-    List<Decision<EnqueueReceipt>> messages,
-    List<Decision<SubmitReceipt>> envelopes,
-    Instant committedAt) {
+/** The result of an atomic command. */
+public sealed interface AtomicResult {
+  /** All members were executed. The results are in the order of the request. */
+  record Committed(
+      List<MessageState> acks,
+      List<Change<Long>> records,
+      List<PublishReceipt> events,
+      List<EnqueueReceipt> messages,
+      List<SubmitReceipt> envelopes,
+      Instant committedAt)
+      implements AtomicResult {}
+
+  /** The same command has already acknowledged its messages. Nothing was changed. */
+  record Repeated(Instant committedAt) implements AtomicResult {}
+
+  /** The inbox has already handled the input. Only deliveries were acknowledged. */
+  record Handled(String receipt) implements AtomicResult {}
+
+  /**
+   * Members were refused. Nothing was changed.
+   *
+   * @param keepRefusals see {@link AtomicMembers}
+   */
+  record Refused(List<Refusal> members, boolean keepRefusals) implements AtomicResult {
+    /**
+     * Returns the refusal of the whole command: the first that a retry cannot overcome, or else the
+     * first.
+     */
+    public RestanteException reason() {
+      return members.stream()
+          .filter(member -> !member.reason().code().retryable())
+          .findFirst()
+          .orElse(members.get(0))
+          .reason();
+    }
+
+    /** Returns true if a retry with the same idempotency key gets this refusal again. */
+    public boolean isFinal() {
+      ErrorCode code = reason().code();
+      return code.decided()
+          || (keepRefusals
+              && (code == ErrorCode.RESOURCE_EXHAUSTED || code == ErrorCode.MAILBOX_FULL));
+    }
+  }
+
   /**
    * A refused member.
    *
    * @param member its place in the request, such as {@code messages[0]}
    */
-  public record Refusal(String member, RestanteException reason) {}
-
-  /** Returns the first refused member of each list. */
-  public List<Refusal> refusals() {
-    return Stream.of(
-            first("acks", acks), first("messages", messages), first("envelopes", envelopes))
-        .flatMap(Optional::stream)
-        .toList();
-  }
-
-  /**
-   * Returns the refusal of the whole command, if there is one: the first that a retry cannot
-   * overcome, or else the first.
-   */
-  public Optional<RestanteException> refusal() {
-    List<RestanteException> reasons = refusals().stream().map(Refusal::reason).toList();
-    return reasons.stream()
-        .filter(reason -> !reason.code().retryable())
-        .findFirst()
-        .or(() -> reasons.stream().findFirst());
-  }
-
-  private static <T> Optional<Refusal> first(String list, List<Decision<T>> decisions) {
-    return IntStream.range(0, decisions.size())
-        .filter(i -> decisions.get(i).refusal() != null)
-        .mapToObj(i -> new Refusal(list + "[" + i + "]", decisions.get(i).refusal()))
-        .findFirst();
-  }
+  record Refusal(String member, RestanteException reason) {}
 }

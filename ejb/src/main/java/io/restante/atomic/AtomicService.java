@@ -7,48 +7,73 @@ import io.restante.command.ItemsCommand;
 import io.restante.idempotency.Answer;
 import io.restante.idempotency.Replay;
 import io.restante.mailbox.EnvelopeCommands;
+import io.restante.pipeline.Decision;
+import io.restante.queue.MessageState;
 import io.restante.queue.QueueCommands;
+import io.restante.record.RecordService;
+import io.restante.topic.TopicCommands;
+import io.restante.topic.group.GroupCommands;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
 import org.jboss.logging.MDC;
 
 /** Runs atomic commands. The caller needs the grants of all members. */
 @ApplicationScoped
 public class AtomicService {
   @Inject private QueueCommands queues;
+  @Inject private GroupCommands groups;
+  @Inject private RecordService records;
+  @Inject private TopicCommands topics;
   @Inject private EnvelopeCommands envelopes;
   @Inject private CommandBus bus;
 
   /**
-   * Runs an atomic command. Its result is committed, or has a refusal.
+   * Runs an atomic command.
    *
    * @param replay how the answer is stored for retries
    */
   public CompletionStage<Answer<AtomicResult>> run(
       Caller caller, AtomicMembers members, Optional<Replay<AtomicResult>> replay) {
     String requestId = (String) MDC.get(AuditEntry.REQUEST_ID);
+    Optional<Decision<AtomicCommand.Inbox>> inbox =
+        members.inbox().map(wanted -> wanted.then(valid -> inbox(caller, valid)));
     AtomicCommand command =
         new AtomicCommand(
-            members.acks().stream()
-                .map(delivery -> queues.acknowledge(caller, delivery.queue(), delivery.token()))
-                .toList(),
-            unlessEmpty(members.messages(), messages -> queues.enqueue(caller, messages)),
-            unlessEmpty(
-                members.envelopes(), submitted -> envelopes.submit(caller, requestId, submitted)),
+            MemberList.ofEach("acks", members.acks(), ack -> acknowledge(caller, ack)),
+            MemberList.ofEach(
+                "records", members.records(), change -> records.command(caller, change)),
+            MemberList.ofBatch(
+                "events", members.events(), all -> topics.publish(caller, all, Optional.empty())),
+            MemberList.ofBatch("messages", members.messages(), all -> queues.enqueue(caller, all)),
+            MemberList.ofBatch(
+                "envelopes", members.envelopes(), all -> envelopes.submit(caller, requestId, all)),
+            inbox.map(Decision::result),
+            members.keepRefusals(),
             replay.map(how -> how.on("commands", false)));
-    AtomicResult refused = command.refusals();
-    return refused.refusal().isPresent()
-        ? CompletableFuture.completedStage(Answer.fresh(refused, null))
-        : bus.run(command);
+    List<AtomicResult.Refusal> refusals = new ArrayList<>();
+    command.lists().forEach(list -> list.check(refusals));
+    inbox
+        .map(Decision::refusal)
+        .ifPresent(reason -> refusals.add(new AtomicResult.Refusal(AtomicCommand.INBOX, reason)));
+    return refusals.isEmpty()
+        ? bus.run(command)
+        : CompletableFuture.completedStage(
+            Answer.fresh(new AtomicResult.Refused(refusals, false), null));
   }
 
-  private static <M, R> List<ItemsCommand<R>> unlessEmpty(
-      List<M> members, Function<List<M>, ItemsCommand<R>> command) {
-    return members.isEmpty() ? List.of() : List.of(command.apply(members));
+  private ItemsCommand<MessageState> acknowledge(Caller caller, AtomicMembers.Ack ack) {
+    return ack.queue() == null
+        ? groups.acknowledge(caller, ack.group(), ack.delivery())
+        : queues.acknowledge(caller, ack.queue(), ack.delivery(), ack.requestHash());
+  }
+
+  private AtomicCommand.Inbox inbox(Caller caller, AtomicMembers.Inbox inbox) {
+    return new AtomicCommand.Inbox(
+        records.inboxEntry(caller, inbox.record(), inbox.inputHash()), inbox.receipt());
   }
 }

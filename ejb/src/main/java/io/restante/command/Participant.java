@@ -1,7 +1,12 @@
 package io.restante.command;
 
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The resources of one kind in a {@link UnitOfWork}. Locks, reads and writes their rows. */
 public interface Participant {
@@ -13,8 +18,30 @@ public interface Participant {
    */
   Set<Long> lock(SortedSet<Long> ids, boolean waiting);
 
+  /**
+   * Returns the result of {@link #lock} after a statement that has skipped locked rows.
+   *
+   * @param existing returns those of some ids that exist, read without a lock
+   */
+  static Set<Long> skipped(
+      Set<Long> wanted, Stream<Long> locked, Function<Collection<Long>, List<Long>> existing) {
+    Set<Long> absent = new HashSet<>(wanted);
+    locked.forEach(absent::remove);
+    return absent.isEmpty() ? Set.of() : Set.copyOf(existing.apply(absent));
+  }
+
   /** Reads the rows that the commands have announced. */
   void read();
+
+  /**
+   * Reads the earlier rows with the ids of announced new ones, if {@link #read} has left them out.
+   * See {@link UnitOfWork#mayInsertUnchecked}.
+   *
+   * @return true if it has found some now
+   */
+  default boolean findDuplicates() {
+    return false;
+  }
 
   /** Adds everything to a mark that a command for these resources may change. */
   void mark(Mark mark, Set<Long> ids);

@@ -63,6 +63,17 @@ public final class UnitOfWork {
     return run == Run.FIRST;
   }
 
+  /**
+   * Makes the checks that {@link #mayInsertUnchecked} has saved. Returns true if a row is not new.
+   */
+  public boolean findDuplicates() {
+    boolean found = false;
+    for (Participant participant : participants.values()) {
+      found |= participant.findDuplicates();
+    }
+    return found;
+  }
+
   /** Runs an action after the commit, before consumers are notified. */
   public void afterCommit(Runnable action) {
     afterCommit.add(action);

@@ -1,6 +1,7 @@
 package io.restante.database;
 
 import jakarta.persistence.EntityManager;
+import java.util.Collection;
 import java.util.List;
 import java.util.SortedSet;
 
@@ -11,12 +12,15 @@ import java.util.SortedSet;
  */
 public final class RowLock<T> {
   private static final String SKIP_LOCKED = " SKIP LOCKED";
+  private static final String IDS =
+      "JSON_TABLE(?, '$[*]' COLUMNS (id BIGINT PATH '$')) k STRAIGHT_JOIN ";
 
   private final Sql.Reader<T> reader;
   private final Sql one;
   private final Sql several;
   private final Sql oneIfFree;
   private final Sql severalIfFree;
+  private final Sql existing;
 
   /**
    * @param columns the columns to read
@@ -29,16 +33,9 @@ public final class RowLock<T> {
     String rows = table + " FORCE INDEX (PRIMARY)";
     String lockOne = select + rows + joined + " WHERE " + id + " = ? FOR UPDATE";
     // Locks the rows in the order of the list.
-    String lockSeveral =
-        select
-            + "JSON_TABLE(?, '$[*]' COLUMNS (id BIGINT PATH '$')) k STRAIGHT_JOIN "
-            + rows
-            + " ON "
-            + id
-            + " = k.id"
-            + joined
-            + " FOR UPDATE";
+    String lockSeveral = select + IDS + rows + " ON " + id + " = k.id" + joined + " FOR UPDATE";
     this.reader = reader;
+    this.existing = new Sql("SELECT " + id + " FROM " + IDS + table + " ON " + id + " = k.id");
     this.one = new Sql(lockOne);
     this.several = new Sql(lockSeveral);
     this.oneIfFree = new Sql(lockOne + SKIP_LOCKED);
@@ -56,5 +53,10 @@ public final class RowLock<T> {
         ? (waiting ? one : oneIfFree).list(entities, reader, ids.first())
         : (waiting ? several : severalIfFree)
             .list(entities, reader, JsonList.of(ids, (id, json) -> json.write(id)));
+  }
+
+  /** Returns the ids of those rows that exist. Takes no lock. */
+  public List<Long> existing(EntityManager entities, Collection<Long> ids) {
+    return existing.list(entities, Row::number, JsonList.of(ids, (id, json) -> json.write(id)));
   }
 }

@@ -31,17 +31,17 @@ class EncryptedRows {
     return sql(PAGE, table)
         .list(
             entities,
-            row -> new EncryptedRow(new RowKey(row.number(), row.number()), row.numberOrNull()),
+            row -> new EncryptedRow(new RowKey(row.number(), row.text()), row.numberOrNull()),
             after.id(),
             after.id(),
-            after.sequence(),
+            after.key(),
             limit);
   }
 
   /** Locks a row. Returns false if another transaction has locked, changed or deleted it. */
   boolean lock(EncryptedTable table, EncryptedRow row) {
     return !sql(LOCK, table)
-        .list(entities, found -> true, row.key().id(), row.key().sequence(), row.encryptionKey())
+        .list(entities, found -> true, row.key().id(), row.key().key(), row.encryptionKey())
         .isEmpty();
   }
 

@@ -9,7 +9,7 @@ import java.util.List;
 public interface EncryptedTable {
   String name();
 
-  /** Returns the columns of the primary key, one or two numbers. */
+  /** Returns the columns of the primary key: a number, and optionally a number or an identifier. */
   List<String> primaryKey();
 
   /** Returns false if a node may start without the keys of the rows. */

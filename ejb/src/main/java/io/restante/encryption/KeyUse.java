@@ -44,8 +44,8 @@ class KeyUse {
   @Column(name = "after_id")
   private long afterId;
 
-  @Column(name = "after_sequence")
-  private long afterSequence;
+  @Column(name = "after_key")
+  private String afterKey;
 
   private long found;
 
@@ -73,7 +73,7 @@ class KeyUse {
 
   /** Returns the last row that the pass has looked at. */
   RowKey position() {
-    return new RowKey(afterId, afterSequence);
+    return new RowKey(afterId, afterKey);
   }
 
   /** Returns true if a pass is running, or if a new one begins now. */
@@ -89,7 +89,7 @@ class KeyUse {
 
   void moveTo(RowKey row) {
     afterId = row.id();
-    afterSequence = row.sequence();
+    afterKey = row.key();
   }
 
   void addFound(boolean isEncryptedAgain) {

@@ -2,6 +2,7 @@ package io.restante.pipeline;
 
 import io.restante.error.RestanteException;
 import io.restante.resource.ResourceId;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -33,6 +34,11 @@ public record Decision<R>(R result, RestanteException refusal, ResourceId locked
     } catch (RestanteException refusal) {
       return refused(refusal);
     }
+  }
+
+  /** Returns this refusal, or else the decision of the next step on this result. */
+  public <T> Decision<T> then(Function<R, T> step) {
+    return refusal == null ? from(() -> step.apply(result)) : refused(refusal);
   }
 
   boolean isContended() {

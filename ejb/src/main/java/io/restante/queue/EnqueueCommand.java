@@ -100,7 +100,7 @@ record EnqueueCommand(
   private static Decision<EnqueueReceipt> decide(
       LockedQueues queues, Item item, Set<OrderingKey> refused) {
     Decision<EnqueueReceipt> decision = Decision.from(() -> enqueue(queues, item, refused));
-    if (decision.refusal() != null && item.isUndecided() && queues.findSent()) {
+    if (decision.refusal() != null && item.isUndecided() && queues.findDuplicates()) {
       // A repeated message is a duplicate, even if the queue would refuse a new one.
       decision = Decision.from(() -> enqueue(queues, item, refused));
     }

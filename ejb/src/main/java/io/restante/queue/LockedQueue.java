@@ -184,6 +184,11 @@ public final class LockedQueue {
     return change(message, settled).state();
   }
 
+  /** Acknowledges a delivery, and stores the digest of its atomic command. */
+  MessageState acknowledge(QueueMessage message, long fence, byte[] digest) {
+    return change(message, message.ack(fence, counters, now).withFinishedBy(digest)).state();
+  }
+
   /**
    * Applies due transitions.
    *

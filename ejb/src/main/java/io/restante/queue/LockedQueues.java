@@ -3,6 +3,7 @@ package io.restante.queue;
 import io.restante.command.Mark;
 import io.restante.command.Participant;
 import io.restante.command.UnitOfWork;
+import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.queue.message.ContradictionException;
@@ -92,9 +93,12 @@ public final class LockedQueues implements Participant {
   @Override
   public Set<Long> lock(SortedSet<Long> ids, boolean waiting) {
     locked = beans.queues().lock(ids, waiting);
-    Set<Long> absent = new HashSet<>(ids);
-    locked.forEach(queue -> absent.remove(queue.counters().queueId()));
-    return waiting || absent.isEmpty() ? Set.of() : Set.copyOf(beans.queues().existing(absent));
+    return waiting
+        ? Set.of()
+        : Participant.skipped(
+            ids,
+            locked.stream().map(queue -> queue.counters().queueId()),
+            beans.queues()::existing);
   }
 
   @Override
@@ -104,7 +108,7 @@ public final class LockedQueues implements Participant {
       queues.put(id, new LockedQueue(entries.get(id), queue, this));
     }
     if (!work.mayInsertUnchecked()) {
-      findSent();
+      findDuplicates();
     }
     beans.messages().messages(notRemembered()).forEach(changes::present);
     beans
@@ -191,16 +195,16 @@ public final class LockedQueues implements Participant {
    * Reads the earlier messages with the announced ids, unless this transaction has read them. The
    * first run of a batch reads them only if it must refuse a message. If it stores a message whose
    * id is taken, the insert fails, and the batch is repeated.
-   *
-   * @return true if they were read now
    */
-  boolean findSent() {
+  @Override
+  public boolean findDuplicates() {
     if (knowsSent) {
       return false;
     }
     knowsSent = true;
-    beans.messages().sent(expectedIds).forEach(message -> addSent(changes.present(message)));
-    return true;
+    List<QueueMessage> earlier = beans.messages().sent(expectedIds);
+    earlier.forEach(message -> addSent(changes.present(message)));
+    return !earlier.isEmpty();
   }
 
   /** Returns the earlier message with an announced id, as far as this transaction knows it. */
@@ -215,6 +219,15 @@ public final class LockedQueues implements Participant {
   /** Returns a message that was announced, with the changes of this transaction. */
   Optional<QueueMessage> message(MessageKey key) {
     return changes.find(key);
+  }
+
+  /** Returns the announced message of a delivery, or throws STALE_LEASE if it was deleted. */
+  QueueMessage requireDelivered(MessageKey key) {
+    return message(key)
+        .orElseThrow(
+            () ->
+                new RestanteException(
+                    ErrorCode.STALE_LEASE, "The message does not exist any more."));
   }
 
   Optional<QueueReceipt> receipt(QueueReceipt.Key key) {

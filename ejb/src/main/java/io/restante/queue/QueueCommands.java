@@ -40,14 +40,17 @@ public class QueueCommands {
     return enqueue(caller, messages, Optional.empty());
   }
 
-  /** Returns a command that acknowledges a delivery. */
-  public ItemsCommand<MessageState> acknowledge(Caller caller, QueueAddress queue, String token) {
-    return settle(
-        caller,
-        queue,
-        Settlement.ACK,
-        List.of(Decision.from(() -> new DeliverySettlement(token, null, null))),
-        Optional.empty());
+  /**
+   * Returns the member of an atomic command that acknowledges a delivery.
+   *
+   * @param requestHash the hash of the whole request. It needs no key: the request has the token,
+   *     which cannot be guessed
+   */
+  public AtomicAcknowledgement acknowledge(
+      Caller caller, QueueAddress address, DeliverySettlement delivery, byte[] requestHash) {
+    QueueEntry queue = requireConsumer(caller, address);
+    return new AtomicAcknowledgement(
+        queue, tokens.decrypt(queue, caller.principalId(), delivery.token()), requestHash);
   }
 
   EnqueueCommand enqueue(

@@ -2,12 +2,10 @@ package io.restante.queue;
 
 import io.restante.command.ItemsCommand;
 import io.restante.command.UnitOfWork;
-import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.idempotency.StoredReplay;
 import io.restante.pipeline.Decision;
 import io.restante.pipeline.RequestSize;
-import io.restante.queue.message.QueueMessage;
 import io.restante.resource.ResourceId;
 import java.util.Collection;
 import java.util.List;
@@ -85,15 +83,8 @@ record SettleCommand(
     if (item.refusal() != null) {
       throw item.refusal();
     }
-    QueueMessage message =
-        queues
-            .message(item.token().message())
-            .orElseThrow(
-                () ->
-                    new RestanteException(
-                        ErrorCode.STALE_LEASE, "The message does not exist any more."));
     return locked.settle(
-        message,
+        queues.requireDelivered(item.token().message()),
         item.token().fence(),
         settlement,
         item.delivery().lease(),

@@ -8,6 +8,7 @@ import java.util.Locale;
  */
 public enum ResourceKind {
   MAILBOX("mailboxes"),
+  COLLECTION("collections"),
   TOPIC("topics"),
   GROUP("topics"),
   QUEUE("queues");

@@ -16,7 +16,6 @@ import io.restante.topic.store.TopicCounters;
 import io.restante.topic.store.TopicEntry;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -66,18 +65,20 @@ public final class LockedTopics implements Participant {
   @Override
   public Set<Long> lock(SortedSet<Long> ids, boolean waiting) {
     locked = store.lock(ids, waiting);
-    Set<Long> absent = new HashSet<>(ids);
-    locked.forEach(topic -> absent.remove(topic.counters().topicId()));
+
     // The last number was drawn after all topics were locked.
     transaction = locked.isEmpty() ? 0 : locked.get(locked.size() - 1).transaction();
-    return waiting || absent.isEmpty() ? Set.of() : Set.copyOf(store.existing(absent));
+    return waiting
+        ? Set.of()
+        : Participant.skipped(
+            ids, locked.stream().map(topic -> topic.counters().topicId()), store::existing);
   }
 
   @Override
   public void read() {
     locked.forEach(topic -> topics.put(topic.counters().topicId(), new LockedTopic(topic)));
     if (!work.mayInsertUnchecked()) {
-      findPublished();
+      findDuplicates();
     }
     lastOfKeys.putAll(
         events.lastOfKeys(
@@ -126,18 +127,17 @@ public final class LockedTopics implements Participant {
    * Reads the earlier events with the announced ids, unless this transaction has read them. The
    * first run of a batch reads them only if it must refuse an event. If it stores an event whose id
    * is taken, the insert fails, and the batch is repeated.
-   *
-   * @return true if they were read now
    */
-  boolean findPublished() {
+  @Override
+  public boolean findDuplicates() {
     if (knowsPublished) {
       return false;
     }
     knowsPublished = true;
-    events
-        .published(announced.stream().map(EventDraft::id).distinct().toList())
-        .forEach(event -> published.put(new EventId(event.topicId(), event.eventId()), event));
-    return true;
+    List<StoredEvent> earlier =
+        events.published(announced.stream().map(EventDraft::id).distinct().toList());
+    earlier.forEach(event -> published.put(new EventId(event.topicId(), event.eventId()), event));
+    return !earlier.isEmpty();
   }
 
   /** Returns the earlier event with this id, as far as this transaction knows it. */

@@ -76,7 +76,7 @@ record PublishCommand(
   private static Decision<PublishReceipt> decide(
       LockedTopics topics, EventDraft event, Set<EventId> refusedKeys) {
     Decision<PublishReceipt> decision = Decision.from(() -> publish(topics, event, refusedKeys));
-    if (decision.refusal() != null && topics.findPublished()) {
+    if (decision.refusal() != null && topics.findDuplicates()) {
       // A repeated event is a duplicate, even if the topic would refuse a new one.
       decision = Decision.from(() -> publish(topics, event, refusedKeys));
     }

@@ -107,7 +107,7 @@ class ArchitectureTest {
                   "ratelimit",
                   "resource"))
           .layer("kinds")
-          .definedBy(packages("mailbox", "queue", "retention", "topic"))
+          .definedBy(packages("mailbox", "queue", "record", "retention", "topic"))
           .layer("edges")
           .definedBy(packages("atomic", "health", "inbox", "node", "webhook"))
           .layer("web")

@@ -20,6 +20,8 @@ import java.util.random.RandomGenerator;
  * at its deadline.
  *
  * @param contentHash a keyed hash, by which a repeated message is recognized
+ * @param finishedBy the digest of the atomic command that acknowledged the message. Otherwise empty
+ *     or zeros
  */
 public record QueueMessage(
     MessageKey key,
@@ -29,7 +31,8 @@ public record QueueMessage(
     Instant enqueuedAt,
     String orderingKey,
     Instant expiresAt,
-    MessageStatus status) {
+    MessageStatus status,
+    byte[] finishedBy) {
   /**
    * Leases end at full tenths of a second, so that one timer is enough for those that begin at
    * about the same time.
@@ -61,7 +64,8 @@ public record QueueMessage(
             waits ? MessageState.SCHEDULED : MessageState.READY,
             waits ? terms.notBefore() : now,
             sequence,
-            terms.orderingKey() == null ? null : sequence));
+            terms.orderingKey() == null ? null : sequence),
+        new byte[0]);
   }
 
   /** Returns the place among all messages that were ever sent to the queue. It never changes. */
@@ -179,6 +183,11 @@ public record QueueMessage(
     requireLeased(fence, now);
     counters.endLease(bytes);
     return finish(MessageState.ACKED, counters, now);
+  }
+
+  public QueueMessage withFinishedBy(byte[] digest) {
+    return new QueueMessage(
+        key, messageId, contentHash, bytes, enqueuedAt, orderingKey, expiresAt, status, digest);
   }
 
   /**
@@ -372,7 +381,7 @@ public record QueueMessage(
 
   private QueueMessage with(MessageStatus next) {
     return new QueueMessage(
-        key, messageId, contentHash, bytes, enqueuedAt, orderingKey, expiresAt, next);
+        key, messageId, contentHash, bytes, enqueuedAt, orderingKey, expiresAt, next, finishedBy);
   }
 
   private static Instant endOfLease(Duration length, Instant now) {

@@ -17,6 +17,7 @@ import jakarta.persistence.PersistenceContext;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.Collection;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,7 +55,7 @@ public class JpaMessageStore {
           "key_place",
           "reason");
 
-  private static final String COLUMNS = Sql.columns("m", COLUMN_NAMES);
+  private static final String COLUMNS = Sql.columns("m", COLUMN_NAMES) + ", m.finished_by";
 
   private static final String KEYS =
       """
@@ -142,13 +143,14 @@ public class JpaMessageStore {
             state_time DATETIME(3) PATH '$[8]',
             place BIGINT PATH '$[9]',
             key_place BIGINT PATH '$[10]',
-            reason VARCHAR(128) CHARACTER SET ascii COLLATE ascii_nopad_bin PATH '$[11]')) k
+            reason VARCHAR(128) CHARACTER SET ascii COLLATE ascii_nopad_bin PATH '$[11]',
+            finished_by VARCHAR(32) CHARACTER SET ascii PATH '$[12]')) k
             STRAIGHT_JOIN queue_message m FORCE INDEX (PRIMARY)
               ON m.queue_id = k.queue_id AND m.sequence = k.sequence
             SET m.state = k.state, m.state_version = k.state_version, m.generation = k.generation,
               m.attempts = k.attempts, m.fence = k.fence, m.holder = k.holder,
               m.state_time = k.state_time, m.place = k.place, m.key_place = k.key_place,
-              m.reason = k.reason
+              m.reason = k.reason, m.finished_by = UNHEX(k.finished_by)
           """);
 
   private static final Sql DELETE_BODIES =
@@ -284,7 +286,8 @@ public class JpaMessageStore {
             row.instant(),
             row.number(),
             row.numberOrNull(),
-            row.text()));
+            row.text()),
+        row.bytes());
   }
 
   private static void bind(QueueMessage message, PreparedStatement row) throws SQLException {
@@ -322,6 +325,8 @@ public class JpaMessageStore {
         .write(status.holder());
     JsonList.write(json, status.time()).write(status.place());
     JsonList.write(json, status.keyPlace());
-    JsonList.write(json, status.reason()).writeEnd();
+    JsonList.write(json, status.reason())
+        .write(HexFormat.of().formatHex(message.finishedBy()))
+        .writeEnd();
   }
 }

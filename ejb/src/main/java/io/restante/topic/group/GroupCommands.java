@@ -3,6 +3,7 @@ package io.restante.topic.group;
 import io.restante.access.AccessControl;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
+import io.restante.command.ItemsCommand;
 import io.restante.error.ValidationFailedException;
 import io.restante.idempotency.StoredReplay;
 import io.restante.pipeline.Decision;
@@ -25,6 +26,12 @@ public class GroupCommands {
   @Inject private AccessControl access;
   @Inject private GroupDirectory directory;
   @Inject private GroupTokens tokens;
+
+  /** Returns a command that acknowledges a delivery. */
+  public ItemsCommand<MessageState> acknowledge(
+      Caller caller, GroupAddress group, DeliverySettlement delivery) {
+    return settle(caller, group, Settlement.ACK, List.of(Decision.of(delivery)), Optional.empty());
+  }
 
   SettleEventsCommand settle(
       Caller caller,

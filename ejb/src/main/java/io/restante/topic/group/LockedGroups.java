@@ -64,9 +64,12 @@ public final class LockedGroups implements Participant {
   @Override
   public Set<Long> lock(SortedSet<Long> ids, boolean waiting) {
     locked = beans.groups().lock(ids, waiting);
-    Set<Long> absent = new HashSet<>(ids);
-    locked.forEach(group -> absent.remove(group.progress().groupId()));
-    return waiting || absent.isEmpty() ? Set.of() : Set.copyOf(beans.groups().existing(absent));
+    return waiting
+        ? Set.of()
+        : Participant.skipped(
+            ids,
+            locked.stream().map(group -> group.progress().groupId()),
+            beans.groups()::existing);
   }
 
   @Override

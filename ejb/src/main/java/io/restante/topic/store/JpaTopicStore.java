@@ -1,7 +1,6 @@
 package io.restante.topic.store;
 
 import io.restante.database.JsonList;
-import io.restante.database.Row;
 import io.restante.database.RowLock;
 import io.restante.database.Sql;
 import io.restante.topic.EventFilter;
@@ -47,11 +46,6 @@ public class JpaTopicStore {
           "SELECT "
               + String.join(", ", TopicCounters.COLUMNS)
               + " FROM topic_counter c JOIN topic t ON t.id = c.topic_id WHERE c.topic_id = ?");
-
-  private static final Sql EXISTING =
-      new Sql(
-          "SELECT c.topic_id FROM JSON_TABLE(?, '$[*]' COLUMNS (id BIGINT PATH '$')) k"
-              + " STRAIGHT_JOIN topic_counter c ON c.topic_id = k.id");
 
   private static final Sql CREATE_COUNTERS =
       new Sql(
@@ -159,7 +153,7 @@ public class JpaTopicStore {
 
   /** Returns the ids of those topics that exist, read without a lock. */
   public List<Long> existing(Collection<Long> ids) {
-    return EXISTING.list(entities, Row::number, JsonList.of(ids, (id, json) -> json.write(id)));
+    return LOCK.existing(entities, ids);
   }
 
   public void save(Collection<TopicCounters> changed) {

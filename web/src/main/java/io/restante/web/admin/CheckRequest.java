@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The mailboxes, queues or topics to check.
+ * The resources to check.
  *
  * @param domain a domain. If it is absent or {@code *}, all domains are checked
  * @param mailboxPattern the name of a mailbox, or a prefix followed by {@code *}. If all patterns
@@ -18,6 +18,7 @@ import java.util.stream.Stream;
  * @param queuePattern the same for queues
  * @param topicPattern the same for topics
  * @param groupPattern the same for the groups of topics: the names are those of topics
+ * @param collectionPattern the same for collections
  * @param cursor {@code nextCursor} of the previous response
  */
 public record CheckRequest(
@@ -26,14 +27,17 @@ public record CheckRequest(
     String queuePattern,
     String topicPattern,
     String groupPattern,
+    String collectionPattern,
     String cursor) {
   public CheckRequest {
     requireAtMostOne(
-        List.of("mailboxPattern", "queuePattern", "topicPattern", "groupPattern"),
+        List.of(
+            "mailboxPattern", "queuePattern", "topicPattern", "groupPattern", "collectionPattern"),
         mailboxPattern,
         queuePattern,
         topicPattern,
-        groupPattern);
+        groupPattern,
+        collectionPattern);
   }
 
   String domainOrAll() {
@@ -41,12 +45,14 @@ public record CheckRequest(
   }
 
   ResourceKind kind() {
-    return groupPattern == null ? kindOf(queuePattern, topicPattern) : ResourceKind.GROUP;
+    return groupPattern == null
+        ? kindOf(queuePattern, topicPattern, collectionPattern)
+        : ResourceKind.GROUP;
   }
 
   MailboxPattern pattern() {
     String pattern =
-        Stream.of(mailboxPattern, queuePattern, topicPattern, groupPattern)
+        Stream.of(mailboxPattern, queuePattern, topicPattern, groupPattern, collectionPattern)
             .filter(Objects::nonNull)
             .findFirst()
             .orElse("*");
@@ -71,7 +77,10 @@ public record CheckRequest(
         + kind().path(pattern().text());
   }
 
-  private static ResourceKind kindOf(String queue, String topic) {
+  private static ResourceKind kindOf(String queue, String topic, String collection) {
+    if (collection != null) {
+      return ResourceKind.COLLECTION;
+    }
     if (topic != null) {
       return ResourceKind.TOPIC;
     }
@@ -91,13 +100,15 @@ public record CheckRequest(
   }
 
   /**
-   * The mailbox, queue or topic to repair.
+   * The resource to repair.
    *
    * @param group repairs this group of the topic instead of the topic
    */
-  public record Repair(String domain, String mailbox, String queue, String topic, String group) {
+  public record Repair(
+      String domain, String mailbox, String queue, String topic, String group, String collection) {
     public Repair {
-      requireAtMostOne(List.of("mailbox", "queue", "topic"), mailbox, queue, topic);
+      requireAtMostOne(
+          List.of("mailbox", "queue", "topic", "collection"), mailbox, queue, topic, collection);
       if (group != null && topic == null) {
         throw new ValidationFailedException("group", "needs the topic");
       }
@@ -109,12 +120,13 @@ public record CheckRequest(
         case MAILBOX -> mailbox;
         case QUEUE -> queue;
         case TOPIC -> topic;
+        case COLLECTION -> collection;
         case GROUP -> topic + "/groups/" + group;
       };
     }
 
     ResourceKind kind() {
-      return group == null ? kindOf(queue, topic) : ResourceKind.GROUP;
+      return group == null ? kindOf(queue, topic, collection) : ResourceKind.GROUP;
     }
   }
 }

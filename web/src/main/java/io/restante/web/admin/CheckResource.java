@@ -10,6 +10,7 @@ import io.restante.identifier.Identifiers;
 import io.restante.mailbox.administration.MailboxTotals;
 import io.restante.queue.administration.QueueTotals;
 import io.restante.ratelimit.RateLimit;
+import io.restante.record.store.CollectionTotals;
 import io.restante.resource.Cursors;
 import io.restante.resource.ResourceKind;
 import io.restante.topic.administration.TopicTotals;
@@ -38,10 +39,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
-/**
- * Routes that compare the counters of mailboxes, queues and topics with their rows, and repair
- * inconsistent ones.
- */
+/** Routes that compare the counters of resources with their rows, and repair inconsistent ones. */
 @Path("/v1/admin/check")
 @ApplicationScoped
 @Limited(RateLimit.ADMINISTRATION)
@@ -55,15 +53,16 @@ public class CheckResource {
   @Inject private CountedResources<QueueTotals> queues;
   @Inject private CountedResources<TopicTotals> topics;
   @Inject private CountedResources<GroupTotals> groups;
+  @Inject private CountedResources<CollectionTotals> collections;
   @Inject private Cursors cursors;
   @Inject private Writes writes;
 
   @POST
   @Extension(name = OpenApiRefusals.ALSO, value = "CURSOR_INVALID CURSOR_EXPIRED")
   @Operation(
-      summary = "Check the counters of mailboxes, queues or topics",
+      summary = "Check the counters of resources",
       description =
-          "Compares the counters of at most 100 mailboxes, queues or topics with their rows."
+          "Compares the counters of at most 100 resources of one kind with their rows."
               + " Continue with `nextCursor`. An inconsistent one accepts no writes until it is"
               + " repaired.")
   @APIResponse(
@@ -74,8 +73,9 @@ public class CheckResource {
     return switch (request.kind()) {
       case MAILBOX -> check(http, request, mailboxes, CheckView::of);
       case QUEUE -> check(http, request, queues, QueueCheckView::of);
-      case TOPIC -> check(http, request, topics, TopicCheckView::of);
-      case GROUP -> check(http, request, groups, GroupCheckView::of);
+      case TOPIC -> check(http, request, topics);
+      case GROUP -> check(http, request, groups);
+      case COLLECTION -> check(http, request, collections);
     };
   }
 
@@ -83,7 +83,7 @@ public class CheckResource {
   @Path("repair")
   @Extension(name = OpenApiRefusals.ALSO, value = "NOT_FOUND")
   @Operation(
-      summary = "Repair the counters of a mailbox, queue or topic",
+      summary = "Repair the counters of a resource",
       description =
           "Sets the counters to the totals of the stored rows. Then the resource accepts writes"
               + " again. Never lowers the next sequence. Safe to repeat.")
@@ -95,9 +95,19 @@ public class CheckResource {
     return switch (request.kind()) {
       case MAILBOX -> repair(http, request, mailboxes, CheckView.Repaired::of);
       case QUEUE -> repair(http, request, queues, QueueCheckView.Repaired::of);
-      case TOPIC -> repair(http, request, topics, TopicCheckView.Repaired::of);
-      case GROUP -> repair(http, request, groups, GroupCheckView.Repaired::of);
+      case TOPIC -> repair(http, request, topics);
+      case GROUP -> repair(http, request, groups);
+      case COLLECTION -> repair(http, request, collections);
     };
+  }
+
+  private <F extends ResourceTotals<F>> Response check(
+      HttpServletRequest http, CheckRequest request, CountedResources<F> resources) {
+    return check(
+        http,
+        request,
+        resources,
+        (batch, next) -> TotalsCheckView.of(resources.kind(), batch, next));
   }
 
   private <F extends ResourceTotals<F>> Response check(
@@ -118,6 +128,12 @@ public class CheckResource {
           String next = cursors.encrypt(request.resource(), batch.position());
           return Responses.json(200, view.apply(batch, next));
         });
+  }
+
+  private <F extends ResourceTotals<F>> Response repair(
+      HttpServletRequest http, CheckRequest.Repair request, CountedResources<F> resources) {
+    return repair(
+        http, request, resources, done -> TotalsCheckView.Repaired.of(resources.kind(), done));
   }
 
   private <F extends ResourceTotals<F>> Response repair(

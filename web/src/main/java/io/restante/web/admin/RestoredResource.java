@@ -48,17 +48,17 @@ public class RestoredResource {
   public record Restored(Long skip) {}
 
   /** The numbers of resources whose sequences were raised. */
-  public record Raised(int mailboxes, int queues, int topics, long skip) {}
+  public record Raised(int mailboxes, int queues, int topics, int collections, long skip) {}
 
   @POST
   @Operation(
-      summary = "Prepare mailboxes, queues and topics for use after a restore or a failover",
+      summary = "Prepare all resources for use after a restore or a failover",
       description =
           "Raises all sequences, so that none is used twice. Delivery tokens of earlier receives"
               + " become invalid.")
   @APIResponse(
       responseCode = "200",
-      description = "The numbers of prepared mailboxes, queues and topics",
+      description = "The numbers of prepared resources",
       content = @Content(schema = @Schema(implementation = Raised.class)))
   public Response restored(Restored request, @Context HttpServletRequest http) {
     long skip = request.skip() == null ? DEFAULT_SKIP : request.skip();
@@ -78,6 +78,7 @@ public class RestoredResource {
                   raised.get(ResourceKind.MAILBOX),
                   raised.get(ResourceKind.QUEUE),
                   raised.get(ResourceKind.TOPIC),
+                  raised.get(ResourceKind.COLLECTION),
                   skip));
         });
   }

@@ -3,31 +3,96 @@ package io.restante.web.atomic;
 import io.restante.atomic.AtomicMembers;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Identifiers;
+import io.restante.pipeline.Decision;
+import io.restante.queue.DeliverySettlement;
 import io.restante.queue.QueueAddress;
+import io.restante.record.CollectionAddress;
+import io.restante.record.RecordChange;
+import io.restante.record.WriteOptions;
+import io.restante.topic.GroupAddress;
+import io.restante.topic.TopicAddress;
+import io.restante.web.json.Json;
+import io.restante.web.json.RawJson;
 import io.restante.web.mailbox.SubmitBatchRequest;
 import io.restante.web.mailbox.SubmitRequest;
 import io.restante.web.queue.EnqueueBatchRequest;
 import io.restante.web.queue.EnqueueRequest;
+import io.restante.web.topic.PublishRequest;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
-/** An atomic command with 1 to 100 members. All of them are done, or none. */
+/**
+ * An atomic command with up to 100 members. All of them are executed, or none.
+ *
+ * @param keepRefusals also stores a refusal for lack of room. Needs an Idempotency-Key
+ */
 public record AtomicRequest(
-    List<Ack> acks, List<EnqueueRequest> messages, List<SubmitRequest> envelopes) {
+    List<Ack> acks,
+    List<RecordMember> records,
+    List<PublishRequest> events,
+    List<EnqueueRequest> messages,
+    List<SubmitRequest> envelopes,
+    InboxMember inbox,
+    Boolean keepRefusals) {
   private static final int MAX_MEMBERS = 100;
+  private static final int LONGEST_DIGEST = 128;
 
   public AtomicRequest {
-    acks = acks == null ? List.of() : acks;
-    messages = messages == null ? List.of() : messages;
-    envelopes = envelopes == null ? List.of() : envelopes;
+    acks = objects("acks", acks);
+    records = objects("records", records);
+    events = objects("events", events);
+    messages = objects("messages", messages);
+    envelopes = objects("envelopes", envelopes);
+    keepRefusals = Objects.requireNonNullElse(keepRefusals, false);
   }
 
-  /** A delivery to acknowledge. */
-  public record Ack(String queue, String token) {}
+  /** A delivery to acknowledge: of a queue, or of a topic's group. */
+  public record Ack(String queue, String topic, String group, String token) {
+    private AtomicMembers.Ack toAck(String domain, byte[] requestHash) {
+      if ((queue == null) == (topic == null && group == null)) {
+        throw new ValidationFailedException(
+            "An acknowledgement", "needs either queue, or topic and group");
+      }
+      return new AtomicMembers.Ack(
+          queue == null ? null : new QueueAddress(domain, queue),
+          queue == null ? new GroupAddress(new TopicAddress(domain, topic), group) : null,
+          new DeliverySettlement(token, null, null),
+          requestHash);
+    }
+  }
+
+  /**
+   * A record to write ({@code value}), to delete ({@code delete}), or only to check.
+   *
+   * @param ifRevision the revision that the record must have, or 0 if it must not exist
+   */
+  public record RecordMember(
+      String collection,
+      String key,
+      Long ifRevision,
+      @Schema(implementation = Object.class) RawJson value,
+      Long ttlSeconds,
+      Boolean delete) {
+    private RecordChange toChange(String domain) {
+      return new RecordChange(
+          new CollectionAddress(domain, collection).record(key),
+          value == null ? null : value.text(),
+          Objects.requireNonNullElse(delete, false),
+          new WriteOptions(ifRevision, ttlSeconds));
+    }
+  }
+
+  /**
+   * The record by which the command recognizes input that it has handled.
+   *
+   * @param digest identifies the input. The default is a digest of all members except {@code acks}
+   */
+  public record InboxMember(String collection, String key, String digest) {}
 
   /**
    * Returns the members.
@@ -35,38 +100,79 @@ public record AtomicRequest(
    * @throws ValidationFailedException if there are none or too many, or if one is named twice
    */
   AtomicMembers toMembers(String domain) {
-    int members = acks.size() + messages.size() + envelopes.size();
-    if (members == 0
-        || members > MAX_MEMBERS
-        || Stream.of(acks, messages, envelopes).flatMap(List::stream).anyMatch(Objects::isNull)) {
+    Identifiers.require("domain", domain);
+    int members = acks.size() + records.size() + submits();
+    if (members > MAX_MEMBERS || (members == 0 && inbox == null)) {
       throw new ValidationFailedException(
-          "acks, messages and envelopes", "must be 1 to " + MAX_MEMBERS + " objects together");
+          "The command", "must have 1 to " + MAX_MEMBERS + " members in all its lists");
     }
-    requireDistinct("acks", acks, ack -> Arrays.asList(ack.queue(), ack.token()));
-    requireDistinct(
-        "messages", messages, message -> Arrays.asList(message.queue(), message.messageId()));
-    requireDistinct(
-        "envelopes", envelopes, sent -> Arrays.asList(sent.mailbox(), sent.messageId()));
+    requireDistinctMembers();
+    byte[] hash = acks.isEmpty() ? null : Json.fingerprint(this);
     return new AtomicMembers(
-        IntStream.range(0, acks.size()).mapToObj(i -> delivery(domain, i)).toList(),
+        each(acks, ack -> ack.toAck(domain, hash)),
+        each(records, record -> record.toChange(domain)),
+        events.isEmpty() ? List.of() : new PublishRequest.Batch(events).toEvents(domain),
         messages.isEmpty() ? List.of() : new EnqueueBatchRequest(messages).toMessages(domain),
-        envelopes.isEmpty() ? List.of() : new SubmitBatchRequest(envelopes).toSubmissions(domain));
-  }
-
-  private AtomicMembers.Delivery delivery(String domain, int index) {
-    Ack ack = acks.get(index);
-    Identifiers.require("acks[" + index + "].queue", ack.queue());
-    return new AtomicMembers.Delivery(new QueueAddress(domain, ack.queue()), ack.token());
+        envelopes.isEmpty() ? List.of() : new SubmitBatchRequest(envelopes).toSubmissions(domain),
+        inbox == null ? Optional.empty() : Optional.of(Decision.from(() -> toInbox(domain))),
+        keepRefusals);
   }
 
   /** Returns how many members count for the rate limit of submits. */
   int submits() {
-    return messages.size() + envelopes.size();
+    return events.size() + messages.size() + envelopes.size();
+  }
+
+  private AtomicMembers.Inbox toInbox(String domain) {
+    String digest = inbox.digest();
+    if (digest != null && (digest.isEmpty() || digest.length() > LONGEST_DIGEST)) {
+      throw new ValidationFailedException(
+          "digest", "must have 1 to " + LONGEST_DIGEST + " characters");
+    }
+    return new AtomicMembers.Inbox(
+        new CollectionAddress(domain, inbox.collection()).record(inbox.key()),
+        Json.fingerprint(digest == null ? effects() : digest),
+        AtomicView::receipt);
+  }
+
+  /**
+   * Returns one flat list, so that stored digests stay valid if requests get another kind of list.
+   */
+  private List<?> effects() {
+    return Stream.of(records, events, messages, envelopes).flatMap(List::stream).toList();
+  }
+
+  private void requireDistinctMembers() {
+    requireDistinct("acks", acks, Ack::token);
+    requireDistinct("records", records, record -> Arrays.asList(record.collection(), record.key()));
+    requireDistinct("events", events, event -> Arrays.asList(event.topic(), event.eventId()));
+    requireDistinct("messages", messages, sent -> Arrays.asList(sent.queue(), sent.messageId()));
+    requireDistinct(
+        "envelopes", envelopes, sent -> Arrays.asList(sent.mailbox(), sent.messageId()));
+    if (inbox != null
+        && records.stream()
+            .anyMatch(
+                record ->
+                    Objects.equals(record.collection(), inbox.collection())
+                        && Objects.equals(record.key(), inbox.key()))) {
+      throw new ValidationFailedException("records", "must not name the record of the inbox");
+    }
   }
 
   private static <T> void requireDistinct(String list, List<T> members, Function<T, ?> identity) {
     if (members.stream().map(identity).distinct().count() < members.size()) {
       throw new ValidationFailedException(list, "must not have the same member twice");
     }
+  }
+
+  private static <T> List<T> objects(String list, List<T> members) {
+    if (members != null && members.stream().anyMatch(Objects::isNull)) {
+      throw new ValidationFailedException(list, "must have only objects");
+    }
+    return members == null ? List.of() : members;
+  }
+
+  private static <T, M> List<Decision<M>> each(List<T> members, Function<T, M> conversion) {
+    return members.stream().map(member -> Decision.of(member).then(conversion)).toList();
   }
 }

@@ -1,11 +1,11 @@
 package io.restante.web.atomic;
 
+import io.restante.atomic.AtomicMembers;
 import io.restante.atomic.AtomicResult;
 import io.restante.atomic.AtomicService;
-import io.restante.error.RestanteException;
+import io.restante.error.ValidationFailedException;
 import io.restante.idempotency.Answer;
 import io.restante.idempotency.Replay;
-import io.restante.idempotency.StoredAnswer;
 import io.restante.ratelimit.RateLimit;
 import io.restante.ratelimit.RateLimits;
 import io.restante.web.error.OpenApiRefusals;
@@ -25,7 +25,6 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.extensions.Extension;
@@ -52,13 +51,14 @@ public class AtomicResource {
   @Extension(
       name = OpenApiRefusals.ALSO,
       value =
-          "CONFLICT MESSAGE_ID_CONFLICT STALE_LEASE LEASE_EXPIRED RESOURCE_EXHAUSTED MAILBOX_FULL")
+          "CONFLICT MESSAGE_ID_CONFLICT STALE_LEASE LEASE_EXPIRED RESOURCE_EXHAUSTED MAILBOX_FULL"
+              + " REVISION_CONFLICT TOKEN_INVALID DISPATCH_PAUSED STORAGE_DAMAGED")
   @Operation(
-      summary = "Acknowledge, send and submit, all or nothing",
+      summary = "Acknowledge, store and send, all or nothing",
       description =
-          "Up to 100 members: deliveries to acknowledge, messages to send, and envelopes to"
-              + " submit. They have the fields and rules of their own routes. If one is refused,"
-              + " nothing is changed, and `members` names it.")
+          "Up to 100 members: deliveries to acknowledge, records, events, messages and envelopes."
+              + " They have the fields and rules of their own routes. If one is refused, nothing is"
+              + " changed, and `members` names it. An `inbox` recognizes input that was handled.")
   @APIResponse(
       responseCode = "200",
       description = "All members were committed",
@@ -66,38 +66,30 @@ public class AtomicResource {
   public CompletionStage<Response> run(
       @PathParam("domain") String domain, AtomicRequest request, @Context HttpServletRequest http) {
     RequestFacts facts = RequestFacts.of(http);
+    if (request.keepRefusals() && facts.idempotencyKey().isEmpty()) {
+      throw new ValidationFailedException("keepRefusals", "needs an Idempotency-Key");
+    }
+    AtomicMembers members = request.toMembers(domain);
     String principal = facts.caller().principalId();
     if (request.submits() > 0) {
       limits.require(RateLimit.SUBMIT, principal);
       limits.takeMore(RateLimit.SUBMIT, principal, request.submits());
     }
-    Answer.Renderer<AtomicResult> renderer = result -> render(result, facts.requestId());
+    Answer.Renderer<AtomicResult> renderer = result -> AtomicView.render(result, facts.requestId());
     return commands
         .run(
             facts.caller(),
-            request.toMembers(domain),
+            members,
             idempotency.key(facts, request).map(key -> new Replay<>(key, renderer)))
         .thenApply(answer -> respond(answer, renderer, facts.requestId()));
   }
 
   private static Response respond(
       Answer<AtomicResult> answer, Answer.Renderer<AtomicResult> renderer, String requestId) {
-    Optional<RestanteException> refusal =
-        answer.replayed() ? Optional.empty() : answer.outcome().refusal();
-    if (refusal.isEmpty()) {
-      return Responses.of(answer, renderer::render);
+    if (answer.outcome() instanceof AtomicResult.Refused result) {
+      AtomicView.Refused refused = AtomicView.Refused.of(result, requestId);
+      return ProblemMapper.response(refused.problem(), refused).build();
     }
-    AtomicView.Refused refused = AtomicView.Refused.of(refusal.get(), answer.outcome(), requestId);
-    return ProblemMapper.response(refused.problem(), refused).build();
-  }
-
-  private static StoredAnswer render(AtomicResult result, String requestId) {
-    return result
-        .refusal()
-        .map(
-            refusal ->
-                Responses.json(
-                    refusal.code().status(), AtomicView.Refused.of(refusal, result, requestId)))
-        .orElseGet(() -> Responses.json(200, AtomicView.of(result)));
+    return Responses.of(answer, renderer::render);
   }
 }

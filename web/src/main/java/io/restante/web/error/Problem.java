@@ -30,6 +30,11 @@ public record Problem(
         requestId);
   }
 
+  /** Returns the same problem for a refusal that a retry would get again. */
+  public Problem withoutRetry() {
+    return new Problem(type, title, status, detail, code, false, null, requestId);
+  }
+
   private static String title(ErrorCode code) {
     String words = code.name().toLowerCase(Locale.ROOT).replace('_', ' ');
     return Character.toUpperCase(words.charAt(0)) + words.substring(1);

@@ -20,7 +20,6 @@ import java.util.function.Supplier;
  */
 @ApplicationScoped
 public class Writes {
-  private static final StoredAnswer NO_CONTENT = new StoredAnswer(204, null);
 
   @Inject private Idempotency idempotency;
   @Inject private IdempotentWrites writes;
@@ -44,7 +43,7 @@ public class Writes {
         authorization,
         () -> {
           work.run();
-          return NO_CONTENT;
+          return Responses.NO_CONTENT;
         });
   }
 

@@ -11,6 +11,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.cfg.CoercionAction;
 import com.fasterxml.jackson.databind.cfg.CoercionInputShape;
@@ -19,6 +20,7 @@ import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.type.LogicalType;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import io.restante.body.JsonText;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.UnicodeText;
@@ -44,14 +46,16 @@ import java.util.stream.Collectors;
  *   <li>numbers in strings, or strings in numbers
  *   <li>malformed UTF-8, or text with lone surrogates
  *   <li>content after the end of the document
- *   <li>more than 16 levels
+ *   <li>a payload or value with more than 16 levels
  *   <li>more than 100,000 tokens outside its payloads
  * </ul>
  *
  * <p>The error names the field and never repeats its value.
  */
 public final class Json {
-  private static final int MAX_DEPTH = 16;
+  /** The levels of a payload, and those of the request around it. */
+  private static final int MAX_DEPTH = JsonText.MAX_DEPTH + 8;
+
   private static final int MAX_TEXT = 8 << 20;
 
   /** The characters in names of fields that errors do not repeat. */
@@ -92,6 +96,9 @@ public final class Json {
           .addModule(new MillisecondInstants())
           .addModule(new WellFormedText())
           .build();
+
+  private static final ObjectWriter SORTED =
+      MAPPER.writer(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS);
 
   private Json() {}
 
@@ -142,7 +149,9 @@ public final class Json {
    */
   public static byte[] fingerprint(Object request) {
     try {
-      return MessageDigest.getInstance("SHA-256").digest(write(request));
+      return MessageDigest.getInstance("SHA-256").digest(SORTED.writeValueAsBytes(request));
+    } catch (JsonProcessingException e) {
+      throw new UncheckedIOException(e);
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("Every JDK has SHA-256.", e);
     }

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import com.fasterxml.jackson.databind.deser.std.StdDeserializer;
 import com.fasterxml.jackson.databind.ser.std.StdSerializer;
+import io.restante.body.JsonText;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.util.Objects;
@@ -68,6 +69,7 @@ public record RawJson(String text) {
     }
 
     private static void copyValue(JsonParser json, JsonGenerator copy) throws IOException {
+      String field = Objects.requireNonNullElse(json.currentName(), "The request body");
       int depth = 0;
       for (JsonToken token = json.currentToken(); ; token = json.nextToken()) {
         if (token.isNumeric()) {
@@ -76,6 +78,7 @@ public record RawJson(String text) {
           copy.copyCurrentEvent(json);
         }
         depth += token.isStructStart() ? 1 : token.isStructEnd() ? -1 : 0;
+        JsonText.requireDepth(field, depth);
         if (depth == 0) {
           return;
         }

@@ -62,7 +62,7 @@ public record PublishRequest(
      * Returns the event of each item, or the reason why it is refused. If an event is refused,
      * later ones with its key are refused, too.
      */
-    List<Decision<OutgoingEvent>> toEvents(String domain) {
+    public List<Decision<OutgoingEvent>> toEvents(String domain) {
       Identifiers.require("domain", domain);
       return Items.convert(
           Items.require(items),

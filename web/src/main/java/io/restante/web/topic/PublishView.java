@@ -11,7 +11,7 @@ public record PublishView(String eventId, long position, Instant publishedAt, bo
   private static final int PUBLISHED = 201;
   private static final int DUPLICATE = 200;
 
-  static PublishView of(PublishReceipt receipt) {
+  public static PublishView of(PublishReceipt receipt) {
     return new PublishView(
         receipt.eventId(), receipt.position(), receipt.publishedAt(), receipt.duplicate());
   }

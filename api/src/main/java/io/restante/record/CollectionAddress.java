@@ -1,0 +1,30 @@
+package io.restante.record;
+
+import io.restante.error.ValidationFailedException;
+import io.restante.identifier.Identifiers;
+
+/**
+ * The address of a collection of records.
+ *
+ * @param domain the name of the domain
+ * @param collection the name of the collection in the domain
+ */
+public record CollectionAddress(String domain, String collection) {
+  /**
+   * @throws ValidationFailedException if a name is not an identifier
+   */
+  public CollectionAddress {
+    Identifiers.require("domain", domain);
+    Identifiers.require("collection", collection);
+  }
+
+  /** Returns the address of a record in this collection. */
+  public RecordAddress record(String key) {
+    return new RecordAddress(this, key);
+  }
+
+  /** Returns the name of the collection in grants, such as {@code collections/stock}. */
+  public String resource() {
+    return "collections/" + collection;
+  }
+}

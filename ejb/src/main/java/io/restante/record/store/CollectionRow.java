@@ -1,0 +1,130 @@
+package io.restante.record.store;
+
+import io.restante.database.JsonList;
+import io.restante.database.Row;
+import io.restante.error.ErrorCode;
+import io.restante.error.RestanteException;
+import io.restante.error.ValidationFailedException;
+import jakarta.json.stream.JsonGenerator;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+
+/**
+ * A collection with its counters. It is immutable: each transition returns the changed row.
+ *
+ * @param firstExpiry no record expires before this time. Null if no record expires
+ */
+public record CollectionRow(
+    long id,
+    String name,
+    CollectionSettings settings,
+    CollectionTotals totals,
+    Instant firstExpiry,
+    boolean inconsistent,
+    Instant createdAt) {
+  /** The columns of {@code collection r}. */
+  static final String COLUMNS =
+      "r.id, r.name, r.max_records, r.max_bytes, r.max_record_bytes, r.ttl_seconds,"
+          + " r.record_count, r.record_bytes, r.next_revision, r.first_expiry, r.inconsistent_since,"
+          + " r.created_at";
+
+  static CollectionRow read(Row row) throws SQLException {
+    return new CollectionRow(
+        row.number(),
+        row.text(),
+        new CollectionSettings(row.number(), row.number(), row.integer(), row.numberOrNull()),
+        CollectionTotals.read(row),
+        row.instant(),
+        row.instant() != null,
+        row.instant());
+  }
+
+  /**
+   * Returns true if the collection may grow by these numbers. A write that needs no room always
+   * fits.
+   */
+  public boolean hasRoom(long records, long bytes) {
+    return (records <= 0 || totals.recordCount() + records <= settings.maxRecords())
+        && (bytes <= 0 || totals.recordBytes() + bytes <= settings.maxBytes());
+  }
+
+  public boolean mayHaveExpired(Instant now) {
+    return firstExpiry != null && !firstExpiry.isAfter(now);
+  }
+
+  /**
+   * Counts a written record, which has the next revision.
+   *
+   * @param replaced the earlier row with the same key, or null
+   * @throws RestanteException VALIDATION_FAILED if the value is too large; RESOURCE_EXHAUSTED if
+   *     there is no room
+   */
+  public CollectionRow store(RecordRow record, RecordRow replaced) {
+    if (record.valueBytes() > settings.maxRecordBytes()) {
+      throw new ValidationFailedException(
+          record.digest() == null ? "value" : "The receipt",
+          "has %d bytes, but maxRecordBytes of the collection is %d"
+              .formatted(record.valueBytes(), settings.maxRecordBytes()));
+    }
+    CollectionTotals after =
+        (replaced == null ? this : remove(replaced)).totals.plus(1, record.bytes(), 1);
+    if (!hasRoom(
+        after.recordCount() - totals.recordCount(), after.recordBytes() - totals.recordBytes())) {
+      throw new RestanteException(
+          ErrorCode.RESOURCE_EXHAUSTED,
+          "The collection is full. Delete records, or repeat the request later.",
+          Duration.ofSeconds(1));
+    }
+    boolean expiresFirst = record.expiresAt() != null && !mayHaveExpired(record.expiresAt());
+    return with(after, expiresFirst ? record.expiresAt() : firstExpiry);
+  }
+
+  /**
+   * Counts a deleted record.
+   *
+   * @throws RestanteException RECOVERY_REQUIRED if the counters do not include it
+   */
+  public CollectionRow remove(RecordRow record) {
+    requireConsistent(includes(record));
+    return with(totals.plus(-1, -record.bytes(), 0), firstExpiry);
+  }
+
+  /** Returns false if the record proves that the counters are wrong. */
+  public boolean includes(RecordRow record) {
+    return totals.recordCount() > 0
+        && totals.recordBytes() >= record.bytes()
+        && totals.nextRevision() > record.revision();
+  }
+
+  public CollectionRow withFirstExpiry(Instant expiry) {
+    return with(totals, expiry);
+  }
+
+  public void requireConsistent() {
+    requireConsistent(!inconsistent);
+  }
+
+  private static void requireConsistent(boolean consistent) {
+    if (!consistent) {
+      throw new RestanteException(
+          ErrorCode.RECOVERY_REQUIRED,
+          "The counters of the collection do not match its records. Nothing was changed."
+              + " Ask an administrator to repair it.",
+          Duration.ofSeconds(30));
+    }
+  }
+
+  private CollectionRow with(CollectionTotals counters, Instant expiry) {
+    return new CollectionRow(id, name, settings, counters, expiry, inconsistent, createdAt);
+  }
+
+  void writeTo(JsonGenerator json) {
+    json.writeStartArray()
+        .write(id)
+        .write(totals.recordCount())
+        .write(totals.recordBytes())
+        .write(totals.nextRevision());
+    JsonList.write(json, firstExpiry).writeEnd();
+  }
+}

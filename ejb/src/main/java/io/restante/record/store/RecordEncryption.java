@@ -1,0 +1,82 @@
+package io.restante.record.store;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.restante.body.EncryptedBody;
+import io.restante.encryption.EncryptedTable;
+import io.restante.encryption.RowKey;
+import io.restante.error.ErrorCode;
+import io.restante.error.RestanteException;
+import io.restante.keys.KeyedDigest;
+import io.restante.keys.Keys;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+
+/** The encryption of values. A value is encrypted for its collection and its key. */
+@ApplicationScoped
+public class RecordEncryption implements EncryptedTable {
+  @Inject private Keys keys;
+  @Inject private JpaRecordStore records;
+
+  /**
+   * A value to store.
+   *
+   * @param bytes its size before the encryption
+   */
+  public record Value(int bytes, EncryptedBody encrypted) {}
+
+  public Value encrypt(RecordKey id, String value) {
+    byte[] clear = value.getBytes(UTF_8);
+    return new Value(clear.length, EncryptedBody.encrypt(keys, clear, purpose(id)));
+  }
+
+  /**
+   * Returns the value of a record.
+   *
+   * @throws RestanteException STORAGE_DAMAGED if it cannot be decrypted
+   */
+  public String decrypt(JpaRecordStore.WithValue record) {
+    return record
+        .value()
+        .decrypt(keys, purpose(record.row().id()))
+        .map(clear -> new String(clear, UTF_8))
+        .orElseThrow(
+            () ->
+                new RestanteException(
+                    ErrorCode.STORAGE_DAMAGED,
+                    "The record cannot be decrypted. Replace or delete it."));
+  }
+
+  /** Returns the digest by which an inbox recognizes its input. */
+  public KeyedDigest digest(RecordKey id, byte[] inputHash) {
+    return keys.digest(purpose(id), inputHash);
+  }
+
+  @Override
+  public String name() {
+    return "record";
+  }
+
+  @Override
+  public List<String> primaryKey() {
+    return List.of("collection_id", "record_key");
+  }
+
+  @Override
+  public int encryptAgain(RowKey row) {
+    RecordKey id = new RecordKey(row.id(), row.key());
+    Optional<EncryptedBody> value =
+        records
+            .find(id)
+            .flatMap(record -> record.value().decrypt(keys, purpose(id)))
+            .map(clear -> EncryptedBody.encrypt(keys, clear, purpose(id)));
+    value.ifPresent(encrypted -> records.replaceValue(id, encrypted));
+    return value.map(encrypted -> encrypted.bytes().length).orElse(0);
+  }
+
+  private static String purpose(RecordKey id) {
+    return "record " + id.collectionId() + " " + id.key();
+  }
+}

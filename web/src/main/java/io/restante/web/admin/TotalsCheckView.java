@@ -1,0 +1,71 @@
+package io.restante.web.admin;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.restante.consistency.Comparison;
+import io.restante.consistency.ConsistencyCheck;
+import io.restante.consistency.Repair;
+import io.restante.consistency.ResourceTotals;
+import io.restante.resource.ResourceKind;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * The result of a check of topics, groups or collections.
+ *
+ * @param checked the number of resources that were compared
+ * @param inconsistent resources that accept no writes until they are repaired
+ * @param hasMore true if there are more resources to check, with {@code nextCursor}
+ */
+public record TotalsCheckView(
+    long checked, List<Found> inconsistent, String nextCursor, boolean hasMore) {
+  static TotalsCheckView of(ResourceKind kind, ConsistencyCheck.Batch<?> batch, String nextCursor) {
+    return new TotalsCheckView(
+        batch.checked(),
+        batch.found().stream().map(found -> Found.of(kind, found)).toList(),
+        nextCursor,
+        batch.hasMore());
+  }
+
+  /** The name of a resource, in the field of its kind. */
+  public record Name(String topic, String group, String collection) {
+    static Name of(ResourceKind kind, String name) {
+      return new Name(
+          kind == ResourceKind.TOPIC ? name : null,
+          kind == ResourceKind.GROUP ? name : null,
+          kind == ResourceKind.COLLECTION ? name : null);
+    }
+  }
+
+  /**
+   * A resource whose counters do not match its rows, or did not match when it was marked.
+   *
+   * @param counted the totals of the rows
+   * @param misplaced see {@link Comparison}
+   */
+  public record Found(
+      String domain,
+      @JsonUnwrapped Name name,
+      ResourceTotals<?> counters,
+      ResourceTotals<?> counted,
+      long misplaced,
+      Instant inconsistentSince) {
+    static Found of(ResourceKind kind, Comparison<?> found) {
+      return new Found(
+          found.domain(),
+          Name.of(kind, found.name()),
+          found.counters(),
+          found.rows(),
+          found.misplaced(),
+          found.inconsistentSince());
+    }
+  }
+
+  /** The counters of a resource before and after a repair. */
+  public record Repaired(
+      String domain, @JsonUnwrapped Name name, ResourceTotals<?> before, ResourceTotals<?> after) {
+    static Repaired of(ResourceKind kind, Repair<?> repair) {
+      return new Repaired(
+          repair.domain(), Name.of(kind, repair.name()), repair.before(), repair.after());
+    }
+  }
+}

@@ -1,0 +1,137 @@
+package io.restante.web.record;
+
+import io.restante.access.Authorization;
+import io.restante.access.Capability;
+import io.restante.record.CollectionAddress;
+import io.restante.record.CollectionAdministration;
+import io.restante.record.store.CollectionList;
+import io.restante.record.store.CollectionRow;
+import io.restante.resource.Change;
+import io.restante.resource.ResourceLists;
+import io.restante.web.error.OpenApiRefusals;
+import io.restante.web.idempotency.Responses;
+import io.restante.web.idempotency.Writes;
+import io.restante.web.request.ListParameters;
+import io.restante.web.request.RequestFacts;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.BeanParam;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.PUT;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.extensions.Extension;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+
+/** Routes that create, change, show, list and delete collections. */
+@Path("/v1/domains/{domain}/collections")
+@ApplicationScoped
+@Produces(MediaType.APPLICATION_JSON)
+@Tag(name = "Records")
+public class CollectionResource {
+  @Inject private CollectionAdministration collections;
+  @Inject private ResourceLists lists;
+  @Inject private Writes writes;
+
+  @GET
+  @Operation(
+      summary = "List the collections that the caller may manage, with their counters",
+      description = "`sort` is `name`, `recordCount` or `recordBytes`.")
+  public CollectionView.Page list(
+      @PathParam("domain") String domain,
+      @BeanParam ListParameters parameters,
+      @Context HttpServletRequest http) {
+    return CollectionView.Page.of(
+        lists
+            .page(RequestFacts.of(http).caller(), new CollectionList(), parameters.of(domain))
+            .map(row -> CollectionView.of(domain, row)));
+  }
+
+  @PUT
+  @Path("{collection}")
+  @Consumes(MediaType.APPLICATION_JSON)
+  @Operation(
+      summary = "Create or change a collection",
+      description = "An absent field keeps its value, or gets the default in a new collection.")
+  @APIResponse(
+      responseCode = "200",
+      description = "Changed",
+      content = @Content(schema = @Schema(implementation = CollectionView.class)))
+  @APIResponse(
+      responseCode = "201",
+      description = "Created",
+      content = @Content(schema = @Schema(implementation = CollectionView.class)))
+  public Response put(
+      @PathParam("domain") String domain,
+      @PathParam("collection") String collection,
+      CollectionRequest request,
+      @Context HttpServletRequest http) {
+    RequestFacts facts = RequestFacts.of(http);
+    CollectionAddress address = new CollectionAddress(domain, collection);
+    return writes.run(
+        facts,
+        request,
+        Authorization.on(domain, address.resource(), Capability.RECORD_MANAGE),
+        () -> {
+          Change<CollectionRow> change = collections.put(facts.caller(), address, request::applyTo);
+          return Responses.json(
+              change.created() ? 201 : 200, CollectionView.of(domain, change.state()));
+        });
+  }
+
+  @GET
+  @Path("{collection}")
+  @Operation(summary = "Show a collection and its counters")
+  public CollectionView get(
+      @PathParam("domain") String domain,
+      @PathParam("collection") String collection,
+      @Context HttpServletRequest http) {
+    return CollectionView.of(
+        domain,
+        collections.get(RequestFacts.of(http).caller(), new CollectionAddress(domain, collection)));
+  }
+
+  @DELETE
+  @Path("{collection}")
+  @Extension(name = OpenApiRefusals.ALSO, value = "CONFLICT")
+  @Operation(
+      summary = "Delete a collection",
+      description = "If it has records, the request fails with `CONFLICT`, unless `force` is true.")
+  @APIResponse(responseCode = "204", description = "Deleted")
+  public Response delete(
+      @PathParam("domain") String domain,
+      @PathParam("collection") String collection,
+      @Parameter(description = "Also delete a collection with records. Needs the grant `admin`")
+          @QueryParam("force")
+          @DefaultValue("false")
+          boolean force,
+      @Context HttpServletRequest http) {
+    RequestFacts facts = RequestFacts.of(http);
+    CollectionAddress address = new CollectionAddress(domain, collection);
+    return writes.run(
+        facts,
+        new Deletion(force),
+        Authorization.on(
+            domain, address.resource(), force ? Capability.ADMIN : Capability.RECORD_MANAGE),
+        () -> {
+          collections.delete(facts.caller(), address, force);
+          return Responses.NO_CONTENT;
+        });
+  }
+
+  private record Deletion(boolean force) {}
+}

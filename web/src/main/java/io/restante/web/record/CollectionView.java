@@ -1,0 +1,46 @@
+package io.restante.web.record;
+
+import io.restante.record.store.CollectionRow;
+import io.restante.record.store.CollectionSettings;
+import io.restante.resource.ResourcePage;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * A collection with its settings and counters. The counters include expired records until they are
+ * deleted.
+ */
+public record CollectionView(
+    String domain,
+    String collection,
+    long maxRecords,
+    long maxBytes,
+    int maxRecordBytes,
+    Long ttlSeconds,
+    long recordCount,
+    long recordBytes,
+    boolean inconsistent,
+    Instant createdAt) {
+  static CollectionView of(String domain, CollectionRow row) {
+    CollectionSettings settings = row.settings();
+    return new CollectionView(
+        domain,
+        row.name(),
+        settings.maxRecords(),
+        settings.maxBytes(),
+        settings.maxRecordBytes(),
+        settings.ttlSeconds(),
+        row.totals().recordCount(),
+        row.totals().recordBytes(),
+        row.inconsistent(),
+        row.createdAt());
+  }
+
+  /** A page of the list of collections. */
+  public record Page(
+      List<CollectionView> collections, long total, boolean hasMore, String nextCursor) {
+    static Page of(ResourcePage<CollectionView> page) {
+      return new Page(page.items(), page.total(), page.hasMore(), page.nextCursor());
+    }
+  }
+}

@@ -1,0 +1,56 @@
+package io.restante.web.record;
+
+import io.restante.record.RecordService;
+import io.restante.record.StoredRecord;
+import io.restante.record.store.RecordRow;
+import io.restante.resource.Change;
+import io.restante.web.json.RawJson;
+import java.time.Instant;
+import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+
+/**
+ * A record.
+ *
+ * @param value absent in lists
+ */
+public record RecordView(
+    String key,
+    long revision,
+    Instant updatedAt,
+    Instant expiresAt,
+    @Schema(implementation = Object.class) RawJson value) {
+  static RecordView of(StoredRecord record) {
+    return new RecordView(
+        record.key(),
+        record.revision(),
+        record.updatedAt(),
+        record.expiresAt(),
+        new RawJson(record.value()));
+  }
+
+  private static RecordView listed(RecordRow row) {
+    return new RecordView(row.id().key(), row.revision(), row.updatedAt(), row.expiresAt(), null);
+  }
+
+  /** A page of records, in the order of their keys. */
+  public record Page(List<RecordView> records, boolean hasMore, String nextCursor) {
+    static Page of(RecordService.Page page) {
+      return new Page(
+          page.records().stream().map(RecordView::listed).toList(),
+          page.hasMore(),
+          page.nextCursor());
+    }
+  }
+
+  /**
+   * The result of a write.
+   *
+   * @param revision absent if the record was deleted or only checked
+   */
+  public record Written(Long revision) {
+    public static Written of(Change<Long> change) {
+      return new Written(change.state());
+    }
+  }
+}

@@ -1,0 +1,2 @@
+/** The routes of collections and records. */
+package io.restante.web.record;
