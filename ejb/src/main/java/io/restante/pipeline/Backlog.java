@@ -120,7 +120,7 @@ final class Backlog<Q, R> {
   List<Ticket<Q, R>> postpone(Map<Ticket<Q, R>, ResourceId> contended) {
     lock.lock();
     try {
-      contended.forEach(lanes::leaveLater);
+      contended.forEach(lanes::block);
       List<Ticket<Q, R>> first = new ArrayList<>();
       for (Ticket<Q, R> ticket : contended.keySet()) {
         if (ticket.requestsBefore() == 0) {

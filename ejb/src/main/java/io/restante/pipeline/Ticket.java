@@ -3,7 +3,6 @@ package io.restante.pipeline;
 import io.restante.resource.ResourceId;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -20,8 +19,8 @@ final class Ticket<Q, R> {
   /** The next request in each lane. The lock of the lanes guards this and the following fields. */
   private final Map<ResourceId, Ticket<?, ?>> next = new HashMap<>(2);
 
-  /** The lanes in which another request is before this one. */
-  private final Set<ResourceId> behind = new HashSet<>(2);
+  /** The previous request in each lane in which this one is not the first. */
+  private final Map<ResourceId, Ticket<?, ?>> previous = new HashMap<>(2);
 
   private boolean taken;
 
@@ -72,11 +71,11 @@ final class Ticket<Q, R> {
 
   /** Returns in how many of its lanes another request is before it. */
   int requestsBefore() {
-    return behind.size();
+    return previous.size();
   }
 
   boolean isBehindAnotherIn(ResourceId lane) {
-    return behind.contains(lane);
+    return previous.containsKey(lane);
   }
 
   /** Returns the next request of each lane. The same request may be the next one in several. */
@@ -84,17 +83,35 @@ final class Ticket<Q, R> {
     return next.values();
   }
 
-  void precede(ResourceId lane, Ticket<?, ?> follower) {
-    next.put(lane, follower);
-    follower.behind.add(lane);
+  /** Returns the next request in a lane, or null. */
+  Ticket<?, ?> nextIn(ResourceId lane) {
+    return next.get(lane);
   }
 
-  /** Removes the request from a lane. The next one becomes ready if it waits for no other. */
+  /** Returns the previous request in a lane, or null. */
+  Ticket<?, ?> previousIn(ResourceId lane) {
+    return previous.get(lane);
+  }
+
+  void precede(ResourceId lane, Ticket<?, ?> follower) {
+    next.put(lane, follower);
+    follower.previous.put(lane, this);
+  }
+
+  /**
+   * Removes the request from a lane. The next one becomes ready if it waits for no other. The
+   * request need not be the first: an earlier one of its batch may still wait for a lock.
+   */
   void release(ResourceId lane) {
+    Ticket<?, ?> before = previous.remove(lane);
     Ticket<?, ?> follower = next.remove(lane);
-    if (follower != null) {
-      follower.behind.remove(lane);
-      if (follower.behind.isEmpty()) {
+    if (before != null && follower != null) {
+      before.precede(lane, follower);
+    } else if (before != null) {
+      before.next.remove(lane);
+    } else if (follower != null) {
+      follower.previous.remove(lane);
+      if (follower.previous.isEmpty()) {
         follower.becomeReady();
       }
     }

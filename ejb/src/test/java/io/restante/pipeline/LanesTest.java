@@ -28,6 +28,8 @@ import org.junit.jupiter.api.Timeout;
 class LanesTest {
   private static final int RESOURCES = 5;
   private static final int REQUESTS = 3_000;
+  private static final ResourceId MAILBOX = ResourceKind.MAILBOX.resource(1);
+  private static final ResourceId QUEUE = ResourceKind.QUEUE.resource(1);
 
   private final Lanes lanes = new Lanes();
   private final Set<ResourceId> held = ConcurrentHashMap.newKeySet();
@@ -35,6 +37,8 @@ class LanesTest {
   private final AtomicInteger collisions = new AtomicInteger();
   private final Map<ResourceKind, WritePipeline<Request, Integer>> pipelines =
       Map.of(ResourceKind.MAILBOX, open("mailbox"), ResourceKind.QUEUE, open("queue"));
+  private final Backlog<String, String> backlog =
+      new Backlog<>(new PipelineConfig(1, 16, 1_000_000, 100, 1_000), new Lanes());
 
   private record Request(int number, List<ResourceId> resources) {}
 
@@ -70,33 +74,75 @@ class LanesTest {
     assertThat(admission.admit(busy, 1)).isTrue();
   }
 
-  /** Returns one to three resources, in any order. */
   @Test
   void requestKeepsItsPlaceBehindOthersWhileItWaitsForAForeignLock() {
     ResourceId first = ResourceKind.MAILBOX.resource(1);
     ResourceId second = ResourceKind.MAILBOX.resource(2);
     ResourceId third = ResourceKind.MAILBOX.resource(3);
-    Backlog<String, String> backlog =
-        new Backlog<>(new PipelineConfig(1, 16, 1_000_000, 100, 1_000), new Lanes());
-    Ticket<String, String> earlier = offer(backlog, second);
-    Ticket<String, String> batch = offer(backlog, first, second, third);
+    Ticket<String, String> earlier = offer(second);
+    Ticket<String, String> batch = offer(first, second, third);
     assertThat(backlog.take()).containsExactly(earlier, batch);
 
     assertThat(backlog.postpone(Map.of(earlier, second, batch, first))).containsExactly(earlier);
 
-    assertThat(offer(backlog, second).requestsBefore()).isEqualTo(1);
-    assertThat(offer(backlog, first).requestsBefore()).isEqualTo(1);
-    assertThat(offer(backlog, third).requestsBefore()).isZero();
+    assertThat(offer(second).requestsBefore()).isEqualTo(1);
+    assertThat(offer(first).requestsBefore()).isEqualTo(1);
+    assertThat(offer(third).requestsBefore()).isZero();
   }
 
-  private static Ticket<String, String> offer(
-      Backlog<String, String> backlog, ResourceId... resources) {
+  @Test
+  void finishedRequestDoesNotRunAgainWithAnEarlierOneThatWaitsForALock() {
+    Ticket<String, String> waiting = offer(MAILBOX, QUEUE);
+    Ticket<String, String> finished = offer(MAILBOX);
+    assertThat(backlog.take()).containsExactly(waiting, finished);
+
+    backlog.finish(List.of(finished));
+    backlog.postpone(Map.of(waiting, QUEUE));
+    Ticket<String, String> later = offer(MAILBOX);
+
+    assertThat(backlog.takeWith(waiting)).containsExactly(waiting, later);
+  }
+
+  @Test
+  void requestsInABlockedLaneLeaveTheLanesOfLaterResources() {
+    ResourceId otherQueue = ResourceKind.QUEUE.resource(2);
+    Ticket<String, String> first = offer(QUEUE, MAILBOX);
+    assertThat(backlog.take()).containsExactly(first);
+    Ticket<String, String> second = offer(otherQueue, MAILBOX);
+    Ticket<String, String> receive = offer(QUEUE);
+
+    backlog.postpone(Map.of(first, MAILBOX));
+    Ticket<String, String> third = offer(QUEUE, MAILBOX);
+    assertThat(backlog.take()).containsExactly(receive);
+    backlog.finish(List.of(receive));
+    Ticket<String, String> fourth = offer(QUEUE, MAILBOX);
+
+    assertThat(offer(QUEUE).requestsBefore()).isZero();
+    assertThat(offer(otherQueue).requestsBefore()).isZero();
+    assertThat(backlog.takeWith(first)).containsExactly(first, second, third, fourth);
+  }
+
+  @Test
+  void laneIsBlockedOnlyUntilTheRequestThatMetTheLockIsDone() {
+    Ticket<String, String> first = offer(MAILBOX);
+    assertThat(backlog.take()).containsExactly(first);
+    backlog.postpone(Map.of(first, MAILBOX));
+    offer(MAILBOX);
+
+    backlog.finish(List.of(first));
+    offer(QUEUE, MAILBOX);
+
+    assertThat(offer(QUEUE).requestsBefore()).isEqualTo(1);
+  }
+
+  private Ticket<String, String> offer(ResourceId... resources) {
     Ticket<String, String> ticket =
         new Ticket<>(backlog, "", new LinkedHashSet<>(List.of(resources)), new RequestSize(1, 1));
     assertThat(backlog.offer(ticket)).isTrue();
     return ticket;
   }
 
+  /** Returns one to three resources, in any order. */
   private static List<ResourceId> resources(Random random) {
     Set<ResourceId> resources = new HashSet<>();
     int count = 1 + random.nextInt(3);
