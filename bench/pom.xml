@@ -97,7 +97,7 @@
         <bench.connections />
         <bench.groups />
         <bench.snapshot />
-        <!-- The cases of the forms topics and topic-growth that run. By default, all of them run. -->
+        <!-- The cases of the forms topics, topic-growth and commands that run. By default, all of them run. -->
         <bench.cases />
       </properties>
       <build>

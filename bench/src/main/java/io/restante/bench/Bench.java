@@ -1,5 +1,6 @@
 package io.restante.bench;
 
+import io.restante.bench.atomic.CommandBench;
 import io.restante.bench.queue.ElasticMqSystem;
 import io.restante.bench.queue.QueueBench;
 import io.restante.bench.queue.QueuePeers;
@@ -49,6 +50,8 @@ public final class Bench {
     try (Servers servers = new Servers(directory.resolve("servers"))) {
       if (form.isForTopics()) {
         new TopicBench(form, servers, directory, figures).run();
+      } else if (form.isForCommands()) {
+        new CommandBench(form, servers, figures).run();
       } else if (form.isForTopicGrowth()) {
         new TopicGrowth(form, servers, figures).run();
       } else {

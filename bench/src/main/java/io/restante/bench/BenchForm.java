@@ -16,8 +16,8 @@ import java.util.stream.Stream;
  *     compiler needs two to three minutes
  * @param connections the number of clients
  * @param mailboxes the number of mailboxes
- * @param stored the numbers of envelopes, messages or events that the scenarios store, in ascending
- *     order
+ * @param stored the numbers of envelopes, messages, events or records that the scenarios store, in
+ *     ascending order
  * @param trial true if a system property has changed the size, for a short trial
  */
 public record BenchForm(
@@ -70,6 +70,11 @@ public record BenchForm(
     return name.equals("topics");
   }
 
+  /** Returns true if atomic commands and records are measured. */
+  boolean isForCommands() {
+    return name.equals("commands");
+  }
+
   /** Returns true if topics in demanding states are compared with plain ones. */
   boolean isForTopicGrowth() {
     return name.equals("topic-growth");
@@ -99,7 +104,7 @@ public record BenchForm(
 
   /** Returns true if the results are written to the performance guide. */
   boolean isForTheRecord() {
-    return !trial && List.of("quick", "full", "queues", "topics").contains(name);
+    return !trial && List.of("quick", "full", "queues", "topics", "commands").contains(name);
   }
 
   /** Returns true if an earlier build is compared with the current one. */
@@ -186,6 +191,9 @@ public record BenchForm(
       case "topics" ->
           new BenchForm(
               "topics", 10, Duration.ofSeconds(5), Duration.ofSeconds(480), 64, 0, 100_000);
+      case "commands" ->
+          new BenchForm(
+              "commands", 10, Duration.ofSeconds(2), Duration.ofSeconds(140), 64, 0, 1_000_000);
       case "topic-growth" ->
           new BenchForm(
               "topic-growth",
@@ -224,7 +232,8 @@ public record BenchForm(
       default ->
           throw new IllegalArgumentException(
               "bench.form is quick, full, builds, growth, webhooks, queues, topics, topic-growth,"
-                  + " profile, profile-batch, profile-queues-enqueue or profile-queues-receive");
+                  + " commands, profile, profile-batch, profile-queues-enqueue or"
+                  + " profile-queues-receive");
     };
   }
 }

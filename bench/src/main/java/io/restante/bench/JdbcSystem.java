@@ -40,13 +40,14 @@ public final class JdbcSystem {
   Client submitter(String prefix, int mailboxes, int seed) {
     Random random = new Random(seed);
     List<Long> ids = ids(IntStream.range(0, mailboxes).mapToObj(i -> prefix + i).toList());
-    return new Jdbc() {
-      @Override
-      public int work() {
-        statements.submit(ids.get(random.nextInt(ids.size())));
-        return 1;
-      }
-    };
+    return client(
+        connection -> {
+          JdbcStatements statements = new JdbcStatements(connection);
+          return () -> {
+            statements.submit(ids.get(random.nextInt(ids.size())));
+            return 1;
+          };
+        });
   }
 
   /**
@@ -55,15 +56,16 @@ public final class JdbcSystem {
    */
   Client life(String mailbox) {
     long id = ids(List.of(mailbox)).get(0);
-    return new Jdbc() {
-      @Override
-      public int work() {
-        for (int i = 0; i < 100; i++) {
-          statements.submit(id);
-        }
-        return statements.finalizePage(id);
-      }
-    };
+    return client(
+        connection -> {
+          JdbcStatements statements = new JdbcStatements(connection);
+          return () -> {
+            for (int i = 0; i < 100; i++) {
+              statements.submit(id);
+            }
+            return statements.finalizePage(id);
+          };
+        });
   }
 
   /** Stores many envelopes or tombstones at once, for the growth scenarios. */
@@ -118,14 +120,31 @@ public final class JdbcSystem {
     }
   }
 
-  private abstract class Jdbc implements Client {
-    final JdbcStatements statements;
-    private final Connection connection;
+  /** A unit of work, with the result of {@link Client#work}. */
+  public interface Work {
+    int run() throws SQLException;
+  }
 
-    Jdbc() {
+  /** Prepares the statements of a client. */
+  public interface Preparation {
+    Work on(Connection connection) throws SQLException;
+  }
+
+  /** Returns a client with its own connection. */
+  public Client client(Preparation preparation) {
+    try {
+      Connection connection = connect();
+      return new JdbcClient(connection, preparation.on(connection));
+    } catch (SQLException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  private record JdbcClient(Connection connection, Work unit) implements Client {
+    @Override
+    public int work() {
       try {
-        connection = connect();
-        statements = new JdbcStatements(connection);
+        return unit.run();
       } catch (SQLException e) {
         throw new IllegalStateException(e);
       }

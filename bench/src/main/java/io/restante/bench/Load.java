@@ -43,9 +43,17 @@ public record Load(double perSecond, long messages, Histogram micros) {
    * Runs a load with a fixed rate: all clients together begin {@code perSecond} units of work in
    * each second, even if earlier ones have not ended.
    */
-  static Load paced(
+  public static Load paced(
       int clients, Duration time, int perSecond, IntFunction<? extends Client> factory) {
     return run(clients, time, perSecond, factory);
+  }
+
+  /** Repeats the work until the time has passed. */
+  public static void repeatFor(Duration time, Runnable work) {
+    long start = System.nanoTime();
+    while (System.nanoTime() - start < time.toNanos()) {
+      work.run();
+    }
   }
 
   private static Load run(

@@ -40,7 +40,9 @@ final class Report {
   void writeDocument(Path document) throws IOException {
     String text = Files.exists(document) ? Files.readString(document) : "# Performance\n\n";
     String section =
-        form.isForQueues() || form.isForTopics() ? "measured " + form.name() : "measured";
+        form.isForQueues() || form.isForTopics() || form.isForCommands()
+            ? "measured " + form.name()
+            : "measured";
     String begin = "<!-- " + section + ": begin -->";
     String end = "<!-- " + section + ": end -->";
     String measured = begin + "\n" + head() + "\n" + table() + end;

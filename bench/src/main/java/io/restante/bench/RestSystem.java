@@ -33,7 +33,7 @@ public final class RestSystem {
    * Creates the mailboxes {@code <prefix>0}, {@code <prefix>1} and so on. Each is large enough for
    * all scenarios.
    */
-  void makeMailboxes(String prefix, int count) {
+  public void makeMailboxes(String prefix, int count) {
     try (HttpConnection connection = connect()) {
       for (int i = 0; i < count; i++) {
         connection.expect(
@@ -135,7 +135,8 @@ public final class RestSystem {
     };
   }
 
-  private String envelope(String mailbox) {
+  /** Returns a new envelope as JSON. It names the mailbox, unless that is null. */
+  public String envelope(String mailbox) {
     return "{"
         + (mailbox == null ? "" : "\"mailbox\":\"" + mailbox + "\",")
         + "\"messageId\":\"m"

@@ -1,5 +1,6 @@
 package io.restante.bench;
 
+import io.restante.bench.atomic.RestCommands;
 import io.restante.bench.queue.RestQueues;
 import io.restante.bench.topic.RestTopics;
 import io.restante.server.Distribution;
@@ -54,12 +55,16 @@ public final class Servers implements AutoCloseable {
         .awaitReady();
   }
 
-  RestSystem rest() {
+  public RestSystem rest() {
     return new RestSystem(server.rootUri(), TOKEN);
   }
 
   public RestQueues queues() {
     return new RestQueues(server.rootUri(), TOKEN);
+  }
+
+  public RestCommands commands() {
+    return new RestCommands(server.rootUri(), TOKEN);
   }
 
   public RestTopics topics() {

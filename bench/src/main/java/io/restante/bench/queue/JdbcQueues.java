@@ -18,7 +18,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * <p>Each step first locks the counters of the queue, which give messages their sequences and
  * enforce the limits. A receive takes the next message in the order of arrival.
  */
-final class JdbcQueues implements QueueSystem {
+public final class JdbcQueues implements QueueSystem {
   private static final AtomicLong IDS = new AtomicLong();
   private static final Duration LEASE = Duration.ofSeconds(30);
   private static final int READY = 1;
@@ -27,22 +27,27 @@ final class JdbcQueues implements QueueSystem {
 
   private final JdbcSystem database;
 
-  JdbcQueues(JdbcSystem database) {
+  public JdbcQueues(JdbcSystem database) {
     this.database = database;
   }
 
   /** Returns the name under which Restante must create the queue before it is opened. */
-  static String nameOf(String queue) {
+  public static String nameOf(String queue) {
     return "jdbc-" + queue;
   }
 
   @Override
   public QueueSession open(String queue) {
     try {
-      return new Session(database.connect(), nameOf(queue));
+      return open(database.connect(), queue);
     } catch (SQLException e) {
       throw new IllegalStateException(e);
     }
+  }
+
+  /** Opens a queue on a connection that the caller also uses for other statements. */
+  public static Session open(Connection connection, String queue) throws SQLException {
+    return new Session(connection, nameOf(queue));
   }
 
   /** The counters of the locked queue. */
@@ -83,7 +88,8 @@ final class JdbcQueues implements QueueSystem {
     }
   }
 
-  private static final class Session extends JdbcQueueSession {
+  /** The statements of one queue, prepared on one connection. */
+  public static final class Session extends JdbcQueueSession {
     private static final String HOLDER = "00000000-0000-0000-0000-000000000001";
 
     private final long queue;
@@ -157,6 +163,11 @@ final class JdbcQueues implements QueueSystem {
 
     @Override
     void store() throws SQLException {
+      send();
+      connection.commit();
+    }
+
+    private void send() throws SQLException {
       String messageId = "jdbc-" + IDS.incrementAndGet();
       Counters counters = lock();
       taken.setLong(1, queue);
@@ -182,7 +193,6 @@ final class JdbcQueues implements QueueSystem {
       insertBody.setBytes(3, body);
       insertBody.executeUpdate();
       save(counters);
-      connection.commit();
     }
 
     @Override
@@ -192,14 +202,15 @@ final class JdbcQueues implements QueueSystem {
         return false;
       }
       acknowledge(message);
+      connection.commit();
       return true;
     }
 
     /** The delivery of a message, as its consumer keeps it. */
-    private record Taken(long sequence, long fence) {}
+    public record Taken(long sequence, long fence) {}
 
     /** Leases a message. Returns null if there is none. */
-    private Taken receive() throws SQLException {
+    public Taken receive() throws SQLException {
       Counters counters = lock();
       long sequence;
       first.setLong(1, queue);
@@ -233,6 +244,20 @@ final class JdbcQueues implements QueueSystem {
       return new Taken(sequence, fence);
     }
 
+    /**
+     * Acknowledges a message and sends one to another queue, without a commit. Locks the queues by
+     * ascending id, as Restante's timers do.
+     */
+    public void forward(Taken message, Session output) throws SQLException {
+      if (queue < output.queue) {
+        acknowledge(message);
+        output.send();
+      } else {
+        output.send();
+        acknowledge(message);
+      }
+    }
+
     private void acknowledge(Taken message) throws SQLException {
       Counters counters = lock();
       Instant now = clock.instant();
@@ -257,7 +282,6 @@ final class JdbcQueues implements QueueSystem {
       dropBody.setLong(2, message.sequence());
       dropBody.executeUpdate();
       save(counters);
-      connection.commit();
     }
 
     private Counters lock() throws SQLException {

@@ -16,7 +16,7 @@ public final class QueueClient implements Client {
   }
 
   /** Returns a client that stores one message at a time. */
-  static Client enqueuer(QueueSession session) {
+  public static Client enqueuer(QueueSession session) {
     return new QueueClient(
         session,
         queue -> {
@@ -26,7 +26,7 @@ public final class QueueClient implements Client {
   }
 
   /** Returns a client that receives and acknowledges pages of messages until the queue is empty. */
-  static Client consumer(QueueSession session, int page) {
+  public static Client consumer(QueueSession session, int page) {
     return new QueueClient(
         session,
         queue -> {

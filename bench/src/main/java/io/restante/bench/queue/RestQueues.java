@@ -102,6 +102,16 @@ public final class RestQueues implements QueueSystem {
     return new Session(queue, () -> "");
   }
 
+  /** Opens a queue on a connection that the caller also uses for other requests. */
+  public Session open(HttpConnection connection, String queue) {
+    return new Session(connection, queue, () -> "");
+  }
+
+  /** Sends messages to a queue. Their number is a multiple of a hundred. */
+  public void fill(String queue, int messages) {
+    Load.times(4, messages / Session.BATCH, i -> batchEnqueuer(queue));
+  }
+
   /** Opens a connection that acknowledges each delivery in the request of the next receive. */
   public QueueSession openWithAcks(String queue) {
     Session session = new Session(queue, () -> "");
@@ -219,7 +229,13 @@ public final class RestQueues implements QueueSystem {
     return DOMAIN + "/queues/" + queue;
   }
 
-  private final class Session implements QueueSession {
+  /** Returns the JSON fields of a message with a new id. */
+  public static String newMessage() {
+    return "\"messageId\":\"m" + IDS.incrementAndGet() + "\",\"payload\":\"" + TEXT + "\"";
+  }
+
+  /** The requests to one queue on one connection. */
+  public final class Session implements QueueSession {
     static final int BATCH = 100;
 
     private final HttpConnection connection;
@@ -266,12 +282,7 @@ public final class RestQueues implements QueueSystem {
     }
 
     private String message() {
-      return "\"messageId\":\"m"
-          + IDS.incrementAndGet()
-          + "\",\"payload\":\""
-          + TEXT
-          + "\""
-          + more.get();
+      return newMessage() + more.get();
     }
 
     @Override
@@ -294,7 +305,7 @@ public final class RestQueues implements QueueSystem {
     }
 
     /** Receives messages. Returns their tokens. */
-    List<String> take(int most, String terms) {
+    public List<String> take(int most, String terms) {
       connection.expect(
           200, "POST", receive, JSON, Texts.ascii("{\"maxMessages\":" + most + terms + "}"));
       List<String> tokens = new ArrayList<>(most);
@@ -307,7 +318,7 @@ public final class RestQueues implements QueueSystem {
       return tokens;
     }
 
-    private void acknowledge(List<String> tokens) {
+    public void acknowledge(List<String> tokens) {
       String items =
           tokens.stream()
               .map(lease -> "{\"token\":\"" + lease + "\"}")

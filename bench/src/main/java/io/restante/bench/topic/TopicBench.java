@@ -184,16 +184,9 @@ public final class TopicBench {
 
   /** Runs rounds for the warm-up, whose figures are dropped, and then the measured ones. */
   private void rounds(Consumer<Costs> round) {
-    repeatFor(warmUpOfCase, () -> round.accept(new Costs(servers, new Figures())));
+    Load.repeatFor(warmUpOfCase, () -> round.accept(new Costs(servers, new Figures())));
     for (int i = 0; i < form.rounds(); i++) {
       round.accept(new Costs(servers, figures));
-    }
-  }
-
-  static void repeatFor(Duration time, Runnable work) {
-    long start = System.nanoTime();
-    while (System.nanoTime() - start < time.toNanos()) {
-      work.run();
     }
   }
 

@@ -181,7 +181,7 @@ public final class TopicGrowth {
   }
 
   private void keepBusy(RestTopics node, Group group, Duration time) {
-    TopicBench.repeatFor(time, () -> measure(node, group, "dropped", new Figures()));
+    Load.repeatFor(time, () -> measure(node, group, "dropped", new Figures()));
   }
 
   private void measure(RestTopics node, Group group, String name, Figures results) {

@@ -53,8 +53,8 @@ record WaitingConsumers(BenchForm form, RestTopics publishing, RestTopics consum
     try (Session publisher = publishing.open();
         Session consumer = consuming.open()) {
       try {
-        TopicBench.repeatFor(time.dividedBy(3), () -> probe(group, publisher, consumer));
-        TopicBench.repeatFor(time, () -> micros.recordValue(probe(group, publisher, consumer)));
+        Load.repeatFor(time.dividedBy(3), () -> probe(group, publisher, consumer));
+        Load.repeatFor(time, () -> micros.recordValue(probe(group, publisher, consumer)));
       } finally {
         publisher.publish(topic, RestTopics.key(LAST));
       }

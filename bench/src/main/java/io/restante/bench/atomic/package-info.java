@@ -1,0 +1,2 @@
+/** The benchmark of atomic commands and records. */
+package io.restante.bench.atomic;
