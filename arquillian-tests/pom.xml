@@ -261,7 +261,7 @@
   </build>
 
   <profiles>
-    <!-- ./mvnw -Psystem verify runs only the tests with the tag "system". Those in src/system need the Debian packages
+    <!-- ./mvnw -Psystem verify runs only the tests with the tag "system". Some of them need the Debian packages
          in .ci/packages. -->
     <profile>
       <id>system</id>

@@ -1,4 +1,4 @@
-package io.restante.test.topic;
+package io.restante.test.guide;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -18,18 +18,18 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Runs the commands of docs/topics.md in one shell, as a reader of the page does. The response that
- * the page shows after a block is that of its last command.
+ * Runs the commands of a guide in one shell, as a reader of the page does. The response that the
+ * page shows after a block is that of its last command.
  */
 @ExtendWith(OwnResources.class)
-record TopicGuideIT(MailboxFixture domain) {
+record GuidesIT(MailboxFixture domain) {
 
-  private static final Path GUIDE = Path.of("../docs/topics.md");
   private static final Pattern BLOCK = Pattern.compile("(?s)```(sh|json)\\R(.*?)```");
   private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -39,9 +39,11 @@ record TopicGuideIT(MailboxFixture domain) {
   /** The commands of a block and the response that follows them on the page, or null. */
   private record Example(String commands, String response) {}
 
-  @Test
-  void commandsOfTheGuideHaveTheResponsesThatItShows(@TempDir Path directory) throws Exception {
-    List<Example> examples = examples();
+  @ParameterizedTest
+  @ValueSource(strings = {"topics.md", "commands.md"})
+  void commandsOfTheGuideHaveTheResponsesThatItShows(String guide, @TempDir Path directory)
+      throws Exception {
+    List<Example> examples = examples(Path.of("../docs", guide));
     assertThat(examples).filteredOn(example -> example.response() != null).hasSizeGreaterThan(5);
 
     run(directory, examples);
@@ -58,9 +60,9 @@ record TopicGuideIT(MailboxFixture domain) {
     }
   }
 
-  private static List<Example> examples() throws IOException {
+  private static List<Example> examples(Path guide) throws IOException {
     List<Example> examples = new ArrayList<>();
-    for (MatchResult block : BLOCK.matcher(Files.readString(GUIDE)).results().toList()) {
+    for (MatchResult block : BLOCK.matcher(Files.readString(guide)).results().toList()) {
       if (block.group(1).equals("sh")) {
         examples.add(new Example(block.group(2), null));
       } else {
