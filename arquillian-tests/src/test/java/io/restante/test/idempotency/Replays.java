@@ -10,20 +10,20 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
 /** Checks of first answers and their replays. */
-final class Replays {
+public final class Replays {
 
   private static final String REPLAYED = "Idempotency-Replayed";
 
   private Replays() {}
 
   /** Fails if the answer is a replay. */
-  static Reply requireFirst(Reply reply) {
+  public static Reply requireFirst(Reply reply) {
     assertThat(reply.header(REPLAYED)).as(reply.toString()).isEmpty();
     return reply;
   }
 
   /** Fails unless the answer is a replay of the first one, with the same status and body. */
-  static Reply requireReplay(Reply reply, Reply first) {
+  public static Reply requireReplay(Reply reply, Reply first) {
     assertThat(reply.header(REPLAYED)).as(reply.toString()).hasValue("true");
     assertThat(reply.status()).as(reply.toString()).isEqualTo(first.status());
     assertThat(reply.text()).isEqualTo(first.text());
@@ -32,7 +32,7 @@ final class Replays {
   }
 
   /** Sends one request many times concurrently, with the callers in turn. */
-  static List<Reply> atOnce(
+  public static List<Reply> atOnce(
       int times, List<RestClient> callers, String method, String path, Object body) {
     List<CompletableFuture<Reply>> sent =
         IntStream.range(0, times)
@@ -45,7 +45,7 @@ final class Replays {
    * Returns the first answer. Fails unless there is exactly one, and each other answer is its
    * replay or says that the first request is still running.
    */
-  static Reply requireOneEffect(List<Reply> replies) {
+  public static Reply requireOneEffect(List<Reply> replies) {
     List<Reply> decided = replies.stream().filter(reply -> reply.status() < 300).toList();
     List<Reply> first = decided.stream().filter(reply -> reply.header(REPLAYED).isEmpty()).toList();
     assertThat(first).as("answers that are not replays, of " + replies).hasSize(1);

@@ -84,7 +84,7 @@ public final class QueueBooks {
   }
 
   /** Requires that a queue of the shared server is consistent. */
-  static void requireRight(RestQueue queue) {
+  public static void requireRight(RestQueue queue) {
     try (Connection database = TestServer.openDatabase()) {
       new QueueBooks(database, queue).requireRight();
     } catch (SQLException e) {

@@ -3,6 +3,7 @@ package io.restante.test.topic;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.restante.test.durability.Retries;
 import io.restante.test.group.RestGroup;
 import io.restante.test.group.RestGroup.Delivery;
 import io.restante.test.harness.FaultServer;
@@ -129,8 +130,7 @@ class GroupKillIT {
 
   private void awaitCheckpoints(long position) {
     for (Consumers each : groups) {
-      PatientPublisher.repeat(
-          each.group::get, state -> state.json().path("checkpoint").asLong() >= position);
+      Retries.until(each.group::get, state -> state.json().path("checkpoint").asLong() >= position);
     }
   }
 

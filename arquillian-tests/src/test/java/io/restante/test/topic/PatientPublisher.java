@@ -1,19 +1,15 @@
 package io.restante.test.topic;
 
-import static org.awaitility.Awaitility.await;
-
 import com.fasterxml.jackson.databind.JsonNode;
+import io.restante.test.durability.Retries;
 import io.restante.test.harness.Reply;
 import io.restante.test.topic.Publisher.Published;
-import java.io.UncheckedIOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
@@ -23,11 +19,6 @@ import java.util.stream.IntStream;
  * @param number a different number for each publisher
  */
 record PatientPublisher(RestTopic topic, int number) {
-
-  /** Longer than any restart takes on a busy machine. */
-  private static final Duration PATIENCE = Duration.ofMinutes(4);
-
-  private static final Duration PAUSE = Duration.ofMillis(100);
 
   /**
    * Publishes single events and batches, one request after another. Returns the events in this
@@ -48,18 +39,7 @@ record PatientPublisher(RestTopic topic, int number) {
 
   /** Repeats a request until all of it has succeeded. */
   static Reply repeat(Callable<Reply> request) {
-    return repeat(request, PatientPublisher::isPublished);
-  }
-
-  /** Repeats a request until it has an answer that meets the condition. */
-  static Reply repeat(Callable<Reply> request, Predicate<Reply> condition) {
-    return await()
-        .pollInSameThread()
-        .pollDelay(Duration.ZERO)
-        .pollInterval(PAUSE)
-        .atMost(PATIENCE)
-        .ignoreExceptionsInstanceOf(UncheckedIOException.class)
-        .until(request, condition);
+    return Retries.until(request, PatientPublisher::isPublished);
   }
 
   private Reply publish(int first, int events) {

@@ -1,0 +1,30 @@
+package io.restante.test.durability;
+
+import static org.awaitility.Awaitility.await;
+
+import io.restante.test.harness.Reply;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import java.util.function.Predicate;
+
+/** Repeats requests while a test kills the server or its database. */
+public final class Retries {
+  /** Longer than any restart takes on a busy machine. */
+  private static final Duration PATIENCE = Duration.ofMinutes(4);
+
+  private static final Duration PAUSE = Duration.ofMillis(100);
+
+  private Retries() {}
+
+  /** Repeats a request until it has an answer that meets the condition. */
+  public static Reply until(Callable<Reply> request, Predicate<Reply> condition) {
+    return await()
+        .pollInSameThread()
+        .pollDelay(Duration.ZERO)
+        .pollInterval(PAUSE)
+        .atMost(PATIENCE)
+        .ignoreExceptionsInstanceOf(UncheckedIOException.class)
+        .until(request, condition);
+  }
+}
