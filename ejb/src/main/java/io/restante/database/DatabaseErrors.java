@@ -56,6 +56,10 @@ public final class DatabaseErrors {
 
   private DatabaseErrors() {}
 
+  public static boolean isDeadlock(Throwable failure) {
+    return sqlErrors(failure).anyMatch(e -> e.getErrorCode() == DEADLOCK);
+  }
+
   /** Returns true if the transaction was rolled back, and may succeed when it is repeated. */
   public static boolean isRepeatable(Throwable failure) {
     return sqlErrors(failure)

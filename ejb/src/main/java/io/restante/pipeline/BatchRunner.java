@@ -21,6 +21,13 @@ import java.util.List;
 final class BatchRunner<Q, R> {
   private static final int REPETITIONS = 5;
 
+  /**
+   * If an application locks in another order, a waiting batch loses each deadlock with it, because
+   * the batch has written nothing yet. That can happen once for each resource. The repetitions
+   * occupy no worker.
+   */
+  private static final int DEADLOCK_REPETITIONS = 30;
+
   private final String name;
   private final BatchTransaction<Q, R> transaction;
   private final PipelineMetrics metrics;
@@ -52,7 +59,9 @@ final class BatchRunner<Q, R> {
       try {
         return transaction.run(requests, attempt);
       } catch (RuntimeException | Error failure) {
-        if (DatabaseErrors.isRepeatable(failure) && repetition < REPETITIONS) {
+        int limit =
+            waiting && DatabaseErrors.isDeadlock(failure) ? DEADLOCK_REPETITIONS : REPETITIONS;
+        if (DatabaseErrors.isRepeatable(failure) && repetition < limit) {
           metrics.repeated();
           TransactionRetry.pause(repetition);
         } else if (requests.size() > 1 && isWorthSplitting(failure, attempt)) {
