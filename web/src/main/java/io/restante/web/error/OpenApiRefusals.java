@@ -125,6 +125,7 @@ public class OpenApiRefusals implements OASFilter {
     return path.contains("{mailbox}")
         || path.contains("{queue}")
         || path.contains("{topic}")
+        || path.contains("{collection}")
         || path.endsWith(DOMAIN + "/envelopes")
         || path.endsWith(DOMAIN + "/messages")
         || path.endsWith(DOMAIN + "/events")
