@@ -47,6 +47,27 @@ CREATE TABLE `audit_record` (
   KEY `audit_record_outcome` (`outcome`)
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
 
+CREATE TABLE `collection` (
+  `id` bigint(20) NOT NULL AUTO_INCREMENT,
+  `domain_id` bigint(20) NOT NULL,
+  `name` varchar(128) CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,
+  `max_records` bigint(20) NOT NULL,
+  `max_bytes` bigint(20) NOT NULL,
+  `max_record_bytes` int(11) NOT NULL,
+  `ttl_seconds` bigint(20) DEFAULT NULL,
+  `record_count` bigint(20) NOT NULL DEFAULT 0,
+  `record_bytes` bigint(20) NOT NULL DEFAULT 0,
+  `next_revision` bigint(20) NOT NULL DEFAULT 1,
+  `first_expiry` datetime(3) DEFAULT NULL,
+  `inconsistent_since` datetime(3) DEFAULT NULL,
+  `created_at` datetime(3) NOT NULL,
+  PRIMARY KEY (`id`),
+  UNIQUE KEY `collection_name` (`domain_id`,`name`),
+  CONSTRAINT `collection_domain` FOREIGN KEY (`domain_id`) REFERENCES `domain` (`id`),
+  CONSTRAINT `collection_bounds` CHECK (`max_records` >= 1 and `max_record_bytes` between 1 and 1048576 and `max_bytes` >= `max_record_bytes` and (`ttl_seconds` is null or `ttl_seconds` >= 1)),
+  CONSTRAINT `collection_counters` CHECK (`record_count` >= 0 and `record_bytes` >= 0 and `next_revision` >= 1)
+) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
+
 CREATE TABLE `domain` (
   `id` bigint(20) NOT NULL AUTO_INCREMENT,
   `name` varchar(128) CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,
@@ -63,7 +84,7 @@ CREATE TABLE `encryption_key_use` (
   `pass_began_at` datetime(3) DEFAULT NULL,
   `in_pass` tinyint(1) NOT NULL DEFAULT 0,
   `after_id` bigint(20) NOT NULL DEFAULT 0,
-  `after_sequence` bigint(20) NOT NULL DEFAULT 0,
+  `after_key` varchar(128) CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL DEFAULT '0',
   `found` bigint(20) NOT NULL DEFAULT 0,
   `encrypted_again` bigint(20) NOT NULL DEFAULT 0,
   PRIMARY KEY (`id`),
@@ -339,6 +360,7 @@ CREATE TABLE `queue_message` (
   `holder` uuid NOT NULL,
   `state_time` datetime(3) NOT NULL,
   `place` bigint(20) NOT NULL,
+  `finished_by` binary(16) NOT NULL DEFAULT '\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0',
   `ordering_key` varchar(128) CHARACTER SET ascii COLLATE ascii_nopad_bin DEFAULT NULL,
   `key_place` bigint(20) DEFAULT NULL,
   `expires_at` datetime(3) DEFAULT NULL,
@@ -412,6 +434,21 @@ CREATE TABLE `queue_timer` (
   `first_sequence` bigint(20) NOT NULL,
   `last_sequence` bigint(20) NOT NULL,
   PRIMARY KEY (`queue_id`,`due_at`,`first_sequence`)
+) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
+
+CREATE TABLE `record` (
+  `collection_id` bigint(20) NOT NULL,
+  `record_key` varchar(128) CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,
+  `revision` bigint(20) NOT NULL,
+  `value_bytes` int(11) NOT NULL,
+  `digest` binary(32) DEFAULT NULL,
+  `updated_at` datetime(3) NOT NULL,
+  `expires_at` datetime(3) DEFAULT NULL,
+  `encryption_key` int(10) unsigned NOT NULL,
+  `value` mediumblob NOT NULL,
+  PRIMARY KEY (`collection_id`,`record_key`),
+  KEY `record_expiry` (`collection_id`,`expires_at`),
+  CONSTRAINT `record_counts` CHECK (`revision` >= 1 and `value_bytes` >= 1)
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
 
 CREATE TABLE `retention_change` (

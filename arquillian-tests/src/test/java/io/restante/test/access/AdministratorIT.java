@@ -8,6 +8,9 @@ import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.mailbox.TestPrincipal;
 import io.restante.test.request.Refusals;
 import io.restante.test.request.Rows;
+import io.restante.test.route.AdministrationCalls;
+import io.restante.test.route.ApiCalls;
+import io.restante.test.route.Route;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -39,7 +42,7 @@ class AdministratorIT {
   static Stream<Route> routes() {
     return ApiDocument.routes().stream()
         .filter(Route::isOfApi)
-        .filter(route -> ApiCalls.capability(route).equals(ApiCalls.ADMINISTRATOR));
+        .filter(route -> ApiCalls.capability(route).equals(AdministrationCalls.ADMINISTRATOR));
   }
 
   private static Map<String, String> parametersOf(TestPrincipal target) {
@@ -56,7 +59,7 @@ class AdministratorIT {
   void otherCallersAreForbiddenAndChangeNothing(Route route) {
     TestPrincipal target = fixture.principal(fixture.grant("mailbox:submit", "mailboxes/x"));
     Map<String, String> known =
-        ApiCalls.administrators(fixture, fixture.admin(), parametersOf(target));
+        AdministrationCalls.parameters(fixture, fixture.admin(), parametersOf(target));
     Map<String, String> unknown =
         Map.of(
             "principal", "unknown", "token", "none", "domain", "d", "change", "none", "event", "1");
@@ -87,7 +90,7 @@ class AdministratorIT {
         ApiCalls.send(
             administrator.client(),
             route,
-            ApiCalls.administrators(fixture, administrator.client(), parametersOf(target)));
+            AdministrationCalls.parameters(fixture, administrator.client(), parametersOf(target)));
 
     assertThat(reply.status()).as(reply.toString()).isBetween(200, 204);
   }

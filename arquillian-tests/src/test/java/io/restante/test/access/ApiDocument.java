@@ -3,6 +3,7 @@ package io.restante.test.access;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.restante.test.harness.RestClient;
 import io.restante.test.harness.TestServer;
+import io.restante.test.route.Route;
 import java.net.URI;
 import java.util.Locale;
 import java.util.NavigableSet;

@@ -12,6 +12,7 @@ import io.restante.test.mailbox.TestPrincipal;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.request.Refusals;
 import io.restante.test.request.Rows;
+import io.restante.test.route.Route;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;

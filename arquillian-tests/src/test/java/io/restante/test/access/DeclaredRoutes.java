@@ -1,5 +1,6 @@
 package io.restante.test.access;
 
+import io.restante.test.route.Route;
 import jakarta.ws.rs.HttpMethod;
 import jakarta.ws.rs.Path;
 import java.io.IOException;

@@ -9,6 +9,9 @@ import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.mailbox.TestPrincipal;
 import io.restante.test.request.Refusals;
 import io.restante.test.request.Rows;
+import io.restante.test.route.ApiCalls;
+import io.restante.test.route.MailboxCalls;
+import io.restante.test.route.Route;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -56,7 +59,7 @@ class GrantedRoutesIT {
   @ParameterizedTest
   @MethodSource("routes")
   void grantOnTheMailboxIsEnough(Route route) {
-    RestMailbox mailbox = ApiCalls.mailboxFor(route, own);
+    RestMailbox mailbox = MailboxCalls.mailboxFor(route, own);
     TestPrincipal caller =
         own.principal(own.grant(ApiCalls.capability(route), "mailboxes/" + mailbox.name()));
 
@@ -122,7 +125,7 @@ class GrantedRoutesIT {
   @ParameterizedTest
   @MethodSource("routes")
   void adminGrantForTheDomainIsEnough(Route route) {
-    RestMailbox mailbox = ApiCalls.mailboxFor(route, own);
+    RestMailbox mailbox = MailboxCalls.mailboxFor(route, own);
     TestPrincipal caller = own.principal(own.grant("admin", "*"));
 
     Reply reply = ApiCalls.send(caller.client(), route, at(mailbox));

@@ -3,6 +3,7 @@ package io.restante.test.access;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.restante.test.harness.RestClient;
 import io.restante.test.mailbox.MailboxFixture;
+import io.restante.test.route.Route;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -14,7 +14,15 @@ import io.restante.test.harness.Together;
 import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.queue.RestQueue;
+import io.restante.test.record.RestCollection;
 import io.restante.test.request.Refusals;
+import io.restante.test.route.AdministrationCalls;
+import io.restante.test.route.ApiCalls;
+import io.restante.test.route.MailboxCalls;
+import io.restante.test.route.QueueCalls;
+import io.restante.test.route.RecordCalls;
+import io.restante.test.route.Route;
+import io.restante.test.route.TopicCalls;
 import io.restante.test.topic.RestTopic;
 import java.net.URI;
 import java.util.ArrayList;
@@ -34,7 +42,15 @@ class HostileRequestsIT {
 
   /** The resources that are deleted during a request, with the names of their lists. */
   private static final Map<String, String> DELETED =
-      Map.of("mailbox", "mailboxes", "queue", "queues", "topic", "topics");
+      Map.of(
+          "mailbox",
+          "mailboxes",
+          "queue",
+          "queues",
+          "topic",
+          "topics",
+          "collection",
+          "collections");
 
   private final ServerLog log = ServerLog.fromNow();
   private final MailboxFixture fixture = MailboxFixture.newDomain();
@@ -98,6 +114,7 @@ class HostileRequestsIT {
                 "mailbox", mailbox.name(),
                 "queue", queue.name(),
                 "topic", topic.name(),
+                "collection", RestCollection.in(fixture, Map.of()).name(),
                 "group", RestGroup.of(topic, Map.of()).name(),
                 "principal", fixture.principal().id(),
                 "messageId", "mail",
@@ -109,7 +126,7 @@ class HostileRequestsIT {
   @Test
   void requestsDuringADeletionCauseNoInternalError() {
     Map<String, String> parameters =
-        ApiCalls.administrators(fixture, fixture.admin(), parameters());
+        AdministrationCalls.parameters(fixture, fixture.admin(), parameters());
     for (Route route : ApiCalls.routes()) {
       Optional<String> deleted =
           DELETED.keySet().stream()
@@ -118,9 +135,10 @@ class HostileRequestsIT {
       if (deleted.isEmpty()) {
         continue;
       }
-      parameters.put("mailbox", ApiCalls.mailboxFor(route, fixture).name());
-      parameters.putAll(ApiCalls.queueFor(route, fixture));
-      parameters.putAll(ApiCalls.topicFor(route, fixture));
+      parameters.put("mailbox", MailboxCalls.mailboxFor(route, fixture).name());
+      parameters.putAll(QueueCalls.queueFor(route, fixture));
+      parameters.putAll(TopicCalls.topicFor(route, fixture));
+      parameters.put("collection", RecordCalls.collectionFor(route, fixture).name());
       String path =
           "/domains/%s/%s/%s?force=true"
               .formatted(

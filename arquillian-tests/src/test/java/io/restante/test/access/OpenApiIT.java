@@ -3,6 +3,7 @@ package io.restante.test.access;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.restante.test.route.Route;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -106,6 +107,12 @@ class OpenApiIT {
     assertThat(refusal(paths, receive, 409))
         .contains("`DISPATCH_PAUSED`", "`STALE_LEASE`")
         .doesNotContain("IDEMPOTENCY");
+    Route write = new Route("PUT", domain + "/collections/{collection}/records/{key}");
+    assertThat(refusal(paths, write, 409)).contains("`REVISION_CONFLICT`");
+    assertThat(refusal(paths, write, 429)).contains("`RESOURCE_EXHAUSTED`");
+    assertThat(refusal(paths, write, 503)).contains("`RECOVERY_REQUIRED`");
+    assertThat(refusal(paths, new Route("GET", write.template()), 500))
+        .contains("`STORAGE_DAMAGED`");
     Route list = new Route("GET", domain + "/queues/{queue}/messages");
     assertThat(refusal(paths, list, 410)).isEqualTo("`CURSOR_EXPIRED`");
     assertThat(refusals(paths, list)).doesNotContain("409", "413", "415", "422");

@@ -10,6 +10,8 @@ import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.mailbox.TestPrincipal;
 import io.restante.test.request.Refusals;
 import io.restante.test.request.Rows;
+import io.restante.test.route.ApiCalls;
+import io.restante.test.route.Route;
 import java.net.URI;
 import java.time.Duration;
 import java.util.LinkedHashMap;

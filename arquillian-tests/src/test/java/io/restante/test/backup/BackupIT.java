@@ -7,6 +7,7 @@ import io.restante.test.harness.TestServer;
 import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.queue.RestQueue;
+import io.restante.test.record.RestCollection;
 import io.restante.test.request.Rows;
 import io.restante.test.start.Timers;
 import io.restante.test.topic.RestTopic;
@@ -64,6 +65,7 @@ class BackupIT {
 
   private final RestGroup group =
       RestGroup.of(RestTopic.in(domain, Map.of()), Map.of("ordering", "STRICT_PER_KEY"));
+  private final RestCollection stock = RestCollection.in(domain, Map.of("ttlSeconds", 3_600));
   private Connection database;
 
   @BeforeEach
@@ -80,7 +82,9 @@ class BackupIT {
   void requestsAndTimersReadNoMorePagesDuringASnapshot() throws SQLException {
     // These rows raise the indexes to the height that they have with the snapshot. Otherwise, each
     // search would read one more page with the snapshot.
-    ManyRows young = new ManyRows(domain.mailbox(), RestQueue.in(domain, Map.of()));
+    ManyRows young =
+        new ManyRows(
+            domain.mailbox(), RestQueue.in(domain, Map.of()), RestCollection.in(domain, Map.of()));
     young.insertYoung(database);
     skipSequencesOfManyRows();
     submitAll(domain.mailbox());
@@ -121,7 +125,7 @@ class BackupIT {
 
   private void finishEverything() throws SQLException {
     consumeMany();
-    new ManyRows(domain.mailbox(), queue).leaveDeleted();
+    new ManyRows(domain.mailbox(), queue, stock).leaveDeleted();
     submitAll(mailbox);
     while (mailbox.count() > 0) {
       mailbox.drain(BATCH).expect(200);
@@ -152,6 +156,9 @@ class BackupIT {
     pages.put("receive", pagesOf(() -> queue.receive().expect(200)));
     pages.put("enqueue, receive and acknowledge", pagesOf(this::handleMessage));
     pages.put("publish, receive and acknowledge", pagesOf(this::handleEvents));
+    pages.put("write a record", pagesOf(() -> RestCollection.revision(stock.write("lamp", 1))));
+    pages.put("read a record", pagesOf(() -> stock.read("lamp").expect(200)));
+    pages.put("search for expired records", pagesOf(this::searchExpiredRecords));
     return pages;
   }
 
@@ -167,6 +174,17 @@ class BackupIT {
     group.publishWithKeys(MailboxFixture.unique("e"), MailboxFixture.unique("e"));
     assertThat(group.consume(2)).hasSize(1);
     assertThat(group.consume(2)).hasSize(1);
+  }
+
+  /** The timer searches only collections whose first expiry has passed. */
+  private void searchExpiredRecords() {
+    String due = "UPDATE collection SET first_expiry = created_at WHERE name = '%s'";
+    try (Statement statement = database.createStatement()) {
+      statement.executeUpdate(due.formatted(stock.name()));
+    } catch (SQLException e) {
+      throw new IllegalStateException(e);
+    }
+    Timers.trigger("delete expired records");
   }
 
   private void handleMessage() {

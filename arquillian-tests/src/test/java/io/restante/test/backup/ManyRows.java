@@ -5,6 +5,7 @@ import io.restante.test.harness.TestServer;
 import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.queue.RestQueue;
+import io.restante.test.record.RestCollection;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -13,14 +14,17 @@ import java.util.List;
 
 /**
  * Thousands of rows in each table from which timers or consumers delete rows. The test inserts them
- * without the server, so the counters of their mailbox and queue do not include them.
+ * without the server, so the counters of their mailbox, queue and collection do not include them.
  */
 final class ManyRows {
 
   /** The queue must not have assigned sequences up to this one. */
   static final int ROWS = 20_000;
 
-  /** Parameters: mailbox, queue, a time that rises with {@code seq}, a text that marks the rows. */
+  /**
+   * Parameters: mailbox, queue, a time that rises with {@code seq}, a text that marks the rows,
+   * collection.
+   */
   private static final List<String> INSERT =
       List.of(
           """
@@ -70,6 +74,11 @@ final class ManyRows {
           """
           INSERT INTO queue_timer (queue_id, due_at, first_sequence, last_sequence)
           SELECT %2$d, %3$s, seq, seq FROM
+          """,
+          """
+          INSERT INTO record (collection_id, record_key, revision, value_bytes, updated_at,
+            expires_at, encryption_key, value)
+          SELECT %5$d, CONCAT('%4$s', seq), seq, 1, %3$s - INTERVAL 1 DAY, %3$s, 1, 'a' FROM
           """);
 
   private static final List<String> DELETE =
@@ -82,16 +91,19 @@ final class ManyRows {
           "DELETE FROM envelope WHERE sender = '%s'",
           "DELETE FROM queue_receipt WHERE principal_id = '%s'",
           "DELETE FROM queue_message WHERE message_id LIKE '%s%%'",
+          "DELETE FROM record WHERE record_key LIKE '%s%%'",
           "DELETE FROM queue_place WHERE queue_id = %2$d AND sequence <= " + ROWS,
           "DELETE FROM queue_timer WHERE queue_id = %2$d AND first_sequence <= " + ROWS);
 
   private final long mailbox;
   private final long queue;
+  private final long collection;
   private final String mark = MailboxFixture.unique("mark");
 
-  ManyRows(RestMailbox mailbox, RestQueue queue) {
+  ManyRows(RestMailbox mailbox, RestQueue queue, RestCollection collection) {
     this.mailbox = ResourceRows.of("mailbox", mailbox.domain(), mailbox.name()).key();
     this.queue = ResourceRows.of("queue", queue.domain(), queue.name()).key();
+    this.collection = collection.rows().key();
   }
 
   /** Inserts rows that no timer changes within an hour. */
@@ -125,7 +137,8 @@ final class ManyRows {
         "UTC_TIMESTAMP(3) - INTERVAL %d SECOND + INTERVAL seq SECOND".formatted(age.toSeconds());
     try (Statement statement = connection.createStatement()) {
       for (String insert : INSERT) {
-        statement.execute(insert.formatted(mailbox, queue, time, mark) + " seq_1_to_" + ROWS);
+        statement.execute(
+            insert.formatted(mailbox, queue, time, mark, collection) + " seq_1_to_" + ROWS);
       }
     }
   }

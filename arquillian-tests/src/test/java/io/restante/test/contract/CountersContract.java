@@ -46,7 +46,7 @@ public interface CountersContract extends ResourceContract {
             for (int step = 0; step < STEPS; step++) {
               ResourceUnderTest resource = resources.get(random.nextInt(resources.size()));
               Reply reply = resource.writeAtRandom(random, thread + "-" + step, names);
-              assertThat(reply.status()).as(reply.toString()).isIn(200, 201, 404, 409, 429);
+              assertThat(reply.status()).as(reply.toString()).isIn(200, 201, 204, 404, 409, 429);
               steps.incrementAndGet();
             }
             return STEPS;
@@ -109,7 +109,7 @@ public interface CountersContract extends ResourceContract {
 
     assertThat(inconsistent(resource)).isEmpty();
     resource.requireRightCounters();
-    assertThat(writes).allSatisfy(write -> assertThat(write.get().status()).isBetween(200, 202));
+    assertThat(writes).allSatisfy(write -> assertThat(write.get().status()).isBetween(200, 204));
     resource.requireRightCounters();
   }
 

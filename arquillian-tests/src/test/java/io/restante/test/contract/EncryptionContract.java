@@ -47,21 +47,26 @@ public interface EncryptionContract extends ResourceContract {
     resource.send("damaged", TEXT).expect(201);
     resource.send("good", "another text").expect(201);
     String key = resource.bodyOwner().column();
+    String body = resource.bodyColumn();
     String damaged =
         " WHERE %s = 1 AND %s = %d".formatted(resource.sequence(), key, resource.bodyOwner().key());
     Map<String, Object> stored =
-        Rows.select("SELECT body, encryption_key FROM " + resource.bodies() + damaged).get(0);
+        Rows.select("SELECT " + body + ", encryption_key FROM " + resource.bodies() + damaged)
+            .get(0);
     String update = "UPDATE " + resource.bodies() + " SET ";
 
-    Rows.change(update + damage.formatted(resource.bodies(), key, resource.sequence()) + damaged);
+    Rows.change(
+        update
+            + damage.replace("body", body).formatted(resource.bodies(), key, resource.sequence())
+            + damaged);
 
     assertThat(resource.read("damaged")).isEqualTo("STORAGE_DAMAGED");
     assertThat(resource.read("good")).isEqualTo("another text");
     resource.requireRightCounters();
 
     Rows.change(
-        update + "body = ?, encryption_key = ?" + damaged,
-        stored.get("body"),
+        update + body + " = ?, encryption_key = ?" + damaged,
+        stored.get(body),
         stored.get("encryption_key"));
 
     assertThat(resource.read("damaged")).isEqualTo(TEXT);

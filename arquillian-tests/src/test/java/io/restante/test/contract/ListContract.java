@@ -53,6 +53,11 @@ public interface ListContract {
   /** Returns a capability that only lets a caller send. */
   String sender();
 
+  /** Returns the action in the audit record of a refused list. */
+  default String refusedAction() {
+    return kind() + ".manage";
+  }
+
   /** Returns the fields that the list can be sorted by, without {@code name}. */
   List<String> numbers();
 
@@ -235,7 +240,7 @@ public interface ListContract {
             Rows.texts(
                 "SELECT action, resource, outcome FROM audit_record WHERE request_id = ?",
                 refused.text("requestId")))
-        .containsExactly(kind() + ".manage " + collection() + " NOT_FOUND");
+        .containsExactly(refusedAction() + " " + collection() + " NOT_FOUND");
   }
 
   private MailboxFixture.Grant grant(String capability, String resource) {

@@ -5,6 +5,7 @@ import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.mailbox.TestPrincipal;
 import io.restante.test.queue.RestQueue;
+import io.restante.test.record.RestCollection;
 import io.restante.test.topic.RestTopic;
 import java.util.Map;
 import java.util.Set;
@@ -14,9 +15,9 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 
 /**
  * Passes a new domain to a test, as a parameter of its constructor or method. Each further
- * parameter is a new mailbox, queue, topic, group or sender in this domain, with default settings.
- * A group has a topic of its own. A test class that is a record needs no other set-up: {@code
- * record DrainIT(RestMailbox mailbox, TestPrincipal sender)}.
+ * parameter is a new mailbox, queue, topic, group, collection or sender in this domain, with
+ * default settings. A group has a topic of its own. A test class that is a record needs no other
+ * set-up: {@code record DrainIT(RestMailbox mailbox, TestPrincipal sender)}.
  */
 public final class OwnResources implements ParameterResolver {
 
@@ -30,6 +31,7 @@ public final class OwnResources implements ParameterResolver {
           RestQueue.class,
           RestTopic.class,
           RestGroup.class,
+          RestCollection.class,
           TestPrincipal.class);
 
   /** Without this override, all tests of a class would share the parameters of its constructor. */
@@ -62,6 +64,9 @@ public final class OwnResources implements ParameterResolver {
     }
     if (type == RestGroup.class) {
       return RestGroup.of(RestTopic.in(domain, Map.of()), Map.of());
+    }
+    if (type == RestCollection.class) {
+      return RestCollection.in(domain, Map.of());
     }
     return type == TestPrincipal.class ? domain.sender() : domain;
   }

@@ -61,8 +61,12 @@ public interface ResourceUnderTest {
   /** Returns updates that make counters and rows contradict each other, with %d for the key. */
   List<String> contradictions();
 
-  /** Returns the table with the columns {@code body} and {@code encryption_key}. */
+  /** Returns the table with the columns {@link #bodyColumn} and {@code encryption_key}. */
   String bodies();
+
+  default String bodyColumn() {
+    return "body";
+  }
 
   /** Returns the column of this table that numbers the messages: 1, 2, 3. */
   default String sequence() {

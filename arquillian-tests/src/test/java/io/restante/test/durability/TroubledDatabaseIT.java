@@ -15,6 +15,7 @@ import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.mailbox.TestPrincipal;
 import io.restante.test.queue.RestQueue;
+import io.restante.test.record.RestCollection;
 import io.restante.test.request.Refusals;
 import io.restante.test.topic.RestTopic;
 import java.nio.file.Path;
@@ -147,7 +148,10 @@ class TroubledDatabaseIT {
     RestTopic topic = RestTopic.in(domain, Map.of());
     RestTopic emptyTopic = RestTopic.in(domain, Map.of());
     topic.publish("kept").expect(201);
+    RestCollection stock = RestCollection.in(domain, Map.of());
+    stock.write("lamp", "kept").expect(201);
     own.database().dumpTo(dump);
+    long lostRevision = RestCollection.revision(stock.write("lamp", "lost"));
     topic.publish("lost").expect(201);
     JsonNode lost = topic.read(2).expect(200).json();
     RestQueue.Given beforeRestore = queue.take();
@@ -176,6 +180,8 @@ class TroubledDatabaseIT {
     assertThat(RestTopic.ids(topic.read(""))).containsExactly("kept");
     requireContinued(topic, lost);
     requireEmpty(emptyTopic);
+    assertThat(stock.read("lamp").text("value")).isEqualTo("kept");
+    assertThat(RestCollection.revision(stock.write("lamp", "new"))).isGreaterThan(lostRevision);
     assertThat(mailbox.pendingIds()).containsExactly("one", "two", "three", "four");
     receiver.readFromTheBeginning();
     assertThat(receiver.processed()).as("processed once").doesNotHaveDuplicates();

@@ -17,18 +17,15 @@ import io.restante.test.harness.TwoNodes;
 import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.queue.RestQueue;
+import io.restante.test.record.RestCollection;
 import io.restante.test.request.Refusals;
-import io.restante.test.start.Timers;
 import io.restante.test.topic.RestTopic;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -64,7 +61,13 @@ class KeyRotationIT {
    * counted, too.
    */
   private static final List<String> ENCRYPTED =
-      List.of("envelope", "queue_body", "topic_latest", "idempotency_record", "mailbox_webhook");
+      List.of(
+          "envelope",
+          "queue_body",
+          "topic_latest",
+          "record",
+          "idempotency_record",
+          "mailbox_webhook");
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -76,18 +79,20 @@ class KeyRotationIT {
   private static RestMailbox drained;
   private static RestQueue queue;
   private static RestTopic topic;
+  private static RestCollection stock;
   private static long oldKey;
   private static long newKey;
   private static long oldHashKey;
   private static String oldCursor;
   private static Reply drain;
-  private static Connection holder;
+  private static Reencryption reencryption;
 
   @BeforeAll
   static void storeWithTheOldKey() throws Exception {
     own = TwoNodes.running();
+    reencryption = new Reencryption(own);
     for (String table : ENCRYPTED) {
-      execute("DELETE FROM " + table);
+      reencryption.execute("DELETE FROM " + table);
     }
     command = new KeyCommand(directory.resolve("ear"), own.keyFile());
     MailboxFixture fixture = MailboxFixture.newDomain(own.admin(0));
@@ -99,15 +104,16 @@ class KeyRotationIT {
     topic = RestTopic.withLatest(fixture, "before");
     topic.publish("copied", Map.of("key", "during")).expect(201);
     topic.publish("retained").expect(201);
+    stock = RestCollection.in(fixture, Map.of());
+    stock.writeAll(RestCollection.keys(BATCH + 1));
     drained.submit("drained").expect(201);
     drain = keyed(0, "drain").drain(1).expect(200);
     oldCursor = mailbox.pull("limit=10").expect(200).text("nextCursor");
-    holder = own.openDatabase();
   }
 
   @AfterAll
   static void closeConnection() throws SQLException {
-    holder.close();
+    reencryption.close();
   }
 
   @Test
@@ -131,7 +137,7 @@ class KeyRotationIT {
   @Test
   @Order(2)
   void nodesWithDifferentPrimaryKeysReadEachOthersData() throws Exception {
-    holdReencryptionAt(KILLS.get(0));
+    reencryption.holdAt(KILLS.get(0));
     command.run("encryption", "primary", "encryption", Long.toString(newKey));
     long newHashKey = command.run("hashing", "list").get(1);
     command.run("hashing", "primary", "hashing", Long.toString(newHashKey));
@@ -148,7 +154,9 @@ class KeyRotationIT {
       assertThat(replayed.text()).isEqualTo(drain.text());
     }
     topic.purge(2).expect(200);
-    assertThat(number("SELECT encryption_key FROM topic_latest WHERE event_id = 'copied'"))
+    assertThat(
+            reencryption.number(
+                "SELECT encryption_key FROM topic_latest WHERE event_id = 'copied'"))
         .as("a copy gets the current key")
         .isEqualTo(newKey);
     String newCursor = mailbox.pull("limit=10").expect(200).text("nextCursor");
@@ -177,12 +185,12 @@ class KeyRotationIT {
   void reencryptionContinuesAfterItsNodeWasKilled() throws Exception {
     for (int i = 0; i < KILLS.size(); i++) {
       int place = KILLS.get(i);
-      CompletableFuture<Void> run = CompletableFuture.runAsync(() -> encryptAgain(0));
+      CompletableFuture<Void> run = CompletableFuture.runAsync(() -> reencryption.runOn(0));
       await()
           .atMost(Duration.ofSeconds(60))
           .until(
               () ->
-                  number(
+                  reencryption.number(
                           "SELECT COUNT(*) FROM information_schema.processlist"
                               + " WHERE state = 'User lock'")
                       == 1);
@@ -190,25 +198,30 @@ class KeyRotationIT {
 
       own.node(0).kill();
 
-      continueReencryption();
+      reencryption.resume();
       assertThat(run.handle((done, failure) -> true)).succeedsWithin(Duration.ofSeconds(60));
-      assertThat(number("SELECT COUNT(*) FROM envelope WHERE encryption_key = " + newKey))
+      assertThat(
+              reencryption.number("SELECT COUNT(*) FROM envelope WHERE encryption_key = " + newKey))
           .as("complete batches, and the envelope of the previous test")
           .isEqualTo((place - 1) / BATCH * BATCH + 1);
       assertReadable(1);
       if (i + 1 < KILLS.size()) {
-        holdReencryptionAt(KILLS.get(i + 1));
+        reencryption.holdAt(KILLS.get(i + 1));
       }
       own.node(0).start().awaitReady();
     }
-    completeReencryption();
+    reencryption.complete();
     // A node whose primary key is the old one does not return to it.
-    encryptAgain(1);
+    reencryption.runOn(1);
 
     assertThat(use(0, oldKey).path("encryptedAgain").asInt()).isGreaterThanOrEqualTo(2 * ENVELOPES);
     assertThat(tablesOf(0, oldKey)).as("the other node may use it").containsAll(ENCRYPTED);
-    assertThat(number("SELECT COUNT(*) FROM envelope WHERE encryption_key <> " + newKey)).isZero();
-    assertThat(number("SELECT COUNT(*) FROM queue_body WHERE encryption_key <> " + newKey))
+    assertThat(
+            reencryption.number("SELECT COUNT(*) FROM envelope WHERE encryption_key <> " + newKey))
+        .isZero();
+    assertThat(
+            reencryption.number(
+                "SELECT COUNT(*) FROM queue_body WHERE encryption_key <> " + newKey))
         .isZero();
     assertThat(RestQueue.deliveries(queue.as(own.admin(1)).receive(Map.of("maxMessages", 100))))
         .hasSize(100)
@@ -224,8 +237,8 @@ class KeyRotationIT {
     deployAgain(1);
     assertThat(use(1, oldKey).path("role").asText()).isEqualTo("EARLIER");
     assertThat(use(1, oldKey).path("mayBeRetired").asBoolean()).isFalse();
-    passTimeOfKeys("1 HOUR");
-    completeReencryption();
+    reencryption.passTime("1 HOUR");
+    reencryption.complete();
     assertThat(tablesOf(0, oldKey)).containsExactly("idempotency_record");
     assertThat(use(1, oldKey).path("mayBeRetired").asBoolean()).isFalse();
     command.run("encryption", "remove", "encryption", Long.toString(oldKey));
@@ -245,9 +258,9 @@ class KeyRotationIT {
           .contains("a file without the encryption keys [" + oldKey + "]")
           .contains("\"A key is missing\" in the operations guide");
 
-      execute("DELETE FROM idempotency_record WHERE encryption_key = " + oldKey);
-      passTimeOfKeys("1 DAY");
-      completeReencryption();
+      reencryption.execute("DELETE FROM idempotency_record WHERE encryption_key = " + oldKey);
+      reencryption.passTime("1 DAY");
+      reencryption.complete();
       assertThat(use(0, oldKey).path("mayBeRetired").asBoolean()).isTrue();
       command.run("hashing", "remove", "hashing", Long.toString(oldHashKey));
       management.execute(operation("deploy", "deployment", "restante.ear"));
@@ -261,6 +274,9 @@ class KeyRotationIT {
     assertThat(RestTopic.ids(topic.as(own.admin(1)).latest("")))
         .containsExactly("latest", "copied");
     assertThat(RestTopic.ids(topic.as(own.admin(1)).read(""))).containsExactly("retained");
+    assertThat(RestCollection.keys(BATCH + 1))
+        .allSatisfy(
+            key -> assertThat(stock.as(own.admin(1)).read(key).text("value")).isEqualTo(key));
     mailbox.as(own.admin(0)).pull("cursor=" + oldCursor).expect(200);
     assertReadable(1);
     assertThat(state(1).path("keys").findValuesAsText("key"))
@@ -328,7 +344,7 @@ class KeyRotationIT {
   }
 
   private static long keyOf(String messageId) throws SQLException {
-    return number(
+    return reencryption.number(
         "SELECT encryption_key FROM envelope WHERE message_id = '%s'".formatted(messageId));
   }
 
@@ -351,81 +367,9 @@ class KeyRotationIT {
     return tables;
   }
 
-  /** Moves back the times at which nodes last used a key and last searched for its rows. */
-  private static void passTimeOfKeys(String interval) throws SQLException {
-    execute(
-        "UPDATE encryption_key_use SET confirmed_at = confirmed_at - INTERVAL %1$s,"
-                .formatted(interval)
-            + " pass_began_at = pass_began_at - INTERVAL %s".formatted(interval));
-  }
-
   private static void deployAgain(int node) {
     try (Management management = own.management(node)) {
       management.execute(operation("redeploy", "deployment", "restante.ear"));
-    }
-  }
-
-  private static void encryptAgain(int node) {
-    try (Management management = own.management(node)) {
-      Timers.trigger(management, "encrypt bodies with the current key");
-    }
-  }
-
-  /**
-   * Runs the re-encryption on node 0, and waits for the end of all passes. A triggered run skips a
-   * table if a scheduled run is working on it. The locking read waits for a batch of that run.
-   */
-  private static void completeReencryption() {
-    encryptAgain(0);
-    await()
-        .atMost(Duration.ofSeconds(60))
-        .until(
-            () -> {
-              boolean ended = number("SELECT SUM(in_pass) FROM encryption_key_use FOR UPDATE") == 0;
-              if (!ended) {
-                // The scheduled run may have skipped the row that this read has locked.
-                encryptAgain(0);
-              }
-              return ended;
-            });
-  }
-
-  /** Makes the re-encryption of this sequence wait until {@link #continueReencryption}. */
-  private static void holdReencryptionAt(int sequence) throws SQLException {
-    try (Statement statement = holder.createStatement()) {
-      statement.execute("DROP TRIGGER IF EXISTS hold");
-      statement.execute("DO GET_LOCK('held', 1)");
-      statement.execute(
-          "CREATE TRIGGER hold BEFORE UPDATE ON envelope FOR EACH ROW IF NEW.encryption_key <>"
-              + " OLD.encryption_key AND OLD.sequence = %d THEN DO GET_LOCK('held', 600); END IF"
-                  .formatted(sequence));
-    }
-  }
-
-  /**
-   * Lets the re-encryption continue. Returns when its transaction has ended, because {@code DROP
-   * TRIGGER} waits for that.
-   */
-  private static void continueReencryption() throws SQLException {
-    try (Statement statement = holder.createStatement()) {
-      statement.execute("DO RELEASE_LOCK('held')");
-      statement.execute("DROP TRIGGER hold");
-    }
-  }
-
-  private static void execute(String sql) throws SQLException {
-    try (Connection connection = own.openDatabase();
-        Statement statement = connection.createStatement()) {
-      statement.execute(sql);
-    }
-  }
-
-  private static long number(String sql) throws SQLException {
-    try (Connection connection = own.openDatabase();
-        Statement statement = connection.createStatement();
-        ResultSet row = statement.executeQuery(sql)) {
-      assertThat(row.next()).as(sql).isTrue();
-      return row.getLong(1);
     }
   }
 

@@ -2,14 +2,19 @@ package io.restante.test.idempotency;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.restante.test.access.ApiCalls;
 import io.restante.test.access.ApiDocument;
-import io.restante.test.access.Route;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
 import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.mailbox.TestPrincipal;
+import io.restante.test.route.AdministrationCalls;
+import io.restante.test.route.ApiCalls;
+import io.restante.test.route.MailboxCalls;
+import io.restante.test.route.QueueCalls;
+import io.restante.test.route.RecordCalls;
+import io.restante.test.route.Route;
+import io.restante.test.route.TopicCalls;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -83,7 +88,7 @@ class EveryWriteIT {
 
   /** Returns the parameters of a request that succeeds for this administrator. */
   private static Map<String, String> parameters(Route route, RestClient caller) {
-    RestMailbox mailbox = ApiCalls.mailboxFor(route, fixture);
+    RestMailbox mailbox = MailboxCalls.mailboxFor(route, fixture);
     TestPrincipal principal = fixture.sender();
     Map<String, String> parameters =
         new HashMap<>(
@@ -99,11 +104,14 @@ class EveryWriteIT {
                         ? MailboxFixture.unique("n")
                         : "mail"));
     if (route.template().contains("queue") || route.template().endsWith("}/messages")) {
-      parameters.putAll(ApiCalls.queueFor(route, fixture));
+      parameters.putAll(QueueCalls.queueFor(route, fixture));
     }
     if (route.template().contains("{topic}") || route.template().endsWith("{domain}/events")) {
-      parameters.putAll(ApiCalls.topicFor(route, fixture));
+      parameters.putAll(TopicCalls.topicFor(route, fixture));
     }
-    return ApiCalls.administrators(fixture, caller, parameters);
+    if (route.template().contains("{collection}")) {
+      parameters.put("collection", RecordCalls.collectionFor(route, fixture).name());
+    }
+    return AdministrationCalls.parameters(fixture, caller, parameters);
   }
 }

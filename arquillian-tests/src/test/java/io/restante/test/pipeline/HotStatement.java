@@ -33,7 +33,7 @@ record HotStatement(String text, String sql, List<Step> plan) {
           "(?i)(?:from|update|into|join) (?:envelope|mailbox|tombstone|idempotency_record|queue|queue_counter"
               + "|queue_message|queue_body|queue_place|queue_order|queue_timer|queue_receipt"
               + "|topic|topic_counter|topic_event|topic_body|topic_group|topic_progress|topic_delivery"
-              + "|topic_busy_key|topic_latest|topic_dead_letter|topic_receipt)\\b");
+              + "|topic_busy_key|topic_latest|topic_dead_letter|topic_receipt|collection|record)\\b");
 
   private static final Pattern VALUE =
       Pattern.compile(
@@ -65,11 +65,13 @@ record HotStatement(String text, String sql, List<Step> plan) {
     return found.values();
   }
 
-  /** Parts of the statements by which timers read the counters of all queues and topics. */
+  /** Parts of the statements by which timers read the counters of all resources of a kind. */
   private static final List<String> OF_ALL =
       List.of(
           "c.first_timer <= ?",
           "c.topic_id > ?",
+          "first_expiry <= ?",
+          "collection c WHERE c.inconsistent_since",
           "t.retain_seconds > ?",
           "t.pin_seconds > ?",
           "p.unfinished > ?",

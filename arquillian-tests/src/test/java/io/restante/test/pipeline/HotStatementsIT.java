@@ -2,7 +2,6 @@ package io.restante.test.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.restante.test.group.RestGroup;
 import io.restante.test.harness.FaultServer;
 import io.restante.test.harness.Management;
 import io.restante.test.harness.OnFaultServer;
@@ -13,7 +12,6 @@ import io.restante.test.mailbox.TestPrincipal;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.queue.RestQueue.Given;
 import io.restante.test.start.Timers;
-import io.restante.test.topic.RestTopic;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,6 +62,7 @@ class HotStatementsIT {
           "DELETE FROM idempotency_record",
           "FROM mailbox m WHERE m.inconsistent_since",
           "FROM queue_counter c WHERE c.inconsistent_since",
+          "FROM collection c WHERE c.inconsistent_since",
           "ORDER BY due_at, first_sequence LIMIT",
           "DELETE m FROM JSON_TABLE",
           "DELETE FROM queue_receipt",
@@ -101,21 +100,6 @@ class HotStatementsIT {
           FROM (SELECT * FROM queue LIMIT 1) q JOIN seq_1_to_1000 s
       """;
 
-  private static final List<String> MORE_TOPICS =
-      List.of(
-          """
-          INSERT INTO topic
-            SELECT 0, t.domain_id, CONCAT('more-', s.seq), t.max_events, t.max_bytes,
-              t.payload_limit_bytes, t.when_full, t.retain_seconds, t.pin_seconds, t.max_groups,
-              t.latest_per_key, t.filter_headers, t.paused, t.created_at
-              FROM (SELECT * FROM topic LIMIT 1) t JOIN seq_1_to_1000 s
-          """,
-          """
-          INSERT INTO topic_counter
-            SELECT t.id, 1, 1, 1, 0, 0, 0, 0, 0, 0, t.created_at, 1, 1, NULL FROM topic t
-              WHERE t.id NOT IN (SELECT c.topic_id FROM topic_counter c)
-          """);
-
   private static final String MORE_DOMAINS =
       "INSERT INTO domain (name, created_at) SELECT CONCAT('more-', s.seq), UTC_TIMESTAMP(3)"
           + " FROM seq_1_to_1000 s";
@@ -125,9 +109,6 @@ class HotStatementsIT {
   private static RestQueue competing;
   private static RestQueue strict;
   private static RestQueue empty;
-  private static RestTopic topic;
-  private static RestTopic withLatest;
-
   private static OwnServer own;
   private static Collection<HotStatement> statements;
 
@@ -151,30 +132,29 @@ class HotStatementsIT {
     }
     MailboxFixture fixture = MailboxFixture.newDomain(own.admin(0));
     RestMailbox mailbox = fill(fixture);
+    HotTopics topics = new HotTopics(fixture);
+    HotRecords records = new HotRecords(fixture);
     try (Connection connection = own.openDatabase();
         Statement statement = connection.createStatement()) {
       statement.execute(MORE_MAILBOXES);
       fillQueues(fixture);
       statement.execute(MORE_QUEUES);
-      topic = RestTopic.in(fixture, Map.of());
-      publish(0, FILLING);
-      fillLatest(fixture);
-      for (String more : MORE_TOPICS) {
-        statement.execute(more);
-      }
+      topics.fill(statement);
+      records.fill(statement);
       statement.execute(MORE_DOMAINS);
       statement.execute(
           "ANALYZE TABLE domain, envelope, mailbox, tombstone, idempotency_record, queue, queue_counter,"
               + " queue_message, queue_body, queue_place, queue_order, queue_timer, queue_receipt,"
-              + " topic, topic_counter, topic_event, topic_body, topic_latest");
+              + " topic, topic_counter, topic_event, topic_body, topic_latest, collection, record");
     }
     // Read before the rows become old, because a timer may delete them at once.
     long from = Files.size(log);
     OLD_ROWS.forEach(own::executeBesideTheNodes);
     use(fixture, mailbox);
     useQueues();
-    useTopic();
-    useLatest();
+    topics.use();
+    records.use();
+    Awaitility.await().atMost(Duration.ofMinutes(2)).until(records::expired);
     Awaitility.await()
         .atMost(Duration.ofMinutes(2))
         .untilAsserted(() -> assertThat(missing(text(log, from))).isEmpty());
@@ -349,64 +329,6 @@ class HotStatementsIT {
     strict.settle("nack", strict.take()).expect(200);
     // While this consumer waits, the node looks for messages of other nodes.
     assertThat(RestQueue.deliveries(empty.receive(Map.of("waitSeconds", 2)))).isEmpty();
-  }
-
-  private static void publish(int first, int end) {
-    for (int from = first; from < end; from += 100) {
-      topic.publishAll(IntStream.range(from, from + 100).mapToObj(i -> "e" + i).toList());
-    }
-  }
-
-  private static void fillLatest(MailboxFixture fixture) {
-    withLatest = RestTopic.in(fixture, Map.of("latestPerKey", true));
-    for (int from = 0; from < 500; from += 100) {
-      withLatest
-          .publishBatch(
-              IntStream.range(from, from + 100)
-                  .mapToObj(i -> withLatest.item("e" + i, Map.of("key", "k" + i)))
-                  .toList())
-          .expect(200);
-    }
-    withLatest.purge(490).expect(200);
-  }
-
-  private static void useLatest() {
-    withLatest.purge(500).expect(200);
-    withLatest.latest("limit=10").expect(200);
-  }
-
-  /** Publishes and reads events, and removes old ones in both ways. */
-  private static void useTopic() {
-    topic.publish("new-1", Map.of("key", "k1", "expectedKeyPosition", 0)).expect(201);
-    topic.publish("new-1", Map.of("key", "k1")).expect(200);
-    publish(FILLING, FILLING + 100);
-    topic.read("after=200&limit=10").expect(200);
-    topic.read("after=200&type=none").expect(200);
-    topic.read("key=k1").expect(200);
-    topic.read(300).expect(200);
-    long last = topic.counter("lastPosition");
-    topic.read("waitSeconds=1&after=" + last).expect(200);
-    useGroup();
-    topic.purge(50).expect(200);
-    topic.put(Map.of("retainSeconds", 3_600)).expect(200);
-  }
-
-  private static void useGroup() {
-    RestGroup ordered = RestGroup.of(topic, Map.of("start", "END", "ordering", "STRICT_PER_KEY"));
-    ordered.publishWithKeys("a1", "a2", "b1");
-    ordered.consume(10);
-    ordered.consume(10);
-    ordered.replay(Map.of("key", "a")).expect(200);
-    ordered.consume(10);
-
-    RestGroup group = RestGroup.of(topic, Map.of("start", Map.of("after", 100), "maxAttempts", 1));
-    List<RestGroup.Delivery> leased = group.lease(10);
-    group.settle("ack", leased.get(0), leased.get(2)).expect(200);
-    group.settle("nack", leased.get(1)).expect(200);
-    group.settle("renew", leased.get(3)).expect(200);
-    group.settle("release", leased.get(4)).expect(200);
-    group.receive(Map.of("maxEvents", 2, "requestId", "r1")).expect(200);
-    group.receive(Map.of("maxEvents", 2, "requestId", "r1")).expect(200);
   }
 
   private static String text(Path log, long from) throws Exception {

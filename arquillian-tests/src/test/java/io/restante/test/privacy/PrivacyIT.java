@@ -13,6 +13,7 @@ import io.restante.test.harness.TestServer;
 import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.mailbox.TestPrincipal;
+import io.restante.test.record.RestCollection;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -99,6 +100,7 @@ class PrivacyIT {
     reads();
     damages();
     finalizes();
+    records();
     refusals();
     administration();
   }
@@ -270,6 +272,19 @@ class PrivacyIT {
         .contains(Base64.getEncoder().encodeToString(bytes(BODY_MARK)).substring(0, 20));
     kept(mine().submit(id("first"), body())).expect(200);
     kept(mine().submit(id("stays"), body())).expect(201);
+  }
+
+  private static void records() {
+    RestCollection stock =
+        RestCollection.in(fixture, Map.of("maxRecords", 2, "maxRecordBytes", 99));
+    kept(stock.as(stock.caller().withKey(key())).write("kept", BODY_MARK)).expect(201);
+    kept(stock.write("damaged", BODY_MARK)).expect(201);
+    kept(stock.read("kept")).expect(200);
+    kept(stock.ifAbsent().write("kept", BODY_MARK)).expect(409);
+    kept(stock.write("kept", BODY_MARK.repeat(9))).expect(400);
+    kept(stock.write("third", BODY_MARK)).expect(429);
+    stock.damage("damaged");
+    kept(stock.read("damaged")).expect(500);
   }
 
   private static void refusals() {

@@ -104,6 +104,10 @@ class ContradictoryRowIT {
       topic_progress_pause: pause = 'X'
       topic_progress_sound: checkpoint = -1; checkpoint = issued + 1; unfinished = -1; next_fence = 0
       topic_delivery_state: state = 3; state = 4; due_at = NULL
+      collection_bounds: max_records = 0; max_record_bytes = 0; max_record_bytes = 1048577
+      collection_bounds: max_bytes = max_record_bytes - 1; ttl_seconds = 0
+      collection_counters: record_count = -1; record_bytes = -1; next_revision = 0
+      record_counts: revision = 0; value_bytes = 0
       """;
 
   private static StoredRows rows;

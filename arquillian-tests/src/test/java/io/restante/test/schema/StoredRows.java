@@ -6,6 +6,7 @@ import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.mailbox.TestPrincipal;
 import io.restante.test.queue.RestQueue;
+import io.restante.test.record.RestCollection;
 import io.restante.test.request.Rows;
 import io.restante.test.retention.Changes;
 import io.restante.test.topic.RestTopic;
@@ -46,6 +47,7 @@ final class StoredRows {
     group.settle("nack", group.lease(1).get(0)).expect(200);
     group.receive(Map.of("requestId", "r1")).expect(200);
     topicId = Rows.count("SELECT id FROM topic WHERE domain_id = ?", domainId);
+    RestCollection.in(fixture, Map.of()).write("k", 1).expect(201);
     new Changes(fixture.admin()).preview(domain, "*", 3_600);
     // A node that was last seen an hour ago, so that the server does not compare itself with it.
     Rows.change(
@@ -95,7 +97,9 @@ final class StoredRows {
   private String condition(String table) {
     return switch (table) {
       case "domain" -> "id = " + domainId;
-      case "mailbox", "queue", "topic" -> "domain_id = " + domainId;
+      case "mailbox", "queue", "topic", "collection" -> "domain_id = " + domainId;
+      case "record" ->
+          "collection_id = (SELECT id FROM collection WHERE domain_id = %d)".formatted(domainId);
       case "principal" -> "id = " + principalId;
       case "access_token", "access_grant" -> "principal = " + principalId;
       case "audit_record", "inbox", "retention_change" -> "domain = '" + domain + "'";

@@ -12,6 +12,7 @@ class TimersIT {
   @ParameterizedTest
   @CsvSource({
     "expire envelopes, */5",
+    "delete expired records, 4/10",
     "delete old tombstones, */10",
     "delete expired answers, 5/10",
     "delete old audit records, 30",

@@ -1,4 +1,4 @@
-package io.restante.test.access;
+package io.restante.test.route;
 
 import java.util.Map;
 
@@ -12,7 +12,7 @@ public record Route(String method, String template) implements Comparable<Route>
   private static final String API = "/restante/v1";
 
   /** Returns true if the path is under {@code /restante/v1}. The other routes need no token. */
-  boolean isOfApi() {
+  public boolean isOfApi() {
     return template.startsWith(API + "/");
   }
 
@@ -22,17 +22,17 @@ public record Route(String method, String template) implements Comparable<Route>
   }
 
   /** Returns true if the route is for a mailbox. */
-  boolean isOfMailbox() {
+  public boolean isOfMailbox() {
     return template.contains("{mailbox}");
   }
 
   /** Returns the path below {@code /restante/v1}, with the parameters filled in. */
-  String path(Map<String, String> parameters) {
+  public String path(Map<String, String> parameters) {
     return fill(template.substring(API.length()), parameters);
   }
 
   /** Returns the text with each {@code {name}} replaced by the parameter. */
-  static String fill(String text, Map<String, String> parameters) {
+  public static String fill(String text, Map<String, String> parameters) {
     String filled = text;
     for (Map.Entry<String, String> parameter : parameters.entrySet()) {
       filled = filled.replace("{" + parameter.getKey() + "}", parameter.getValue());

@@ -1,0 +1,94 @@
+package io.restante.test.route;
+
+import io.restante.test.harness.Reply;
+import io.restante.test.harness.RestClient;
+import io.restante.test.mailbox.MailboxFixture;
+import io.restante.test.outbox.DeadEvent;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The requests for administrators of the instance. */
+public final class AdministrationCalls {
+  /** Every caller with a token may use the route. */
+  private static final String ANYBODY = "";
+
+  /** Only administrators of the whole instance may use the route. */
+  public static final String ADMINISTRATOR = "administrator";
+
+  private static final String PRINCIPAL = "/restante/v1/principals/{principal}";
+  private static final String CHANGES = "/restante/v1/admin/retention-changes";
+
+  static final List<Sample> SAMPLES =
+      List.of(
+          new Sample("GET", "/restante/v1/whoami", ANYBODY, null),
+          new Sample(
+              "POST", "/restante/v1/admin/prune", ADMINISTRATOR, "{\"maxAgeSeconds\":31536000}"),
+          new Sample(
+              "POST",
+              CHANGES,
+              ADMINISTRATOR,
+              "{\"domain\":\"{home}\",\"mailboxPattern\":\"none.*\",\"ttlSeconds\":3600}"),
+          new Sample("GET", CHANGES, ADMINISTRATOR, null),
+          new Sample("GET", CHANGES + "/{change}", ADMINISTRATOR, null),
+          new Sample(
+              "POST",
+              CHANGES + "/{change}/apply",
+              ADMINISTRATOR,
+              "{\"confirmationToken\":\"{confirmation}\"}"),
+          new Sample("POST", "/restante/v1/admin/check", ADMINISTRATOR, "{\"domain\":\"{home}\"}"),
+          new Sample(
+              "POST",
+              "/restante/v1/admin/check/repair",
+              ADMINISTRATOR,
+              "{\"domain\":\"{home}\",\"mailbox\":\"stays\"}"),
+          new Sample("POST", "/restante/v1/admin/restored", ADMINISTRATOR, "{\"skip\":1}"),
+          new Sample("GET", "/restante/v1/admin/audit", ADMINISTRATOR, null),
+          new Sample("GET", "/restante/v1/admin/encryption", ADMINISTRATOR, null),
+          new Sample("GET", "/restante/v1/admin/outbox", ADMINISTRATOR, null),
+          new Sample("POST", "/restante/v1/admin/outbox/{event}/retry", ADMINISTRATOR, null),
+          new Sample("GET", "/restante/v1/domains", ADMINISTRATOR, null),
+          new Sample("PUT", "/restante/v1/domains/{domain}", ADMINISTRATOR, "{}"),
+          new Sample("GET", "/restante/v1/principals", ADMINISTRATOR, null),
+          new Sample(
+              "POST",
+              "/restante/v1/principals",
+              ADMINISTRATOR,
+              "{\"name\":\"{messageId}\",\"kind\":\"DEVICE\"}"),
+          new Sample("GET", PRINCIPAL, ADMINISTRATOR, null),
+          new Sample("DELETE", PRINCIPAL, ADMINISTRATOR, null),
+          new Sample(
+              "PUT",
+              PRINCIPAL + "/subject",
+              ADMINISTRATOR,
+              "{\"subject\":\"subject.of.{principal}\"}"),
+          new Sample("DELETE", PRINCIPAL + "/subject", ADMINISTRATOR, null),
+          new Sample("GET", PRINCIPAL + "/grants", ADMINISTRATOR, null),
+          new Sample("PUT", PRINCIPAL + "/grants", ADMINISTRATOR, "{\"grants\":[]}"),
+          new Sample("GET", PRINCIPAL + "/tokens", ADMINISTRATOR, null),
+          new Sample("POST", PRINCIPAL + "/tokens", ADMINISTRATOR, "{}"),
+          new Sample("DELETE", PRINCIPAL + "/tokens/{token}", ADMINISTRATOR, null));
+
+  private AdministrationCalls() {}
+
+  /**
+   * Adds the parameters that the routes for administrators need. For this, it creates a mailbox
+   * {@code stays}, previews a retention change as the caller, and stores a dead outbox event.
+   */
+  public static Map<String, String> parameters(
+      MailboxFixture fixture, RestClient caller, Map<String, String> own) {
+    fixture.mailboxNamed("stays").put(Map.of());
+    Reply previewed =
+        caller
+            .post(
+                "/admin/retention-changes",
+                Map.of("domain", fixture.domain(), "mailboxPattern", "none.*", "ttlSeconds", 3_600))
+            .expect(201);
+    Map<String, String> parameters = new HashMap<>(own);
+    parameters.put("home", fixture.domain());
+    parameters.put("change", previewed.text("id"));
+    parameters.put("confirmation", previewed.text("confirmationToken"));
+    parameters.put("event", String.valueOf(DeadEvent.store()));
+    return parameters;
+  }
+}

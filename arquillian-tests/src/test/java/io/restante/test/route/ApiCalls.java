@@ -1,0 +1,97 @@
+package io.restante.test.route;
+
+import io.restante.test.harness.Reply;
+import io.restante.test.harness.RestClient;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * One valid request for each route. The requests have placeholders in braces, which are replaced by
+ * parameters of the test:
+ *
+ * <ul>
+ *   <li>{@code domain}, {@code mailbox}, {@code queue}, {@code topic} and {@code collection}
+ *   <li>{@code principal}, its policy {@code epoch}, and {@code token}, the id of one of its tokens
+ *   <li>{@code sender}, {@code messageId} and {@code sequence} of an envelope in the mailbox
+ *   <li>{@code message}, a message of the queue, and its {@code version}
+ *   <li>{@code job}, the id of a redrive
+ *   <li>{@code position} of an event in the topic, and {@code group}, a group of the topic
+ *   <li>{@code key} of a latest event of the topic, or of a record in the collection
+ *   <li>{@code scope} of an inbox
+ *   <li>{@code home}, a domain that has a mailbox {@code stays}
+ *   <li>{@code change} and {@code confirmation} of a retention change that the caller has previewed
+ *   <li>{@code event}, the id of an outbox event that failed too often
+ * </ul>
+ */
+public final class ApiCalls {
+
+  private static final Map<Route, Sample> SAMPLES =
+      Stream.of(
+              AdministrationCalls.SAMPLES,
+              MailboxCalls.SAMPLES,
+              QueueCalls.SAMPLES,
+              TopicCalls.SAMPLES,
+              RecordCalls.SAMPLES,
+              InboxCalls.SAMPLES)
+          .flatMap(List::stream)
+          .collect(Collectors.toMap(Sample::route, sample -> sample));
+
+  private ApiCalls() {}
+
+  /** Returns the routes that have a request. */
+  public static NavigableSet<Route> routes() {
+    return new TreeSet<>(SAMPLES.keySet());
+  }
+
+  /** Returns the capability that the route needs, or {@link AdministrationCalls#ADMINISTRATOR}. */
+  public static String capability(Route route) {
+    return SAMPLES.get(route).capability();
+  }
+
+  /** Sends the request of the route. */
+  public static Reply send(RestClient caller, Route route, Map<String, String> some) {
+    String body = SAMPLES.get(route).body();
+    Map<String, String> parameters = withDefaults(some);
+    RestClient client =
+        route.template().endsWith("/grants")
+            ? caller.with("If-Match", "\"" + parameters.getOrDefault("epoch", "1") + "\"")
+            : caller;
+    return client.send(
+        route.method(), route.path(parameters), body == null ? null : Route.fill(body, parameters));
+  }
+
+  /** Returns the parameters, with defaults for those that most tests do not need. */
+  public static Map<String, String> withDefaults(Map<String, String> some) {
+    Map<String, String> parameters =
+        new HashMap<>(
+            Map.of(
+                "sequence",
+                "1",
+                "scope",
+                "orders",
+                "queue",
+                "orders",
+                "message",
+                "mail",
+                "version",
+                "1",
+                "job",
+                "none",
+                "key",
+                "order-17",
+                "topic",
+                "orders",
+                "group",
+                "orders",
+                "position",
+                "1"));
+    parameters.put("collection", "orders");
+    parameters.putAll(some);
+    return parameters;
+  }
+}

@@ -1,0 +1,76 @@
+package io.restante.test.route;
+
+import io.restante.test.encryption.StoredBodies;
+import io.restante.test.mailbox.MailboxFixture;
+import io.restante.test.mailbox.RestMailbox;
+import java.util.List;
+
+/** The requests for mailboxes. */
+public final class MailboxCalls {
+  private static final String SUBMIT = "mailbox:submit";
+  private static final String RECEIVE = "mailbox:receive";
+  private static final String MANAGE = "mailbox:manage";
+  private static final String ADMIN = "admin";
+  private static final String MAILBOX = "/restante/v1/domains/{domain}/mailboxes/{mailbox}";
+  private static final String QUARANTINE = MAILBOX + "/quarantine";
+  private static final String WEBHOOK = MAILBOX + "/webhook";
+  private static final String TARGET = "{\"url\":\"http://127.0.0.1:9/\"}";
+  private static final String IDENTITY = "{\"sender\":\"{sender}\",\"messageId\":\"{messageId}\"";
+
+  static final List<Sample> SAMPLES =
+      List.of(
+          new Sample(
+              "POST",
+              "/restante/v1/domains/{domain}/envelopes",
+              SUBMIT,
+              "{\"items\":[{\"mailbox\":\"{mailbox}\",\"messageId\":\"batch\",\"body\":\"\"}]}"),
+          new Sample(
+              "POST",
+              "/restante/v1/domains/{domain}/commands",
+              SUBMIT,
+              "{\"envelopes\":[{\"mailbox\":\"{mailbox}\",\"messageId\":\"atomic\",\"body\":\"\"}]}"),
+          new Sample("GET", "/restante/v1/domains/{domain}/mailboxes", MANAGE, null),
+          new Sample("PUT", MAILBOX, MANAGE, "{\"maxPendingCount\":7}"),
+          new Sample("GET", MAILBOX, MANAGE, null),
+          new Sample("DELETE", MAILBOX, MANAGE, null),
+          new Sample(
+              "POST", MAILBOX + "/envelopes", SUBMIT, "{\"messageId\":\"single\",\"body\":\"\"}"),
+          new Sample("GET", MAILBOX + "/envelopes", RECEIVE, null),
+          new Sample("GET", MAILBOX + "/envelopes/count", RECEIVE, null),
+          new Sample(
+              "POST", MAILBOX + "/acknowledgements", RECEIVE, "{\"items\":[" + IDENTITY + "}]}"),
+          new Sample("POST", MAILBOX + "/discards", RECEIVE, IDENTITY + ",\"reason\":\"OTHER\"}"),
+          new Sample("POST", MAILBOX + "/drain", RECEIVE, null),
+          new Sample("PUT", WEBHOOK, RECEIVE, TARGET),
+          new Sample("GET", WEBHOOK, RECEIVE, null),
+          new Sample("DELETE", WEBHOOK, RECEIVE, null),
+          new Sample("GET", MAILBOX + "/events", RECEIVE, null),
+          new Sample("POST", MAILBOX + "/envelopes/{sequence}/quarantine", ADMIN, null),
+          new Sample("GET", QUARANTINE, ADMIN, null),
+          new Sample("POST", QUARANTINE + "/{sequence}/release", ADMIN, null),
+          new Sample("DELETE", QUARANTINE + "/{sequence}", ADMIN, null));
+
+  private MailboxCalls() {}
+
+  /**
+   * Creates a mailbox in which the route succeeds. It has an envelope {@code mail}, unless the
+   * route deletes the mailbox.
+   */
+  public static RestMailbox mailboxFor(Route route, MailboxFixture fixture) {
+    RestMailbox mailbox = fixture.mailbox();
+    if (!route.equals(new Route("DELETE", MAILBOX))) {
+      mailbox.submit("mail").expect(201);
+    }
+    if (route.template().equals(WEBHOOK) && !route.method().equals("PUT")) {
+      mailbox.caller().put(mailbox.path() + "/webhook", TARGET).expect(201);
+    }
+    if (route.template().contains("quarantine")) {
+      StoredBodies.of(mailbox).flip(1, 20);
+    }
+    if (route.template().startsWith(QUARANTINE)) {
+      mailbox.quarantine(1).expect(200);
+      StoredBodies.of(mailbox).flipQuarantined(1, 20);
+    }
+    return mailbox;
+  }
+}
