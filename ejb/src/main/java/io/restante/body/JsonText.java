@@ -5,16 +5,12 @@ import io.restante.identifier.UnicodeText;
 import jakarta.json.Json;
 import jakarta.json.JsonException;
 import jakarta.json.stream.JsonParser;
-import jakarta.json.stream.JsonParserFactory;
 import java.io.StringReader;
-import java.util.Map;
 
 /** Checks of JSON texts. */
 public final class JsonText {
   /** The most levels of arrays and objects in a payload or value. */
   public static final int MAX_DEPTH = 16;
-
-  private static final JsonParserFactory PARSERS = Json.createParserFactory(Map.of());
 
   private JsonText() {}
 
@@ -25,7 +21,7 @@ public final class JsonText {
    *     has a lone surrogate
    */
   public static void require(String field, String text) {
-    try (JsonParser parser = PARSERS.createParser(new StringReader(text))) {
+    try (JsonParser parser = Json.createParser(new StringReader(text))) {
       int depth = 0;
       while (parser.hasNext()) {
         switch (parser.next()) {

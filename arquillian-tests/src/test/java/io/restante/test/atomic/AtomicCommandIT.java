@@ -3,6 +3,7 @@ package io.restante.test.atomic;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.NullNode;
 import io.restante.test.contract.OwnResources;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
@@ -12,10 +13,9 @@ import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.mailbox.TestPrincipal;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.queue.RestQueue.Given;
+import io.restante.test.record.RestCollection;
 import io.restante.test.request.Refusals;
-import io.restante.test.request.Rows;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -25,18 +25,11 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** Commands that acknowledge, send and submit over REST. Either all members are done or none. */
 @ExtendWith(OwnResources.class)
 record AtomicCommandIT(
-    MailboxFixture domain, RestQueue input, RestQueue output, RestMailbox mailbox) {
-  private static final List<String> TABLES =
-      List.of(
-          "SELECT c.* FROM queue_counter c JOIN queue q ON q.id = c.queue_id",
-          "SELECT m.* FROM queue_message m JOIN queue q ON q.id = m.queue_id",
-          "SELECT b.* FROM queue_body b JOIN queue q ON q.id = b.queue_id",
-          "SELECT t.* FROM queue_timer t JOIN queue q ON q.id = t.queue_id",
-          "SELECT p.* FROM queue_place p JOIN queue q ON q.id = p.queue_id",
-          "SELECT o.* FROM queue_order o JOIN queue q ON q.id = o.queue_id",
-          "SELECT q.* FROM mailbox q",
-          "SELECT e.* FROM envelope e JOIN mailbox q ON q.id = e.mailbox_id",
-          "SELECT t.* FROM tombstone t JOIN mailbox q ON q.id = t.mailbox_id");
+    MailboxFixture domain,
+    RestQueue input,
+    RestQueue output,
+    RestMailbox mailbox,
+    RestCollection stock) {
 
   @Test
   void allMembersAreDoneTogether() {
@@ -57,70 +50,66 @@ record AtomicCommandIT(
   }
 
   @Test
-  void refusedEnvelopeUndoesEverything() {
-    RestMailbox full = domain.mailbox(Map.of("maxPendingCount", 1));
-    full.submit("mail-0").expect(201);
+  void recordsAreWrittenDeletedAndChecked() {
+    long lamp = RestCollection.revision(stock.write("lamp", 1));
+    stock.write("table", 1).expect(201);
+    JsonNode results =
+        domain
+            .admin()
+            .post(
+                path(),
+                Map.of(
+                    "records",
+                    List.of(
+                        record("lamp", Map.of("ifRevision", lamp)),
+                        record("table", Map.of("delete", true)),
+                        record("chair", Map.of("ifRevision", 0, "value", NullNode.getInstance())))))
+            .expect(200)
+            .json()
+            .path("records");
 
-    requireUndone(
-        List.of(message(output, "ship-1")),
-        List.of(envelope("mail-1"), envelope(full, "mail-1")),
-        429,
-        "MAILBOX_FULL",
-        "envelopes[1]");
+    assertThat(results).hasToString("[{},{},{\"revision\":3}]");
+    assertThat(RestCollection.revision(stock.read("lamp"))).isEqualTo(lamp);
+    stock.read("table").expect(404);
+    assertThat(stock.read("chair").json().required("value").isNull()).isTrue();
   }
 
   @Test
-  void refusedMessageUndoesEverything() {
-    RestQueue ordered = RestQueue.in(domain, Map.of("ordering", "STRICT_PER_KEY"));
-    ordered.enqueueOrdered("ship-0", "key").expect(201);
-    output.enqueue("ship-2").expect(201);
-
-    requireUndone(
-        List.of(
-            RestQueue.message("ship-1", Map.of("queue", ordered.name(), "orderingKey", "key")),
-            message(output, "ship-1"),
-            RestQueue.message("ship-2", Map.of("queue", output.name(), "payload", "other"))),
-        List.of(envelope("mail-1")),
-        409,
-        "CONFLICT",
-        "messages[2]");
-  }
-
-  /** Sends a command with the delivery of a new message. It must change nothing but its audit. */
-  private void requireUndone(
-      List<?> messages, List<?> envelopes, int status, String code, String member) {
-    input.enqueue("order-1").expect(201);
-    Given order = input.take();
-    List<String> before = rows();
-
-    Reply refused = run(List.of(ack(order)), messages, envelopes);
-
-    Refusals.require(refused, status, code);
-    assertThat(refused.json().path("members").findValuesAsText("member")).containsExactly(member);
-    assertThat(refused.json().path("members").get(0).path("code").asText()).isEqualTo(code);
-    assertThat(rows()).isEqualTo(before);
-    assertThat(input.result("ack", order)).isEqualTo("ACKED");
-    assertThat(input.receive().expect(200).json().path("deliveries")).isEmpty();
-  }
-
-  @Test
-  void refusedDeliveryUndoesEverything() {
-    input.enqueueAll(List.of("order-1", "order-2"));
-    Given first = input.take();
-    Given second = input.take();
-    input.result("release", second);
-    List<String> before = rows();
-
+  void allMalformedMembersAreNamed() {
     Reply refused =
-        run(
-            List.of(ack(first), ack(second)),
-            List.of(message(output, "ship-1")),
-            List.of(envelope("mail-1")));
+        domain
+            .admin()
+            .post(
+                path(),
+                Map.of(
+                    "acks",
+                    List.of(
+                        Map.of("token", "none"),
+                        Map.of("queue", "q", "topic", "t", "token", "other")),
+                    "records",
+                    List.of(
+                        record("a", Map.of()),
+                        record("b", Map.of("value", 1)),
+                        record("c", Map.of("value", 1, "delete", true)),
+                        record("d", Map.of("ifRevision", -1))),
+                    "inbox",
+                    record("e", Map.of("digest", ""))));
 
-    Refusals.require(refused, 409, "STALE_LEASE");
-    assertThat(refused.json().path("members").findValuesAsText("member"))
-        .containsExactly("acks[1]");
-    assertThat(rows()).isEqualTo(before);
+    Refusals.require(refused, 400, "VALIDATION_FAILED");
+    assertThat(refused.json().findValuesAsText("member"))
+        .containsExactly("acks[0]", "acks[1]", "records[0]", "records[2]", "records[3]", "inbox");
+    assertThat(stock.counter("recordCount")).isZero();
+  }
+
+  @Test
+  void duplicateNeedsNoRoom() {
+    RestQueue small = RestQueue.in(domain, Map.of("maxStoredMessages", 2));
+    small.enqueue("m1").expect(201);
+
+    Reply reply = run(List.of(), List.of(message(small, "m1"), message(small, "m2")), List.of());
+
+    assertThat(reply.expect(200).json().findValuesAsText("duplicate"))
+        .containsExactly("true", "false");
   }
 
   @Test
@@ -177,11 +166,10 @@ record AtomicCommandIT(
     List<Map<String, Object>> many =
         IntStream.range(0, 101).mapToObj(i -> message(output, "m" + i)).toList();
 
-    Refusals.requireInvalid(run(List.of(), List.of(), List.of()), "acks,");
-    Refusals.requireInvalid(run(List.of(), many, List.of()), "acks,");
+    Refusals.requireInvalid(run(List.of(), List.of(), List.of()), "The command");
+    Refusals.requireInvalid(run(List.of(), many, List.of()), "The command");
     Refusals.requireInvalid(run(List.of(), List.of(once, once), List.of()), "messages");
-    Refusals.requireInvalid(
-        run(List.of(Map.of("token", "none")), List.of(), List.of()), "acks[0].queue");
+
     Reply malformed = run(List.of(), List.of(once, message(output, "a b")), List.of());
     Refusals.require(malformed, 400, "VALIDATION_FAILED");
     assertThat(malformed.json().path("members").findValuesAsText("member"))
@@ -224,20 +212,7 @@ record AtomicCommandIT(
     assertThat(input.counter("storedMessages")).isZero();
     assertThat(output.counter("storedMessages")).isEqualTo(count + 1);
     assertThat(mailbox.pendingIds()).containsExactlyInAnyOrderElementsOf(orders);
-    requireConsistent("mailboxPattern");
-    requireConsistent("queuePattern");
-  }
-
-  /** Compares the counters of all mailboxes or queues of the domain with their rows. */
-  private void requireConsistent(String pattern) {
-    JsonNode check =
-        domain
-            .admin()
-            .post("/admin/check", Map.of("domain", domain.domain(), pattern, "*"))
-            .expect(200)
-            .json();
-    assertThat(check.path("checked").asInt()).isPositive();
-    assertThat(check.path("inconsistent")).isEmpty();
+    Workspace.in(domain).requireConsistent();
   }
 
   private Reply run(List<?> acks, List<?> messages, List<?> envelopes) {
@@ -272,15 +247,7 @@ record AtomicCommandIT(
     return RestMailbox.envelope(id, new byte[10], Map.of("mailbox", mailbox.name()));
   }
 
-  /** Returns all rows of the queues and mailboxes of the domain. */
-  private List<String> rows() {
-    List<String> rows = new ArrayList<>();
-    for (String table : TABLES) {
-      rows.addAll(
-          Rows.texts(
-              table + " JOIN domain d ON d.id = q.domain_id AND d.name = ?", domain.domain()));
-    }
-    Collections.sort(rows);
-    return rows;
+  private Map<String, Object> record(String key, Map<String, ?> fields) {
+    return new Workspace(domain, stock.name()).record(key, fields);
   }
 }

@@ -86,7 +86,7 @@ class AtomicModelIT {
 
     /** Returns the kinds of outcomes that occurred. */
     private Set<String> play() {
-      work.putCollection(Map.of("maxRecords", ModelWorkspace.MAX_RECORDS)).expect(200);
+      work.collection().put(Map.of("maxRecords", ModelWorkspace.MAX_RECORDS)).expect(200);
       work.queue().put(Map.of("maxLeaseSeconds", 3_600)).expect(200);
       makeRoom();
       send(commands().command(null), null);

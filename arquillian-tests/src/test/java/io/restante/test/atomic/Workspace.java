@@ -8,6 +8,7 @@ import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.queue.RestQueue.Given;
+import io.restante.test.record.RestCollection;
 import io.restante.test.topic.RestTopic;
 import java.util.HashMap;
 import java.util.List;
@@ -20,7 +21,7 @@ record Workspace(MailboxFixture domain, String name) {
   static Workspace in(MailboxFixture domain) {
     Workspace created = new Workspace(domain, MailboxFixture.unique("work"));
     created.mailbox().put(Map.of()).expect(201);
-    created.putCollection(Map.of()).expect(201);
+    created.collection().put(Map.of()).expect(201);
     created.topic().put(Map.of()).expect(201);
     created.queue().put(Map.of()).expect(201);
     return created;
@@ -38,16 +39,16 @@ record Workspace(MailboxFixture domain, String name) {
     return RestQueue.named(domain, name);
   }
 
-  Reply putCollection(Map<String, ?> settings) {
-    return domain.admin().put(collectionPath(), settings);
+  RestCollection collection() {
+    return RestCollection.named(domain, name);
   }
 
   Reply read(String key) {
-    return domain.admin().get(collectionPath() + "/records/" + key);
+    return collection().read(key);
   }
 
-  private String collectionPath() {
-    return "/domains/" + domain.domain() + "/collections/" + name;
+  Reply run(Map<String, ?> command) {
+    return domain.admin().post(commandsPath(), command);
   }
 
   String commandsPath() {
