@@ -69,6 +69,7 @@
     <!-- Tests and checks. -->
     <version.junit>5.13.4</version.junit>
     <version.jqwik>1.9.3</version.jqwik>
+    <version.cron-utils>9.2.1</version.cron-utils>
     <version.assertj>3.27.6</version.assertj>
     <version.awaitility>4.3.0</version.awaitility>
     <version.cloudevents>4.0.1</version.cloudevents>
@@ -375,6 +376,12 @@
         <groupId>org.jboss.byteman</groupId>
         <artifactId>byteman-submit</artifactId>
         <version>${version.byteman}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.cronutils</groupId>
+        <artifactId>cron-utils</artifactId>
+        <version>${version.cron-utils}</version>
+        <scope>test</scope>
       </dependency>
       <dependency>
         <groupId>net.jqwik</groupId>

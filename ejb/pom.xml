@@ -104,6 +104,12 @@
       <artifactId>junit-jupiter</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- The independent reference for the meaning of cron expressions. -->
+    <dependency>
+      <groupId>com.cronutils</groupId>
+      <artifactId>cron-utils</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- Runs property tests with random sequences of operations. If a sequence fails, it looks for a shorter one. -->
     <dependency>
       <groupId>net.jqwik</groupId>

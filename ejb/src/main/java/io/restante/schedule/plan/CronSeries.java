@@ -5,7 +5,9 @@ import java.util.BitSet;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
 
-/** The local times that match a cron expression. All searches go day by day, not minute by minute. */
+/**
+ * The local times that match a cron expression. All searches go day by day, not minute by minute.
+ */
 final class CronSeries implements Series {
   private static final int DAY = 86_400;
   private static final int MINUTE = 60;
@@ -16,12 +18,16 @@ final class CronSeries implements Series {
 
   /** Creates a series. At least one day must match, or a search does not end. */
   CronSeries(BitSet minutes, BitSet hours, Predicate<LocalDate> days) {
-    hours.stream().flatMap(hour -> minutes.stream().map(minute -> hour * 60 + minute)).forEach(minutesOfDay::set);
+    hours.stream()
+        .flatMap(hour -> minutes.stream().map(minute -> hour * 60 + minute))
+        .forEach(minutesOfDay::set);
     this.days = days;
     this.hasAllHours = hours.cardinality() == 24;
   }
 
-  boolean hasAllHours() { return hasAllHours; }
+  boolean hasAllHours() {
+    return hasAllHours;
+  }
 
   @Override
   public long ceiling(long time) {
@@ -48,16 +54,24 @@ final class CronSeries implements Series {
   @Override
   public long count(long first, long last) {
     long wholeDays = LongStream.range(dayOf(first - 1), dayOf(last)).filter(this::matches).count();
-    return wholeDays * minutesOfDay.cardinality() - countSinceMidnight(first - 1) + countSinceMidnight(last);
+    return wholeDays * minutesOfDay.cardinality()
+        - countSinceMidnight(first - 1)
+        + countSinceMidnight(last);
   }
 
   private int countSinceMidnight(long time) {
     return matches(dayOf(time)) ? minutesOfDay.get(0, minuteOf(time) + 1).cardinality() : 0;
   }
 
-  private boolean matches(long day) { return days.test(LocalDate.ofEpochDay(day)); }
+  private boolean matches(long day) {
+    return days.test(LocalDate.ofEpochDay(day));
+  }
 
-  private static long dayOf(long time) { return Math.floorDiv(time, DAY); }
+  private static long dayOf(long time) {
+    return Math.floorDiv(time, DAY);
+  }
 
-  private static int minuteOf(long time) { return Math.floorMod(time, DAY) / MINUTE; }
+  private static int minuteOf(long time) {
+    return Math.floorMod(time, DAY) / MINUTE;
+  }
 }

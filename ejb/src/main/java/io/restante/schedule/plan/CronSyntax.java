@@ -15,7 +15,8 @@ import java.util.regex.Pattern;
  * Parses cron expressions.
  *
  * <p>The library cron-utils accepts forms that Restante refuses, so it would need this check of the
- * syntax too. The check already yields the values of each field. So only the tests use the library, as their reference.
+ * syntax too. The check already yields the values of each field. So only the tests use the library,
+ * as their reference.
  */
 final class CronSyntax {
   private static final Pattern WORKING_DAY = Pattern.compile("(0?[1-9]|1\\d|2[0-7])W");
@@ -29,16 +30,20 @@ final class CronSyntax {
   static CronSeries parse(String expression) {
     String[] fields = expression.strip().toUpperCase(Locale.ROOT).split(" +", -1);
     if (fields.length != 5) {
-      throw new ValidationFailedException("cron", "must have five fields: minute, hour, day of month, month and day of week");
+      throw new ValidationFailedException(
+          "cron", "must have five fields: minute, hour, day of month, month and day of week");
     }
     BitSet minutes = CronField.MINUTE.parseList(fields[0]);
     BitSet hours = CronField.HOUR.parseList(fields[1]);
     if (!fields[2].equals("*") && !fields[4].equals("*")) {
-      throw new ValidationFailedException("cron", "must have * as its day of month or as its day of week");
+      throw new ValidationFailedException(
+          "cron", "must have * as its day of month or as its day of week");
     }
-    Predicate<LocalDate> days = months(fields[3]).and(daysOfMonth(fields[2])).and(daysOfWeek(fields[4]));
+    Predicate<LocalDate> days =
+        months(fields[3]).and(daysOfMonth(fields[2])).and(daysOfWeek(fields[4]));
     if (CYCLE.datesUntil(CYCLE.plusYears(28)).noneMatch(days)) {
-      throw new ValidationFailedException("cron", "must have a day that exists in one of its months");
+      throw new ValidationFailedException(
+          "cron", "must have a day that exists in one of its months");
     }
     return new CronSeries(minutes, hours, days);
   }
@@ -49,8 +54,12 @@ final class CronSyntax {
   }
 
   private static Predicate<LocalDate> daysOfMonth(String field) {
-    if (field.equals("L")) { return date -> date.getDayOfMonth() == date.lengthOfMonth(); }
-    if (field.equals("LW")) { return date -> isWorkingDayNearestTo(date.lengthOfMonth(), date); }
+    if (field.equals("L")) {
+      return date -> date.getDayOfMonth() == date.lengthOfMonth();
+    }
+    if (field.equals("LW")) {
+      return date -> isWorkingDayNearestTo(date.lengthOfMonth(), date);
+    }
     Matcher workingDay = WORKING_DAY.matcher(field);
     if (workingDay.matches()) {
       int day = Integer.parseInt(workingDay.group(1));
@@ -61,11 +70,12 @@ final class CronSyntax {
   }
 
   private static boolean isWorkingDayNearestTo(int day, LocalDate date) {
-    int nearest = switch (date.withDayOfMonth(day).getDayOfWeek()) {
-      case SATURDAY -> day == 1 ? day + 2 : day - 1;
-      case SUNDAY -> day == date.lengthOfMonth() ? day - 2 : day + 1;
-      default -> day;
-    };
+    int nearest =
+        switch (date.withDayOfMonth(day).getDayOfWeek()) {
+          case SATURDAY -> day == 1 ? day + 2 : day - 1;
+          case SUNDAY -> day == date.lengthOfMonth() ? day - 2 : day + 1;
+          default -> day;
+        };
     return date.getDayOfMonth() == nearest;
   }
 
@@ -77,7 +87,9 @@ final class CronSyntax {
       return date -> date.equals(date.with(dayOfWeekInMonth(ordinal, day)));
     }
     BitSet days = CronField.DAY_OF_WEEK.parseList(field);
-    if (days.get(0)) { days.set(DayOfWeek.SUNDAY.getValue()); }
+    if (days.get(0)) {
+      days.set(DayOfWeek.SUNDAY.getValue());
+    }
     return date -> days.get(date.getDayOfWeek().getValue());
   }
 }

@@ -20,7 +20,9 @@ record EveryMatchingInstant(Series local, ZoneRules zone) implements Series {
   public long floor(long time) {
     long found = local.floor(time + offset(time)) - offset(time);
     ZoneOffsetTransition change = zone.previousTransition(Instant.ofEpochSecond(time + 1));
-    return change == null || found >= change.toEpochSecond() ? found : floor(change.toEpochSecond() - 1);
+    return change == null || found >= change.toEpochSecond()
+        ? found
+        : floor(change.toEpochSecond() - 1);
   }
 
   @Override
@@ -33,7 +35,9 @@ record EveryMatchingInstant(Series local, ZoneRules zone) implements Series {
     return count;
   }
 
-  private int offset(long time) { return zone.getOffset(Instant.ofEpochSecond(time)).getTotalSeconds(); }
+  private int offset(long time) {
+    return zone.getOffset(Instant.ofEpochSecond(time)).getTotalSeconds();
+  }
 
   private long nextChange(long time) {
     ZoneOffsetTransition change = zone.nextTransition(Instant.ofEpochSecond(time));

@@ -8,15 +8,19 @@ import java.time.zone.ZoneOffsetTransition;
 import java.time.zone.ZoneRules;
 
 /**
- * Converts each local time to one instant. A time that a clock change skips occurs at the end of the
- * gap. If a time exists twice, only the first one counts.
+ * Converts each local time to one instant. A time that a clock change skips occurs at the end of
+ * the gap. If a time exists twice, only the first one counts.
  */
 record OncePerLocalTime(Series local, ZoneRules zone) implements Series {
   @Override
-  public long ceiling(long time) { return instantOf(local.ceiling(latestLocalTime(time - 1) + 1)); }
+  public long ceiling(long time) {
+    return instantOf(local.ceiling(latestLocalTime(time - 1) + 1));
+  }
 
   @Override
-  public long floor(long time) { return instantOf(local.floor(latestLocalTime(time))); }
+  public long floor(long time) {
+    return instantOf(local.floor(latestLocalTime(time)));
+  }
 
   @Override
   public long count(long first, long last) {
@@ -42,16 +46,21 @@ record OncePerLocalTime(Series local, ZoneRules zone) implements Series {
 
   /** Returns the latest local time that the clock has shown up to this instant. */
   private long latestLocalTime(long time) {
-    LocalDateTime shown = LocalDateTime.ofEpochSecond(time, 0, zone.getOffset(Instant.ofEpochSecond(time)));
+    LocalDateTime shown =
+        LocalDateTime.ofEpochSecond(time, 0, zone.getOffset(Instant.ofEpochSecond(time)));
     ZoneOffsetTransition overlap = zone.getTransition(shown);
     boolean isRepeated = overlap != null && time >= overlap.toEpochSecond();
-    return isRepeated ? overlap.getDateTimeBefore().toEpochSecond(UTC) - 1 : shown.toEpochSecond(UTC);
+    return isRepeated
+        ? overlap.getDateTimeBefore().toEpochSecond(UTC) - 1
+        : shown.toEpochSecond(UTC);
   }
 
   private long instantOf(long localTime) {
     LocalDateTime time = LocalDateTime.ofEpochSecond(localTime, 0, UTC);
     ZoneOffsetTransition change = zone.getTransition(time);
     // In an overlap, getOffset returns the offset before the change.
-    return change != null && change.isGap() ? change.toEpochSecond() : time.toEpochSecond(zone.getOffset(time));
+    return change != null && change.isGap()
+        ? change.toEpochSecond()
+        : time.toEpochSecond(zone.getOffset(time));
   }
 }

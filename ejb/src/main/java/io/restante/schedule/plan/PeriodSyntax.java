@@ -13,21 +13,37 @@ import java.util.regex.Pattern;
 
 /** Parses ISO 8601 periods: elapsed time, or one unit of the calendar. */
 final class PeriodSyntax {
-  private static final Pattern ELAPSED = Pattern.compile("PT(?=\\d)(\\d{1,9}H)?(\\d{1,9}M)?(\\d{1,9}S)?");
+  private static final Pattern ELAPSED =
+      Pattern.compile("PT(?=\\d)(\\d{1,9}H)?(\\d{1,9}M)?(\\d{1,9}S)?");
   private static final Pattern CALENDAR = Pattern.compile("P0*([1-9]\\d{0,3})([DWMY])");
   private static final Duration MAX_ELAPSED = Duration.ofDays(366);
-  private static final Map<String, ChronoUnit> UNITS = Map.of("D", ChronoUnit.DAYS, "W", ChronoUnit.WEEKS, "M", ChronoUnit.MONTHS, "Y", ChronoUnit.YEARS);
+  private static final Map<String, ChronoUnit> UNITS =
+      Map.of(
+          "D",
+          ChronoUnit.DAYS,
+          "W",
+          ChronoUnit.WEEKS,
+          "M",
+          ChronoUnit.MONTHS,
+          "Y",
+          ChronoUnit.YEARS);
 
   private PeriodSyntax() {}
 
   static Series parse(String expression, Instant from, ZoneId zone) {
     Matcher calendar = CALENDAR.matcher(expression);
     if (calendar.matches()) {
-      Series local = new PeriodicSeries(LocalDateTime.ofInstant(from, zone), Long.parseLong(calendar.group(1)), UNITS.get(calendar.group(2)));
+      Series local =
+          new PeriodicSeries(
+              LocalDateTime.ofInstant(from, zone),
+              Long.parseLong(calendar.group(1)),
+              UNITS.get(calendar.group(2)));
       return new StartingAt(from.getEpochSecond(), new OncePerLocalTime(local, zone.getRules()));
     }
     if (!ELAPSED.matcher(expression).matches()) {
-      throw new ValidationFailedException("every", "must be a time in whole seconds, such as PT1H30M, or 1 to 9999 days, weeks, months or years, such as P1M");
+      throw new ValidationFailedException(
+          "every",
+          "must be a time in whole seconds, such as PT1H30M, or 1 to 9999 days, weeks, months or years, such as P1M");
     }
     Duration period = Duration.parse(expression);
     if (period.isZero() || period.compareTo(MAX_ELAPSED) > 0) {
@@ -37,24 +53,33 @@ final class PeriodSyntax {
   }
 
   static Series elapsed(Instant from, Duration period) {
-    return new PeriodicSeries(LocalDateTime.ofInstant(from, ZoneOffset.UTC), period.toSeconds(), ChronoUnit.SECONDS);
+    return new PeriodicSeries(
+        LocalDateTime.ofInstant(from, ZoneOffset.UTC), period.toSeconds(), ChronoUnit.SECONDS);
   }
 
   /**
-   * Makes the start an occurrence, also if it is the second of two equal local times. No argument is
-   * before the start.
+   * Makes the start an occurrence, also if it is the second of two equal local times. No argument
+   * is before the start.
    */
   private record StartingAt(long start, Series later) implements Series {
     @Override
-    public long ceiling(long time) { return time == start ? start : later.ceiling(time); }
+    public long ceiling(long time) {
+      return time == start ? start : later.ceiling(time);
+    }
 
     @Override
-    public long floor(long time) { return Math.max(start, later.floor(time)); }
+    public long floor(long time) {
+      return Math.max(start, later.floor(time));
+    }
 
     @Override
-    public long count(long first, long last) { return first == start ? 1 + later.count(start + 1, last) : later.count(first, last); }
+    public long count(long first, long last) {
+      return first == start ? 1 + later.count(start + 1, last) : later.count(first, last);
+    }
 
     @Override
-    public boolean isMoved(long time) { return later.isMoved(time); }
+    public boolean isMoved(long time) {
+      return later.isMoved(time);
+    }
   }
 }

@@ -11,9 +11,13 @@ interface Series {
   /** Returns the last time that is not after this one. */
   long floor(long time);
 
-  /** Counts the times between the bounds. The range is empty if {@code last} is {@code first - 1}. */
+  /**
+   * Counts the times between the bounds. The range is empty if {@code last} is {@code first - 1}.
+   */
   long count(long first, long last);
 
   /** Returns true if this time is in the series only because a clock change has moved it. */
-  default boolean isMoved(long time) { return false; }
+  default boolean isMoved(long time) {
+    return false;
+  }
 }

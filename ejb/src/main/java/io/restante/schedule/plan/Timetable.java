@@ -23,14 +23,22 @@ import java.util.stream.Collectors;
 public final class Timetable {
   private static final Pattern EXPRESSION = Pattern.compile("[ -~]{1,256}");
   private static final Instant LAST = Instant.parse("9999-12-31T23:59:59Z");
-  private static final Set<String> ZONES = ZoneId.getAvailableZoneIds().stream().filter(Timetable::isZoneName).collect(Collectors.toUnmodifiableSet());
-  private static final LoadingCache<String, CronSeries> CRONS = Caffeine.newBuilder().maximumSize(10_000).executor(Runnable::run).build(CronSyntax::parse);
+  private static final Set<String> ZONES =
+      ZoneId.getAvailableZoneIds().stream()
+          .filter(Timetable::isZoneName)
+          .collect(Collectors.toUnmodifiableSet());
+  private static final LoadingCache<String, CronSeries> CRONS =
+      Caffeine.newBuilder().maximumSize(10_000).executor(Runnable::run).build(CronSyntax::parse);
 
   private final Series series;
   private final long from;
   private final long until;
 
-  private Timetable(Series series, long from, long until) { this.series = series; this.from = from; this.until = until; }
+  private Timetable(Series series, long from, long until) {
+    this.series = series;
+    this.from = from;
+    this.until = until;
+  }
 
   /**
    * Returns the timetable of a plan. Only {@code until} may be null in the plan.
@@ -40,10 +48,13 @@ public final class Timetable {
   public static Timetable of(SchedulePlan plan) {
     String expression = plan.expression();
     if (!EXPRESSION.matcher(expression).matches()) {
-      throw new ValidationFailedException(plan.type().name().toLowerCase(Locale.ROOT), "must be 1 to 256 printable ASCII characters");
+      throw new ValidationFailedException(
+          plan.type().name().toLowerCase(Locale.ROOT),
+          "must be 1 to 256 printable ASCII characters");
     }
     if (!ZONES.contains(plan.timeZone())) {
-      throw new ValidationFailedException("timeZone", "must be UTC or a name of the IANA database, such as Europe/Berlin");
+      throw new ValidationFailedException(
+          "timeZone", "must be UTC or a name of the IANA database, such as Europe/Berlin");
     }
     ZoneId zone = ZoneId.of(plan.timeZone());
     long from = plan.from().getEpochSecond();
@@ -59,8 +70,13 @@ public final class Timetable {
     };
   }
 
-  /** Returns the version of the JDK's time zone data, such as {@code 2025b}. Newer versions sort later. */
-  public static String zoneData() { return ZoneRulesProvider.getVersions("UTC").lastKey(); }
+  /**
+   * Returns the version of the JDK's time zone data, such as {@code 2025b}. Newer versions sort
+   * later.
+   */
+  public static String zoneData() {
+    return ZoneRulesProvider.getVersions("UTC").lastKey();
+  }
 
   /** Returns the first occurrence that is later than this time. */
   public Optional<Instant> after(Instant time) {
@@ -80,23 +96,36 @@ public final class Timetable {
     return latest < earliest ? 0 : series.count(earliest, latest);
   }
 
-  /** Returns true if a clock change has moved the occurrence to a local time that is not in the plan. */
-  public boolean isMoved(Instant occurrence) { return series.isMoved(occurrence.getEpochSecond()); }
-
-  private Optional<Instant> ifInBounds(long time) {
-    return from <= time && time <= until ? Optional.of(Instant.ofEpochSecond(time)) : Optional.empty();
+  /**
+   * Returns true if a clock change has moved the occurrence to a local time that is not in the
+   * plan.
+   */
+  public boolean isMoved(Instant occurrence) {
+    return series.isMoved(occurrence.getEpochSecond());
   }
 
-  private static long roundUp(Instant time) { return time.minusNanos(1).getEpochSecond() + 1; }
+  private Optional<Instant> ifInBounds(long time) {
+    return from <= time && time <= until
+        ? Optional.of(Instant.ofEpochSecond(time))
+        : Optional.empty();
+  }
+
+  private static long roundUp(Instant time) {
+    return time.minusNanos(1).getEpochSecond() + 1;
+  }
 
   private static Series inZone(CronSeries cron, ZoneId zone) {
-    return cron.hasAllHours() ? new EveryMatchingInstant(cron, zone.getRules()) : new OncePerLocalTime(cron, zone.getRules());
+    return cron.hasAllHours()
+        ? new EveryMatchingInstant(cron, zone.getRules())
+        : new OncePerLocalTime(cron, zone.getRules());
   }
 
   private static Instant parseInstant(String text) {
     try {
       Instant at = Instant.parse(text);
-      if (at.getNano() != 0) { throw new ValidationFailedException("at", "must be in whole seconds"); }
+      if (!at.equals(Instant.ofEpochSecond(at.getEpochSecond()))) {
+        throw new ValidationFailedException("at", "must be in whole seconds");
+      }
       return Times.require("at", at);
     } catch (DateTimeParseException e) {
       throw new ValidationFailedException("at", "must be an instant, such as 2027-03-28T01:00:00Z");
