@@ -47,6 +47,10 @@ public enum Capability {
   RECORD_WRITE("record:write"),
   /** Creates, changes, shows and deletes collections. */
   RECORD_MANAGE("record:manage"),
+  /** Creates, changes, shows, pauses, runs and deletes schedules. */
+  SCHEDULE_MANAGE("schedule:manage"),
+  /** Begins, changes, shows and ends sagas. */
+  SAGA_MANAGE("saga:manage"),
   /** Lists the dead letters of a queue or a consumer group. */
   DEADLETTER_READ("deadletter:read"),
   /** Parks and redrives the dead letters of a queue or a consumer group. */

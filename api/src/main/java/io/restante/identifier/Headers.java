@@ -8,7 +8,9 @@ import java.util.Map;
  * values of at most 1,024 characters.
  */
 public final class Headers {
-  private static final int MOST = 32;
+  /** The greatest number of headers. */
+  public static final int MOST = 32;
+
   private static final int LONGEST_VALUE = 1_024;
 
   private Headers() {}

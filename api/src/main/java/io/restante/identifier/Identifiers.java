@@ -11,7 +11,7 @@ public final class Identifiers {
   /** The greatest length of an identifier, in characters. */
   public static final int MAX_LENGTH = 128;
 
-  private static final String RULE = "must be 1 to 128 characters of A-Z a-z 0-9 and . _ - : @ + ~";
+  private static final String RULE = "must be 1 to %d characters of A-Z a-z 0-9 and . _ - : @ + ~";
 
   private Identifiers() {}
 
@@ -22,10 +22,20 @@ public final class Identifiers {
    * @throws ValidationFailedException if the identifier is null or not valid
    */
   public static String require(String field, String identifier) {
-    if (!isValid(identifier)) {
-      throw new ValidationFailedException(field, RULE);
-    }
+    require(field, identifier, MAX_LENGTH);
     return identifier;
+  }
+
+  /**
+   * Requires a valid identifier of at most {@code longest} characters.
+   *
+   * @param field the name of the field, for the error
+   * @throws ValidationFailedException if the identifier is null, too long or not valid
+   */
+  public static void require(String field, String identifier, int longest) {
+    if (!isValid(identifier) || identifier.length() > longest) {
+      throw new ValidationFailedException(field, RULE.formatted(longest));
+    }
   }
 
   /** Returns true if the text is a valid identifier, and false for null. */

@@ -27,4 +27,9 @@ public final class Times {
     }
     return cut;
   }
+
+  /** Returns the time, or the last one that can be stored if it is later. */
+  public static Instant atMostLast(Instant time) {
+    return time.isAfter(LAST) ? LAST : time;
+  }
 }

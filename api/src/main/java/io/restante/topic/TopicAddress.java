@@ -17,10 +17,7 @@ public record TopicAddress(String domain, String topic) {
    */
   public TopicAddress {
     Identifiers.require("domain", domain);
-    if (!Identifiers.isValid(topic) || topic.length() > LONGEST_NAME) {
-      throw new ValidationFailedException(
-          "topic", "must be 1 to " + LONGEST_NAME + " characters of A-Z a-z 0-9 and . _ - : @ + ~");
-    }
+    Identifiers.require("topic", topic, LONGEST_NAME);
   }
 
   /** Returns the name of the topic in grants, such as {@code topics/orders}. */

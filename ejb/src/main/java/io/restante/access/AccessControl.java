@@ -9,6 +9,7 @@ import io.restante.database.FailureLog;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
+import io.restante.job.RetrySignals;
 import io.restante.jwt.JwtVerifier;
 import io.restante.ratelimit.RateLimit;
 import io.restante.ratelimit.RateLimits;
@@ -58,6 +59,7 @@ public class AccessControl {
   @Inject private AuditTrail audit;
   @Inject private RateLimits limits;
   @Inject private JwtVerifier jwts;
+  @Inject private RetrySignals retries;
   @Inject private Clock clock;
 
   private final Cache<TokenHash, LookedUp> tokens =
@@ -288,5 +290,6 @@ public class AccessControl {
   void forget(String principalId) {
     grants.invalidate(principalId);
     changes.incrementAndGet();
+    retries.signal(ErrorCode.FORBIDDEN);
   }
 }

@@ -15,6 +15,7 @@ import io.restante.record.InboxEntry;
 import io.restante.resource.Change;
 import io.restante.resource.ResourceId;
 import io.restante.resource.ResourceKind;
+import io.restante.saga.SagaStatus;
 import io.restante.topic.PublishReceipt;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -35,6 +36,7 @@ import java.util.stream.Stream;
 record AtomicCommand(
     MemberList<MessageState> acks,
     MemberList<Change<Long>> records,
+    MemberList<SagaStatus> sagas,
     MemberList<PublishReceipt> events,
     MemberList<EnqueueReceipt> messages,
     MemberList<SubmitReceipt> envelopes,
@@ -61,9 +63,7 @@ record AtomicCommand(
   public RequestSize size() {
     return parts()
         .map(Command::size)
-        .reduce(
-            inbox.isPresent() ? ONE : new RequestSize(0, 0),
-            (a, b) -> new RequestSize(a.units() + b.units(), a.bytes() + b.bytes()));
+        .reduce(inbox.isPresent() ? ONE : RequestSize.NONE, RequestSize::plus);
   }
 
   @Override
@@ -129,6 +129,7 @@ record AtomicCommand(
         new AtomicResult.Committed(
             acks.execute(work, refusals),
             records.execute(work, refusals),
+            sagas.execute(work, refusals),
             events.execute(work, refusals),
             messages.execute(work, refusals),
             envelopes.execute(work, refusals),
@@ -146,7 +147,7 @@ record AtomicCommand(
   }
 
   Stream<MemberList<?>> lists() {
-    return Stream.of(acks, records, events, messages, envelopes);
+    return Stream.of(acks, records, sagas, events, messages, envelopes);
   }
 
   private Stream<ItemsCommand<?>> parts() {

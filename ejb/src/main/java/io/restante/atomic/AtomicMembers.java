@@ -7,6 +7,7 @@ import io.restante.queue.OutgoingMessage;
 import io.restante.queue.QueueAddress;
 import io.restante.record.RecordAddress;
 import io.restante.record.RecordChange;
+import io.restante.saga.SagaRequest;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.OutgoingEvent;
 import java.util.List;
@@ -22,6 +23,7 @@ import java.util.function.Function;
 public record AtomicMembers(
     List<Decision<Ack>> acks,
     List<Decision<RecordChange>> records,
+    List<Decision<SagaRequest>> sagas,
     List<Decision<OutgoingEvent>> events,
     List<Decision<OutgoingMessage>> messages,
     List<Decision<Submission>> envelopes,

@@ -6,6 +6,7 @@ import io.restante.mailbox.SubmitReceipt;
 import io.restante.queue.EnqueueReceipt;
 import io.restante.queue.MessageState;
 import io.restante.resource.Change;
+import io.restante.saga.SagaStatus;
 import io.restante.topic.PublishReceipt;
 import java.time.Instant;
 import java.util.List;
@@ -16,6 +17,7 @@ public sealed interface AtomicResult {
   record Committed(
       List<MessageState> acks,
       List<Change<Long>> records,
+      List<SagaStatus> sagas,
       List<PublishReceipt> events,
       List<EnqueueReceipt> messages,
       List<SubmitReceipt> envelopes,

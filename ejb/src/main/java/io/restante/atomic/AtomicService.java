@@ -4,13 +4,18 @@ import io.restante.access.Caller;
 import io.restante.audit.AuditEntry;
 import io.restante.command.CommandBus;
 import io.restante.command.ItemsCommand;
+import io.restante.error.ValidationFailedException;
 import io.restante.idempotency.Answer;
 import io.restante.idempotency.Replay;
 import io.restante.mailbox.EnvelopeCommands;
 import io.restante.pipeline.Decision;
+import io.restante.pipeline.RequestSize;
 import io.restante.queue.MessageState;
 import io.restante.queue.QueueCommands;
 import io.restante.record.RecordService;
+import io.restante.saga.SagaCommands;
+import io.restante.saga.SagaRequest;
+import io.restante.saga.SagaStatus;
 import io.restante.topic.TopicCommands;
 import io.restante.topic.group.GroupCommands;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -25,9 +30,13 @@ import org.jboss.logging.MDC;
 /** Runs atomic commands. The caller needs the grants of all members. */
 @ApplicationScoped
 public class AtomicService {
+  private static final int MOST_SAGA_BYTES = 8 << 20;
+  private static final int MOST_SAGA_UNITS = 2_000;
+
   @Inject private QueueCommands queues;
   @Inject private GroupCommands groups;
   @Inject private RecordService records;
+  @Inject private SagaCommands sagas;
   @Inject private TopicCommands topics;
   @Inject private EnvelopeCommands envelopes;
   @Inject private CommandBus bus;
@@ -47,6 +56,7 @@ public class AtomicService {
             MemberList.ofEach("acks", members.acks(), ack -> acknowledge(caller, ack)),
             MemberList.ofEach(
                 "records", members.records(), change -> records.command(caller, change)),
+            sagas(caller, members.sagas()),
             MemberList.ofBatch(
                 "events", members.events(), all -> topics.publish(caller, all, Optional.empty())),
             MemberList.ofBatch("messages", members.messages(), all -> queues.enqueue(caller, all)),
@@ -75,5 +85,25 @@ public class AtomicService {
   private AtomicCommand.Inbox inbox(Caller caller, AtomicMembers.Inbox inbox) {
     return new AtomicCommand.Inbox(
         records.inboxEntry(caller, inbox.record(), inbox.inputHash()), inbox.receipt());
+  }
+
+  /**
+   * Limits the undo items that the members load, because the size of the request does not include
+   * them.
+   */
+  private MemberList<SagaStatus> sagas(Caller caller, List<Decision<SagaRequest>> members) {
+    List<Decision<ItemsCommand<SagaStatus>>> parts = new ArrayList<>();
+    RequestSize size = RequestSize.NONE;
+    for (Decision<SagaRequest> member : members) {
+      Decision<ItemsCommand<SagaStatus>> part =
+          member.then(request -> sagas.of(caller, request, Optional.empty()));
+      parts.add(part);
+      size = part.refusal() == null ? size.plus(part.result().size()) : size;
+      if (size.bytes() > MOST_SAGA_BYTES || size.units() > MOST_SAGA_UNITS) {
+        throw new ValidationFailedException(
+            "sagas", "must have at most 8 MiB and 2,000 elements, with their steps and undo items");
+      }
+    }
+    return new MemberList<>("sagas", parts);
   }
 }

@@ -4,6 +4,7 @@ import io.restante.database.Row;
 import io.restante.keys.Keys;
 import java.sql.SQLException;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * An encrypted body, as a row has it. It can be decrypted only for its purpose, which names the
@@ -31,5 +32,15 @@ public record EncryptedBody(long encryptionKey, byte[] bytes) {
    */
   public Optional<byte[]> decrypt(Keys keys, String purpose) {
     return keys.decrypt(bytes, encryptionKey, purpose);
+  }
+
+  /**
+   * Encrypts the body with the current key, and stores it. Returns its size, or 0 if it is damaged.
+   */
+  public int encryptAgain(Keys keys, String purpose, Consumer<EncryptedBody> store) {
+    Optional<EncryptedBody> again =
+        decrypt(keys, purpose).map(clear -> encrypt(keys, clear, purpose));
+    again.ifPresent(store);
+    return again.map(body -> body.bytes.length).orElse(0);
   }
 }

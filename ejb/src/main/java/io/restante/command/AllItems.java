@@ -13,7 +13,7 @@ import java.util.List;
 public record AllItems<T>(ItemsCommand<T> command) implements Command<List<T>> {
   /** Throws the first refusal that is clear before the transaction. */
   public void requireNotRefused() {
-    command.refusals().forEach(AllItems::require);
+    command.refusals().forEach(Decision::require);
   }
 
   @Override
@@ -33,13 +33,6 @@ public record AllItems<T>(ItemsCommand<T> command) implements Command<List<T>> {
 
   @Override
   public List<T> execute(UnitOfWork work) {
-    return command.execute(work).stream().map(AllItems::require).toList();
-  }
-
-  private static <T> T require(Decision<T> decision) {
-    if (decision.refusal() != null) {
-      throw decision.refusal();
-    }
-    return decision.result();
+    return command.execute(work).stream().map(Decision::require).toList();
   }
 }

@@ -47,9 +47,12 @@ public class CommandWorkers {
   @PostConstruct
   void start() {
     for (ParticipantFactory kind : kinds) {
-      pipelines.put(
-          kind.kind(),
-          factory.start(kind.kind().label(), Command::resources, Command::size, transaction::run));
+      if (kind.needsWorkers()) {
+        pipelines.put(
+            kind.kind(),
+            factory.start(
+                kind.kind().label(), Command::resources, Command::size, transaction::run));
+      }
     }
     bus.open(pipelines);
   }

@@ -19,6 +19,12 @@ public interface Participant {
   Set<Long> lock(SortedSet<Long> ids, boolean waiting);
 
   /**
+   * Locks announced resources that no command waits for. Leaves out those that another transaction
+   * has locked.
+   */
+  default void lockIfFree() {}
+
+  /**
    * Returns the result of {@link #lock} after a statement that has skipped locked rows.
    *
    * @param existing returns those of some ids that exist, read without a lock

@@ -7,4 +7,9 @@ public interface ParticipantFactory {
   ResourceKind kind();
 
   Participant join(UnitOfWork work);
+
+  /** Returns false if no command of the bus names a resource of this kind first. */
+  default boolean needsWorkers() {
+    return true;
+  }
 }

@@ -141,12 +141,17 @@ public final class UnitOfWork {
 
   /** Locks the resources kind by kind, in the order of {@link ResourceKind}. */
   void lock(Collection<ResourceId> resources, boolean waiting) {
-    byKind(resources)
-        .forEach(
-            (kind, ids) ->
-                participant(kind, Participant.class)
-                    .lock(ids, waiting)
-                    .forEach(id -> lockedByOthers.add(kind.resource(id))));
+    Map<ResourceKind, SortedSet<Long>> ids = byKind(resources);
+    for (ResourceKind kind : ResourceKind.values()) {
+      if (ids.containsKey(kind)) {
+        participant(kind, Participant.class)
+            .lock(ids.get(kind), waiting)
+            .forEach(id -> lockedByOthers.add(kind.resource(id)));
+      }
+      if (participants.containsKey(kind)) {
+        participants.get(kind).lockIfFree();
+      }
+    }
   }
 
   private static Map<ResourceKind, SortedSet<Long>> byKind(Collection<ResourceId> resources) {

@@ -29,7 +29,7 @@ import java.util.Optional;
  */
 @Stateless
 public class ConsistencyTransaction {
-  @Inject @Any private Instance<CountedResources<?>> kinds;
+  @Inject @Any private Instance<SequencedResources> kinds;
   @Inject private AccessControl access;
   @Inject private AuditTrail audit;
   @Inject private Clock clock;
@@ -103,7 +103,7 @@ public class ConsistencyTransaction {
     access.requireAdministrator(caller, "database.restored");
     Map<ResourceKind, Integer> changed = new EnumMap<>(ResourceKind.class);
     kinds.stream()
-        .sorted(Comparator.comparing(CountedResources::kind))
+        .sorted(Comparator.comparing(SequencedResources::kind))
         .forEach(kind -> changed.put(kind.kind(), kind.skipSequences(skipped)));
     audit.record(
         AuditEntry.of(caller.principalId(), "database.restored").withDetail("skipped " + skipped));

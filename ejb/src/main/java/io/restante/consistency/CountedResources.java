@@ -1,14 +1,12 @@
 package io.restante.consistency;
 
 import io.restante.resource.NameRange;
-import io.restante.resource.ResourceKind;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
 /** Compares and repairs the resources of one kind, in the transaction of its caller. */
-public interface CountedResources<F extends ResourceTotals<F>> {
-  ResourceKind kind();
+public interface CountedResources<F extends ResourceTotals<F>> extends SequencedResources {
 
   /**
    * Returns ids in ascending order.
@@ -31,12 +29,6 @@ public interface CountedResources<F extends ResourceTotals<F>> {
 
   /** Sets the counters of a locked resource, and removes its mark. */
   void repair(long id, F counters);
-
-  /**
-   * Raises all sequences of all resources, and makes the delivery tokens of earlier receives
-   * invalid. Returns the number of resources.
-   */
-  int skipSequences(long skipped);
 
   /** Returns how many resources are marked as inconsistent. */
   long countMarked();

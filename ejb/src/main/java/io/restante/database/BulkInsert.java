@@ -19,7 +19,7 @@ import org.hibernate.Session;
  * the transaction of the entity manager. ADR 12 explains why these rows are not persisted as
  * entities.
  *
- * @param sql one INSERT with a parameter for each column
+ * @param sql one INSERT, or one UPDATE by the primary key, with a parameter for each column
  * @param binder sets the parameters of one row
  */
 public record BulkInsert<T>(String sql, Binder<T> binder) {

@@ -30,6 +30,10 @@ public final class JsonList {
     return text.toString();
   }
 
+  public static String ofIds(Collection<Long> ids) {
+    return of(ids, (id, json) -> json.write(id));
+  }
+
   /** Writes an instant in UTC, as the tables have it, or null. */
   public static JsonGenerator write(JsonGenerator json, Instant instant) {
     return instant == null ? json.writeNull() : json.write(DATETIME.format(instant));

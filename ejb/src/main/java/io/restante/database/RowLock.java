@@ -21,6 +21,7 @@ public final class RowLock<T> {
   private final Sql oneIfFree;
   private final Sql severalIfFree;
   private final Sql existing;
+  private final Sql unlocked;
 
   /**
    * @param columns the columns to read
@@ -32,8 +33,10 @@ public final class RowLock<T> {
     String select = "SELECT " + columns + " FROM ";
     String rows = table + " FORCE INDEX (PRIMARY)";
     String lockOne = select + rows + joined + " WHERE " + id + " = ? FOR UPDATE";
+    String readSeveral = select + IDS + rows + " ON " + id + " = k.id" + joined;
     // Locks the rows in the order of the list.
-    String lockSeveral = select + IDS + rows + " ON " + id + " = k.id" + joined + " FOR UPDATE";
+    String lockSeveral = readSeveral + " FOR UPDATE";
+    this.unlocked = new Sql(readSeveral);
     this.reader = reader;
     this.existing = new Sql("SELECT " + id + " FROM " + IDS + table + " ON " + id + " = k.id");
     this.one = new Sql(lockOne);
@@ -51,12 +54,16 @@ public final class RowLock<T> {
   public List<T> lock(EntityManager entities, SortedSet<Long> ids, boolean waiting) {
     return ids.size() == 1
         ? (waiting ? one : oneIfFree).list(entities, reader, ids.first())
-        : (waiting ? several : severalIfFree)
-            .list(entities, reader, JsonList.of(ids, (id, json) -> json.write(id)));
+        : (waiting ? several : severalIfFree).list(entities, reader, JsonList.ofIds(ids));
   }
 
   /** Returns the ids of those rows that exist. Takes no lock. */
   public List<Long> existing(EntityManager entities, Collection<Long> ids) {
-    return existing.list(entities, Row::number, JsonList.of(ids, (id, json) -> json.write(id)));
+    return existing.list(entities, Row::number, JsonList.ofIds(ids));
+  }
+
+  /** Returns the rows that exist. Takes no lock. */
+  public List<T> read(EntityManager entities, Collection<Long> ids) {
+    return unlocked.list(entities, reader, JsonList.ofIds(ids));
   }
 }

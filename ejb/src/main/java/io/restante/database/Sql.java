@@ -62,7 +62,8 @@ public record Sql(String text) {
             });
   }
 
-  private static PreparedStatement bound(PreparedStatement statement, Object... parameters)
+  /** Sets the first parameters of a statement. */
+  public static PreparedStatement bound(PreparedStatement statement, Object... parameters)
       throws SQLException {
     for (int i = 0; i < parameters.length; i++) {
       Object parameter = parameters[i];

@@ -5,10 +5,13 @@ import io.restante.access.Caller;
 import io.restante.access.Capability;
 import io.restante.command.ItemsCommand;
 import io.restante.error.ErrorCode;
+import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
 import io.restante.idempotency.StoredReplay;
 import io.restante.mailbox.store.EnvelopeEncryption;
+import io.restante.mailbox.store.JpaMailboxStore;
+import io.restante.mailbox.store.MailboxConfig;
 import io.restante.mailbox.store.MailboxEntry;
 import io.restante.pipeline.Decision;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -30,6 +33,8 @@ public class EnvelopeCommands {
   @Inject private AccessControl access;
   @Inject private MailboxDirectory directory;
   @Inject private EnvelopeEncryption encryption;
+  @Inject private JpaMailboxStore store;
+  @Inject private MailboxConfig config;
 
   /** Returns a command that submits envelopes. */
   public ItemsCommand<SubmitReceipt> submit(
@@ -58,6 +63,22 @@ public class EnvelopeCommands {
             .map(submission -> item(caller, submission, targets, ackTargets))
             .toList(),
         replay);
+  }
+
+  /**
+   * Requires that grants and settings allow an envelope. Takes no lock, and ignores whether there
+   * is room.
+   */
+  public void requireAcceptable(Caller caller, Submission submission) {
+    SubmitCommand.Item item =
+        item(caller, Decision.of(submission), new HashMap<>(), new HashMap<>());
+    if (item.refusal() != null) {
+      throw item.refusal();
+    }
+    store
+        .read(item.mailboxId())
+        .orElseThrow(NotFoundException::new)
+        .requireAcceptable(submission, config);
   }
 
   /** Requires that the caller may receive from the mailbox. Returns the id of the mailbox. */

@@ -4,6 +4,7 @@ import io.restante.access.AdministratorBootstrap;
 import io.restante.database.DatabaseErrors;
 import io.restante.database.SchemaMigration;
 import io.restante.database.Start;
+import io.restante.due.DueTimer;
 import io.restante.encryption.EncryptionKeys;
 import io.restante.job.MaintenanceTimers;
 import jakarta.annotation.PostConstruct;
@@ -52,6 +53,7 @@ public class NodeStart {
   @Inject private EncryptionKeys keys;
   @Inject private AdministratorBootstrap administrator;
   @Inject private MaintenanceTimers timers;
+  @Inject private DueTimer due;
   @Resource private ManagedThreadFactory threads;
 
   /** The current run of the migrations, on a thread of its own. */
@@ -137,6 +139,7 @@ public class NodeStart {
     administrator.makeAdministrator();
     start.complete();
     timers.start();
+    due.start();
     LOG.infof(
         "Restante %s started on %s in %d s.",
         node.version(), node.name(), start.duration().toSeconds());

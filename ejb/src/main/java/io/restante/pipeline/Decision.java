@@ -41,6 +41,14 @@ public record Decision<R>(R result, RestanteException refusal, ResourceId locked
     return refusal == null ? from(() -> step.apply(result)) : refused(refusal);
   }
 
+  /** Returns the result, or throws the refusal. */
+  public R require() {
+    if (refusal != null) {
+      throw refusal;
+    }
+    return result;
+  }
+
   boolean isContended() {
     return lockedByOthers != null;
   }

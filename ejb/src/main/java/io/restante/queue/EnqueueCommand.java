@@ -22,9 +22,13 @@ import java.util.Set;
  * A command that sends messages. Each has its own result. A repeated message is a duplicate, also
  * if the queue would refuse it now, for example because the queue is full. If a message is refused,
  * all later messages with its ordering key are refused, so that none overtakes it.
+ *
+ * @param defaultKey the ordering key of messages without one, in queues that need one; or null
  */
 record EnqueueCommand(
-    List<Item> items, Optional<StoredReplay<List<Decision<EnqueueReceipt>>>> replay)
+    List<Item> items,
+    String defaultKey,
+    Optional<StoredReplay<List<Decision<EnqueueReceipt>>>> replay)
     implements ItemsCommand<EnqueueReceipt> {
   private static final int OVERHEAD = 512;
 
@@ -97,7 +101,7 @@ record EnqueueCommand(
     return outcome.stream().allMatch(Decision::isFinal);
   }
 
-  private static Decision<EnqueueReceipt> decide(
+  private Decision<EnqueueReceipt> decide(
       LockedQueues queues, Item item, Set<OrderingKey> refused) {
     Decision<EnqueueReceipt> decision = Decision.from(() -> enqueue(queues, item, refused));
     if (decision.refusal() != null && item.isUndecided() && queues.findDuplicates()) {
@@ -110,7 +114,7 @@ record EnqueueCommand(
     return decision;
   }
 
-  private static EnqueueReceipt enqueue(LockedQueues queues, Item item, Set<OrderingKey> refused) {
+  private EnqueueReceipt enqueue(LockedQueues queues, Item item, Set<OrderingKey> refused) {
     if (!item.isUndecided()) {
       throw item.refusal();
     }
@@ -125,8 +129,9 @@ record EnqueueCommand(
           ErrorCode.CONFLICT,
           "An earlier message with this ordering key was refused. Send both again.");
     }
-    item.terms().require(queue.policy(), queue.now());
-    QueueMessage message = queues.decide(() -> queue.enqueue(item.terms(), item.body()));
+    MessageTerms terms = item.terms().orKey(defaultKey, queue.policy());
+    terms.require(queue.policy(), queue.now());
+    QueueMessage message = queues.decide(() -> queue.enqueue(terms, item.body()));
     queues.addSent(message);
     return receipt(message, false);
   }

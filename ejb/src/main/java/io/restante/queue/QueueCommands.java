@@ -6,6 +6,7 @@ import io.restante.access.Capability;
 import io.restante.body.EncryptedBody;
 import io.restante.body.MessageBody;
 import io.restante.command.ItemsCommand;
+import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
 import io.restante.idempotency.StoredReplay;
@@ -16,6 +17,7 @@ import io.restante.queue.message.QueueMessage;
 import io.restante.queue.store.MessageEncryption;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.time.Clock;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,11 +35,37 @@ public class QueueCommands {
   @Inject private QueueDirectory directory;
   @Inject private MessageEncryption encryption;
   @Inject private DeliveryTokens tokens;
+  @Inject private JpaQueueStore store;
+  @Inject private Clock clock;
 
   /** Returns a command that sends messages. */
   public ItemsCommand<EnqueueReceipt> enqueue(
       Caller caller, List<Decision<OutgoingMessage>> messages) {
     return enqueue(caller, messages, Optional.empty());
+  }
+
+  /**
+   * Returns a command that sends a message.
+   *
+   * @param defaultKey its ordering key if it has none and the queue needs one
+   */
+  public ItemsCommand<EnqueueReceipt> enqueue(
+      Caller caller, OutgoingMessage message, String defaultKey) {
+    return new EnqueueCommand(
+        List.of(item(caller, Decision.of(message), new HashMap<>())), defaultKey, Optional.empty());
+  }
+
+  /**
+   * Requires that grants and settings allow a message. Takes no lock, and ignores whether there is
+   * room.
+   */
+  public void requireAcceptable(Caller caller, OutgoingMessage message, String defaultKey) {
+    EnqueueCommand.Item item = item(caller, Decision.of(message), new HashMap<>());
+    if (item.refusal() != null) {
+      throw item.refusal();
+    }
+    QueuePolicy policy = store.read(item.queue()).orElseThrow(NotFoundException::new).policy();
+    item.terms().orKey(defaultKey, policy).require(policy, clock.instant());
   }
 
   /**
@@ -60,7 +88,7 @@ public class QueueCommands {
     requireItems(messages);
     Map<QueueAddress, Decision<QueueEntry>> targets = new HashMap<>();
     return new EnqueueCommand(
-        messages.stream().map(message -> item(caller, message, targets)).toList(), replay);
+        messages.stream().map(message -> item(caller, message, targets)).toList(), null, replay);
   }
 
   ReceiveCommand receive(Caller caller, QueueAddress queue, ReceiveRequest request, boolean waits) {

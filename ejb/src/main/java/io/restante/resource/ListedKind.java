@@ -33,13 +33,24 @@ public interface ListedKind<T> {
   String columns();
 
   /** Returns the condition for {@link ListedState#PAUSED}. */
-  String paused();
+  default String paused() {
+    return "FALSE";
+  }
 
   /** Returns the condition for {@link ListedState#INCONSISTENT}. */
-  String inconsistent();
+  default String inconsistent() {
+    return "FALSE";
+  }
+
+  /** Returns the condition without a {@link ListedState}, for kinds that have their own states. */
+  default String filter() {
+    return "TRUE";
+  }
 
   /** Returns the numbers that the list can be sorted by: the field of an item, and its SQL. */
-  Map<String, String> numbers();
+  default Map<String, String> numbers() {
+    return Map.of();
+  }
 
   T read(String domain, String name, Row row) throws SQLException;
 }

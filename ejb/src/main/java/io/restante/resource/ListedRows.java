@@ -49,7 +49,7 @@ record ListedRows(String sql, List<Object> parameters) {
 
   private static String condition(ListedKind<?> kind, ListedState state) {
     if (state == null) {
-      return "TRUE";
+      return kind.filter();
     }
     return switch (state) {
       case RUNNING -> "NOT (" + kind.paused() + " OR " + kind.inconsistent() + ")";

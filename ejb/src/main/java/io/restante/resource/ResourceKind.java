@@ -9,6 +9,8 @@ import java.util.Locale;
 public enum ResourceKind {
   MAILBOX("mailboxes"),
   COLLECTION("collections"),
+  SAGA("sagas"),
+  SCHEDULE("schedules"),
   TOPIC("topics"),
   GROUP("topics"),
   QUEUE("queues");

@@ -35,6 +35,10 @@ public class ServerClock {
     return clock;
   }
 
+  public boolean isAdjustable() {
+    return clock instanceof AdjustableClock;
+  }
+
   private static final class AdjustableClock extends Clock {
     private final Clock base;
 

@@ -84,10 +84,7 @@ final class LockedTopic {
    * @throws RestanteException RESOURCE_EXHAUSTED if there is no room for it
    */
   EventTotals add(int bytes, Instant now) {
-    if (bytes > settings.payloadLimitBytes()) {
-      throw new ValidationFailedException(
-          "payload", "must be at most " + settings.payloadLimitBytes() + " bytes with headers");
-    }
+    topic.requireSize(bytes);
     TopicCounters before = counters.hasRoom(1, bytes, settings) ? counters : makeRoom(bytes);
     long position = before.nextPosition();
     counters = before.publish(bytes, now);

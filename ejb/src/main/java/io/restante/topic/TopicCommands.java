@@ -4,10 +4,12 @@ import io.restante.access.AccessControl;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
 import io.restante.command.ItemsCommand;
+import io.restante.error.NotFoundException;
 import io.restante.error.ValidationFailedException;
 import io.restante.idempotency.StoredReplay;
 import io.restante.pipeline.Decision;
 import io.restante.topic.store.EventEncryption;
+import io.restante.topic.store.JpaTopicStore;
 import io.restante.topic.store.TopicEntry;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -27,6 +29,7 @@ public class TopicCommands {
   @Inject private AccessControl access;
   @Inject private TopicDirectory directory;
   @Inject private EventEncryption encryption;
+  @Inject private JpaTopicStore store;
 
   /**
    * Returns a command that publishes events.
@@ -50,6 +53,15 @@ public class TopicCommands {
                         : Decision.<EventDraft>refused(event.refusal()))
             .toList(),
         replay);
+  }
+
+  /**
+   * Requires that grants and settings allow an event. Takes no lock, and ignores whether there is
+   * room.
+   */
+  public void requireAcceptable(Caller caller, OutgoingEvent event) {
+    EventDraft draft = draft(caller, event, new HashMap<>()).require();
+    store.topic(draft.topic().id()).orElseThrow(NotFoundException::new).requireSize(draft.bytes());
   }
 
   /** Requires that the caller may read the topic. */

@@ -109,7 +109,8 @@ class ArchitectureTest {
           .layer("kinds")
           .definedBy(packages("mailbox", "queue", "record", "retention", "topic"))
           .layer("edges")
-          .definedBy(packages("atomic", "health", "inbox", "node", "webhook"))
+          .definedBy(
+              packages("atomic", "due", "health", "inbox", "node", "saga", "schedule", "webhook"))
           .layer("web")
           .definedBy(packages("web"))
           .whereLayer("web")

@@ -46,4 +46,11 @@ public record MessageTerms(
       throw new ValidationFailedException("orderingKey", "must be absent in this queue");
     }
   }
+
+  /** Returns the terms with this ordering key, if they have none and the queue needs one. */
+  public MessageTerms orKey(String defaultKey, QueuePolicy policy) {
+    return orderingKey == null && policy.ordering() == QueueOrdering.STRICT_PER_KEY
+        ? new MessageTerms(messageId, digest, bytes, defaultKey, notBefore, expiresAt)
+        : this;
+  }
 }

@@ -30,11 +30,6 @@ public final class CollectionList implements ListedKind<CollectionRow> {
   }
 
   @Override
-  public String paused() {
-    return "FALSE";
-  }
-
-  @Override
   public String inconsistent() {
     return "r.inconsistent_since IS NOT NULL";
   }

@@ -12,7 +12,6 @@ import io.restante.keys.Keys;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
-import java.util.Optional;
 
 /** The encryption of values. A value is encrypted for its collection and its key. */
 @ApplicationScoped
@@ -67,13 +66,14 @@ public class RecordEncryption implements EncryptedTable {
   @Override
   public int encryptAgain(RowKey row) {
     RecordKey id = new RecordKey(row.id(), row.key());
-    Optional<EncryptedBody> value =
-        records
-            .find(id)
-            .flatMap(record -> record.value().decrypt(keys, purpose(id)))
-            .map(clear -> EncryptedBody.encrypt(keys, clear, purpose(id)));
-    value.ifPresent(encrypted -> records.replaceValue(id, encrypted));
-    return value.map(encrypted -> encrypted.bytes().length).orElse(0);
+    return records
+        .find(id)
+        .map(
+            record ->
+                record
+                    .value()
+                    .encryptAgain(keys, purpose(id), value -> records.replaceValue(id, value)))
+        .orElse(0);
   }
 
   private static String purpose(RecordKey id) {

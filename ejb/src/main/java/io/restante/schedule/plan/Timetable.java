@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The occurrences of a plan: whole seconds between its {@code from} and {@code until}, both
@@ -136,5 +137,13 @@ public final class Timetable {
   private static boolean isZoneName(String id) {
     boolean isAbbreviation = id.equals(id.toUpperCase(Locale.ROOT));
     return id.equals("UTC") || !(isAbbreviation || id.startsWith("SystemV/"));
+  }
+
+  /**
+   * Returns the occurrences after a time, in their order. They are calculated when they are read.
+   */
+  public Stream<Instant> allAfter(Instant time) {
+    return Stream.iterate(after(time), Optional::isPresent, last -> after(last.orElseThrow()))
+        .map(Optional::orElseThrow);
   }
 }

@@ -5,11 +5,13 @@ import io.restante.access.Caller;
 import io.restante.access.Capability;
 import io.restante.audit.AuditEntry;
 import io.restante.audit.AuditTrail;
+import io.restante.database.AfterCommit;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Identifiers;
+import io.restante.job.RetrySignals;
 import io.restante.resource.Change;
 import io.restante.resource.DomainService;
 import io.restante.topic.Cuts;
@@ -23,10 +25,12 @@ import io.restante.topic.store.JpaTopicStore;
 import io.restante.topic.store.LatestTotals;
 import io.restante.topic.store.Topic;
 import io.restante.topic.store.TopicCounters;
+import jakarta.annotation.Resource;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
+import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
@@ -49,7 +53,11 @@ public class TopicAdministration {
   @Inject private DomainService domains;
   @Inject private AccessControl access;
   @Inject private AuditTrail audit;
+  @Inject private RetrySignals retries;
   @Inject private Clock clock;
+
+  @Resource(lookup = "java:comp/TransactionSynchronizationRegistry")
+  private TransactionSynchronizationRegistry transaction;
 
   /**
    * Creates or changes a topic.
@@ -121,6 +129,8 @@ public class TopicAdministration {
   }
 
   public TopicState resume(Caller caller, TopicAddress address) {
+    transaction.registerInterposedSynchronization(
+        new AfterCommit(() -> retries.signal(ErrorCode.DISPATCH_PAUSED)));
     return change(caller, address, "topic.resume", Topic::resume);
   }
 

@@ -3,6 +3,7 @@ package io.restante.topic.store;
 import io.restante.database.Row;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
+import io.restante.error.ValidationFailedException;
 import io.restante.topic.NeededBy;
 import io.restante.topic.TopicAddress;
 import io.restante.topic.TopicSettings;
@@ -161,6 +162,14 @@ public class Topic {
     maxGroups = settings.maxGroups();
     latestPerKey = settings.latestPerKey();
     filterHeaders = filterHeaders().changedTo(settings.filterHeaders(), nextPosition);
+  }
+
+  /** Requires that an event is not too large. */
+  public void requireSize(int bytes) {
+    if (bytes > payloadLimitBytes) {
+      throw new ValidationFailedException(
+          "payload", "must be at most " + payloadLimitBytes + " bytes with headers");
+    }
   }
 
   public void pause() {

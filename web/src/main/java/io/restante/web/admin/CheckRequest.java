@@ -121,6 +121,7 @@ public record CheckRequest(
         case QUEUE -> queue;
         case TOPIC -> topic;
         case COLLECTION -> collection;
+        case SAGA, SCHEDULE -> throw new IllegalStateException("This kind has no counters.");
         case GROUP -> topic + "/groups/" + group;
       };
     }

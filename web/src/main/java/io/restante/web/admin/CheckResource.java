@@ -76,6 +76,7 @@ public class CheckResource {
       case TOPIC -> check(http, request, topics);
       case GROUP -> check(http, request, groups);
       case COLLECTION -> check(http, request, collections);
+      case SAGA, SCHEDULE -> throw new IllegalStateException("This kind has no counters.");
     };
   }
 
@@ -98,6 +99,7 @@ public class CheckResource {
       case TOPIC -> repair(http, request, topics);
       case GROUP -> repair(http, request, groups);
       case COLLECTION -> repair(http, request, collections);
+      case SAGA, SCHEDULE -> throw new IllegalStateException("This kind has no counters.");
     };
   }
 

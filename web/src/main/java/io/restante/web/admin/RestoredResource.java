@@ -48,7 +48,8 @@ public class RestoredResource {
   public record Restored(Long skip) {}
 
   /** The numbers of resources whose sequences were raised. */
-  public record Raised(int mailboxes, int queues, int topics, int collections, long skip) {}
+  public record Raised(
+      int mailboxes, int queues, int topics, int collections, int sagas, long skip) {}
 
   @POST
   @Operation(
@@ -79,6 +80,7 @@ public class RestoredResource {
                   raised.get(ResourceKind.QUEUE),
                   raised.get(ResourceKind.TOPIC),
                   raised.get(ResourceKind.COLLECTION),
+                  raised.get(ResourceKind.SAGA),
                   skip));
         });
   }

@@ -17,6 +17,7 @@ import io.restante.web.mailbox.SubmitBatchRequest;
 import io.restante.web.mailbox.SubmitRequest;
 import io.restante.web.queue.EnqueueBatchRequest;
 import io.restante.web.queue.EnqueueRequest;
+import io.restante.web.saga.SagaMember;
 import io.restante.web.topic.PublishRequest;
 import java.util.Arrays;
 import java.util.List;
@@ -34,6 +35,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 public record AtomicRequest(
     List<Ack> acks,
     List<RecordMember> records,
+    List<SagaMember> sagas,
     List<PublishRequest> events,
     List<EnqueueRequest> messages,
     List<SubmitRequest> envelopes,
@@ -45,6 +47,7 @@ public record AtomicRequest(
   public AtomicRequest {
     acks = objects("acks", acks);
     records = objects("records", records);
+    sagas = objects("sagas", sagas);
     events = objects("events", events);
     messages = objects("messages", messages);
     envelopes = objects("envelopes", envelopes);
@@ -101,7 +104,7 @@ public record AtomicRequest(
    */
   AtomicMembers toMembers(String domain) {
     Identifiers.require("domain", domain);
-    int members = acks.size() + records.size() + submits();
+    int members = acks.size() + records.size() + sagas.size() + submits();
     if (members > MAX_MEMBERS || (members == 0 && inbox == null)) {
       throw new ValidationFailedException(
           "The command", "must have 1 to " + MAX_MEMBERS + " members in all its lists");
@@ -111,6 +114,7 @@ public record AtomicRequest(
     return new AtomicMembers(
         each(acks, ack -> ack.toAck(domain, hash)),
         each(records, record -> record.toChange(domain)),
+        each(sagas, saga -> saga.toRequest(domain)),
         events.isEmpty() ? List.of() : new PublishRequest.Batch(events).toEvents(domain),
         messages.isEmpty() ? List.of() : new EnqueueBatchRequest(messages).toMessages(domain),
         envelopes.isEmpty() ? List.of() : new SubmitBatchRequest(envelopes).toSubmissions(domain),
@@ -139,12 +143,13 @@ public record AtomicRequest(
    * Returns one flat list, so that stored digests stay valid if requests get another kind of list.
    */
   private List<?> effects() {
-    return Stream.of(records, events, messages, envelopes).flatMap(List::stream).toList();
+    return Stream.of(records, sagas, events, messages, envelopes).flatMap(List::stream).toList();
   }
 
   private void requireDistinctMembers() {
     requireDistinct("acks", acks, Ack::token);
     requireDistinct("records", records, record -> Arrays.asList(record.collection(), record.key()));
+    requireDistinct("sagas", sagas, SagaMember::saga);
     requireDistinct("events", events, event -> Arrays.asList(event.topic(), event.eventId()));
     requireDistinct("messages", messages, sent -> Arrays.asList(sent.queue(), sent.messageId()));
     requireDistinct(

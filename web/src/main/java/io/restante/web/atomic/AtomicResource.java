@@ -56,7 +56,7 @@ public class AtomicResource {
   @Operation(
       summary = "Acknowledge, store and send, all or nothing",
       description =
-          "Up to 100 members: deliveries to acknowledge, records, events, messages and envelopes."
+          "Up to 100 members: deliveries to acknowledge, records, sagas, events, messages and envelopes."
               + " They have the fields and rules of their own routes. If one is refused, nothing is"
               + " changed, and `members` names it. An `inbox` recognizes input that was handled.")
   @APIResponse(

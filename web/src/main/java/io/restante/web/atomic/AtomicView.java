@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.restante.atomic.AtomicResult;
 import io.restante.error.ErrorCode;
 import io.restante.idempotency.StoredAnswer;
+import io.restante.saga.SagaStatus;
 import io.restante.web.error.Problem;
 import io.restante.web.idempotency.Responses;
 import io.restante.web.json.Json;
@@ -31,6 +32,7 @@ public record AtomicView(
     boolean alreadyProcessed,
     List<SettleView.Item> acks,
     List<RecordView.Written> records,
+    List<SagaStatus> sagas,
     List<PublishView> events,
     List<EnqueueView> messages,
     List<SubmitView> envelopes) {
@@ -40,7 +42,7 @@ public record AtomicView(
     }
     if (result instanceof AtomicResult.Repeated repeated) {
       return Responses.json(
-          200, new AtomicView(repeated.committedAt(), true, null, null, null, null, null));
+          200, new AtomicView(repeated.committedAt(), true, null, null, null, null, null, null));
     }
     if (result instanceof AtomicResult.Handled handled) {
       ObjectNode receipt =
@@ -63,6 +65,7 @@ public record AtomicView(
         false,
         views(result.acks(), state -> new SettleView.Item(state.name(), null)),
         views(result.records(), RecordView.Written::of),
+        views(result.sagas(), Function.identity()),
         views(result.events(), PublishView::of),
         views(result.messages(), EnqueueView::of),
         views(result.envelopes(), SubmitView::of));

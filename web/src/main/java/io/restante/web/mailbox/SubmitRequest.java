@@ -39,7 +39,8 @@ public record SubmitRequest(
         acknowledgeTo);
   }
 
-  private static byte[] decode(String base64) {
+  /** Returns the bytes of a body, or null for null. */
+  public static byte[] decode(String base64) {
     if (base64 == null) {
       return null;
     }

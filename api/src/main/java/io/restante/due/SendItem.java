@@ -1,0 +1,111 @@
+package io.restante.due;
+
+import io.restante.error.ValidationFailedException;
+import io.restante.identifier.Headers;
+import io.restante.identifier.Identifiers;
+import io.restante.topic.EventDetails;
+import java.util.Map;
+
+/**
+ * A message, envelope or event that Restante sends later. It has no id and no points in time. Its
+ * target is in the domain of its schedule or saga.
+ */
+public sealed interface SendItem {
+  /** Returns the name of the target in grants, such as {@code queues/reports}. */
+  String target();
+
+  /** Returns a message without headers and without an ordering key. */
+  static SendItem message(String queue, String payload) {
+    return new ToQueue(queue, payload, null, null);
+  }
+
+  /**
+   * A message, with the rules of {@link io.restante.queue.OutgoingMessage}.
+   *
+   * @param queue the name of the queue
+   * @param payload a JSON value, as text
+   * @param headers the headers, or null. Those that Restante adds count towards their limit
+   * @param orderingKey if null, and if the queue needs one, it is the name of the schedule or saga
+   */
+  record ToQueue(String queue, String payload, Map<String, String> headers, String orderingKey)
+      implements SendItem {
+    /**
+     * @throws ValidationFailedException if the name or the headers are not valid
+     */
+    public ToQueue {
+      Identifiers.require("queue", queue);
+      headers = Headers.require(headers);
+    }
+
+    @Override
+    public String target() {
+      return "queues/" + queue;
+    }
+  }
+
+  /**
+   * An envelope, with the rules of {@link io.restante.mailbox.Submission}.
+   *
+   * @param mailbox the name of the mailbox
+   * @param body the content. The array is not copied
+   * @param protocolVersion the version of the content
+   * @param contentType the content type, or null
+   * @param ttlSeconds the time to live, or null
+   * @param acknowledgeTo the mailbox for the acknowledgement, or null
+   */
+  record ToMailbox(
+      String mailbox,
+      byte[] body,
+      int protocolVersion,
+      String contentType,
+      Long ttlSeconds,
+      String acknowledgeTo)
+      implements SendItem {
+    /**
+     * @throws ValidationFailedException if the name is not valid
+     */
+    public ToMailbox {
+      Identifiers.require("mailbox", mailbox);
+    }
+
+    @Override
+    public String target() {
+      return "mailboxes/" + mailbox;
+    }
+  }
+
+  /**
+   * An event, with the rules of {@link io.restante.topic.OutgoingEvent}.
+   *
+   * @param topic the name of the topic
+   * @param type the type of the event
+   * @param key the key of the event, or null
+   * @param payload a JSON value, as text
+   * @param headers the headers, or null
+   * @param details further facts, without {@code occurredAt}
+   */
+  record ToTopic(
+      String topic,
+      String type,
+      String key,
+      String payload,
+      Map<String, String> headers,
+      EventDetails details)
+      implements SendItem {
+    /**
+     * @throws ValidationFailedException if the name, the headers or the details are not valid
+     */
+    public ToTopic {
+      Identifiers.require("topic", topic);
+      headers = Headers.require(headers);
+      if (details.occurredAt() != null) {
+        throw new ValidationFailedException("occurredAt", "must be absent");
+      }
+    }
+
+    @Override
+    public String target() {
+      return "topics/" + topic;
+    }
+  }
+}

@@ -1,0 +1,79 @@
+package io.restante.web.due;
+
+import io.restante.due.SendItem;
+import io.restante.error.ValidationFailedException;
+import io.restante.mailbox.Submission;
+import io.restante.topic.EventDetails;
+import io.restante.web.json.RawJson;
+import io.restante.web.mailbox.SubmitRequest;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+
+/**
+ * An item to send later: a message ({@code queue}), an envelope ({@code mailbox}) or an event
+ * ({@code topic}). It has the fields of its batch route, without ids and points in time.
+ */
+public record ItemRequest(
+    String queue,
+    String mailbox,
+    String topic,
+    @Schema(implementation = Object.class) RawJson payload,
+    Map<String, String> headers,
+    String orderingKey,
+    String body,
+    Integer protocolVersion,
+    String contentType,
+    Long ttlSeconds,
+    String acknowledgeTo,
+    String type,
+    String key,
+    Integer schemaVersion,
+    String correlationId,
+    String causationId) {
+  /**
+   * Returns the item of a request, or null for null.
+   *
+   * @param field the place in the request, for errors
+   */
+  public static SendItem toItem(String field, ItemRequest request) {
+    return request == null ? null : request.convert(field);
+  }
+
+  private SendItem convert(String field) {
+    boolean ofMessage = any(queue, orderingKey);
+    boolean ofEnvelope =
+        any(mailbox, body, protocolVersion, contentType, ttlSeconds, acknowledgeTo);
+    boolean ofEvent = any(topic, type, key, schemaVersion, correlationId, causationId);
+    String json = payload == null ? null : payload.text();
+    if (queue != null && !ofEnvelope && !ofEvent) {
+      return new SendItem.ToQueue(queue, json, headers, orderingKey);
+    }
+    if (topic != null && !ofMessage && !ofEnvelope) {
+      return new SendItem.ToTopic(
+          topic,
+          type,
+          key,
+          json,
+          headers,
+          new EventDetails(
+              Objects.requireNonNullElse(schemaVersion, 1), null, correlationId, causationId));
+    }
+    if (mailbox != null && !ofMessage && !ofEvent && !any(payload, headers)) {
+      return new SendItem.ToMailbox(
+          mailbox,
+          SubmitRequest.decode(body),
+          Objects.requireNonNullElse(protocolVersion, Submission.DEFAULT_PROTOCOL_VERSION),
+          contentType,
+          ttlSeconds,
+          acknowledgeTo);
+    }
+    throw new ValidationFailedException(
+        field, "must name one queue, mailbox or topic, and have only fields for this kind");
+  }
+
+  private static boolean any(Object... fields) {
+    return Stream.of(fields).anyMatch(Objects::nonNull);
+  }
+}

@@ -1,0 +1,192 @@
+package io.restante.web.saga;
+
+import io.restante.command.CommandBus;
+import io.restante.error.NotFoundException;
+import io.restante.error.ValidationFailedException;
+import io.restante.idempotency.Answer;
+import io.restante.idempotency.Replay;
+import io.restante.pipeline.Decision;
+import io.restante.resource.ResourceLists;
+import io.restante.saga.SagaAddress;
+import io.restante.saga.SagaCommands;
+import io.restante.saga.SagaList;
+import io.restante.saga.SagaRequest;
+import io.restante.saga.SagaState;
+import io.restante.saga.SagaStatus;
+import io.restante.saga.Sagas;
+import io.restante.web.due.StateListParameters;
+import io.restante.web.error.OpenApiRefusals;
+import io.restante.web.idempotency.Idempotency;
+import io.restante.web.idempotency.Responses;
+import io.restante.web.request.BodyLimit;
+import io.restante.web.request.Preconditions;
+import io.restante.web.request.RequestFacts;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.BeanParam;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.PUT;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.extensions.Extension;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+
+/** Routes that begin, change, end, show and list sagas. */
+@Path("/v1/domains/{domain}/sagas")
+@ApplicationScoped
+@Produces(MediaType.APPLICATION_JSON)
+@Tag(name = "Sagas")
+public class SagaResource {
+  private static final int LIMIT = 6 << 20;
+  private static final String CONFLICTS = "CONFLICT REVISION_CONFLICT OVERLOADED";
+
+  @Inject private Sagas sagas;
+  @Inject private SagaCommands commands;
+  @Inject private CommandBus bus;
+  @Inject private ResourceLists lists;
+  @Inject private Idempotency idempotency;
+
+  @GET
+  @Operation(summary = "List the sagas that the caller may manage, without their content")
+  public SagaView.Page list(
+      @PathParam("domain") String domain,
+      @BeanParam StateListParameters parameters,
+      @Context HttpServletRequest http) {
+    return SagaView.Page.of(
+        lists.page(
+            RequestFacts.of(http).caller(),
+            new SagaList(parameters.state(SagaState.class)),
+            parameters.of(domain)));
+  }
+
+  @GET
+  @Path("{saga}")
+  @Extension(name = OpenApiRefusals.ALSO, value = "STORAGE_DAMAGED")
+  @Operation(summary = "Show a saga with its data, steps and deadline")
+  public SagaView get(
+      @PathParam("domain") String domain,
+      @PathParam("saga") String saga,
+      @Context HttpServletRequest http) {
+    return sagas
+        .find(RequestFacts.of(http).caller(), new SagaAddress(domain, saga))
+        .map(SagaView::of)
+        .orElseThrow(NotFoundException::new);
+  }
+
+  @PUT
+  @Path("{saga}")
+  @BodyLimit(LIMIT)
+  @Consumes(MediaType.APPLICATION_JSON)
+  @Extension(
+      name = OpenApiRefusals.ALSO,
+      value = CONFLICTS + " ENVELOPE_TOO_LARGE UNSUPPORTED_CAPABILITY")
+  @Operation(
+      summary = "Begin or change a saga",
+      description = "`If-None-Match: *` begins the saga, and `If-Match` changes it.")
+  @APIResponse(
+      responseCode = "200",
+      description = "Changed",
+      content = @Content(schema = @Schema(implementation = SagaStatus.class)))
+  @APIResponse(
+      responseCode = "201",
+      description = "Begun",
+      content = @Content(schema = @Schema(implementation = SagaStatus.class)))
+  public CompletionStage<Response> put(
+      @PathParam("domain") String domain,
+      @PathParam("saga") String saga,
+      @BeanParam Preconditions preconditions,
+      SagaBody body,
+      @Context HttpServletRequest http) {
+    Long revision = preconditions.ifRevision();
+    if (revision == null) {
+      throw new ValidationFailedException(
+          "If-Match", "is required. To begin a saga, send If-None-Match: *");
+    }
+    return run(
+        RequestFacts.of(http),
+        SagaRequest.change(new SagaAddress(domain, saga), revision, body.toChange()));
+  }
+
+  @POST
+  @Path("{saga}/complete")
+  @BodyLimit(LIMIT)
+  @Consumes(MediaType.APPLICATION_JSON)
+  @Extension(name = OpenApiRefusals.ALSO, value = CONFLICTS)
+  @Operation(summary = "Complete a saga", description = "Removes its deadline. Needs `If-Match`.")
+  @APIResponse(
+      responseCode = "200",
+      description = "The saga in its final state",
+      content = @Content(schema = @Schema(implementation = SagaStatus.class)))
+  public CompletionStage<Response> complete(
+      @PathParam("domain") String domain,
+      @PathParam("saga") String saga,
+      @BeanParam Preconditions preconditions,
+      SagaBody.SagaEnd body,
+      @Context HttpServletRequest http) {
+    return run(
+        RequestFacts.of(http),
+        end(new SagaAddress(domain, saga), preconditions, SagaState.COMPLETED, body));
+  }
+
+  @POST
+  @Path("{saga}/cancel")
+  @BodyLimit(LIMIT)
+  @Consumes(MediaType.APPLICATION_JSON)
+  @Extension(
+      name = OpenApiRefusals.ALSO,
+      value =
+          CONFLICTS
+              + " RESOURCE_EXHAUSTED MAILBOX_FULL DISPATCH_PAUSED RECOVERY_REQUIRED"
+              + " STORAGE_DAMAGED")
+  @Operation(
+      summary = "Cancel a saga",
+      description = "Sends all undo items, the last step first, or none. Needs `If-Match`.")
+  @APIResponse(
+      responseCode = "200",
+      description = "The saga in its final state",
+      content = @Content(schema = @Schema(implementation = SagaStatus.class)))
+  public CompletionStage<Response> cancel(
+      @PathParam("domain") String domain,
+      @PathParam("saga") String saga,
+      @BeanParam Preconditions preconditions,
+      SagaBody.SagaEnd body,
+      @Context HttpServletRequest http) {
+    return run(
+        RequestFacts.of(http),
+        end(new SagaAddress(domain, saga), preconditions, SagaState.CANCELLED, body));
+  }
+
+  private static SagaRequest end(
+      SagaAddress saga, Preconditions preconditions, SagaState end, SagaBody.SagaEnd body) {
+    Long revision = preconditions.ifRevision();
+    if (revision == null || revision == 0) {
+      throw new ValidationFailedException("If-Match", "is required");
+    }
+    return SagaRequest.end(saga, revision, end, SagaBody.text(body.data()));
+  }
+
+  private CompletionStage<Response> run(RequestFacts facts, SagaRequest request) {
+    int status = request.ifRevision() == 0 ? 201 : 200;
+    Answer.Renderer<List<Decision<SagaStatus>>> renderer =
+        Responses.single(saga -> Responses.json(status, saga), facts);
+    return bus.run(
+            commands.of(
+                facts.caller(),
+                request,
+                idempotency.key(facts, request).map(key -> new Replay<>(key, renderer))))
+        .thenApply(answer -> Responses.ofSingle(answer, renderer));
+  }
+}

@@ -1,0 +1,145 @@
+package io.restante.web.schedule;
+
+import io.restante.schedule.Backfill;
+import io.restante.schedule.HistoryEntry;
+import io.restante.schedule.HistoryQuery;
+import io.restante.schedule.Occurrence;
+import io.restante.schedule.ScheduleAddress;
+import io.restante.schedule.ScheduleHistory;
+import io.restante.schedule.Schedules;
+import io.restante.schedule.UnplannedSends;
+import io.restante.web.error.OpenApiRefusals;
+import io.restante.web.idempotency.Responses;
+import io.restante.web.idempotency.Writes;
+import io.restante.web.request.QueryNumbers;
+import io.restante.web.request.QueryValues;
+import io.restante.web.request.RequestFacts;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.extensions.Extension;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+
+/** Routes that show the future and past occurrences of a schedule, and send outside its plan. */
+@Path("/v1/domains/{domain}/schedules")
+@ApplicationScoped
+@Produces(MediaType.APPLICATION_JSON)
+@Tag(name = "Schedules")
+public class OccurrenceResource {
+  private static final String REFUSALS =
+      "RESOURCE_EXHAUSTED MAILBOX_FULL DISPATCH_PAUSED RECOVERY_REQUIRED STORAGE_DAMAGED";
+
+  @Inject private Schedules schedules;
+  @Inject private ScheduleHistory history;
+  @Inject private UnplannedSends sends;
+  @Inject private Writes writes;
+
+  @GET
+  @Path("{schedule}/next")
+  @Operation(summary = "Show the next occurrences of a schedule's plan")
+  public OccurrenceView.Next next(
+      @PathParam("domain") String domain,
+      @PathParam("schedule") String schedule,
+      @Parameter(description = "A time, which is left out. Default: now") @QueryParam("after")
+          String after,
+      @Parameter(description = "1 to 100. Default: 10") @QueryParam("count") String count,
+      @Context HttpServletRequest http) {
+    return new OccurrenceView.Next(
+        OccurrenceView.of(
+            schedules.next(
+                RequestFacts.of(http).caller(),
+                new ScheduleAddress(domain, schedule),
+                QueryValues.time("after", after),
+                (int) QueryNumbers.parse("count", count, 10, 1, 100))));
+  }
+
+  @GET
+  @Path("{schedule}/occurrences")
+  @Operation(summary = "Show the occurrences that were sent or skipped, the newest first")
+  public OccurrenceView.History occurrences(
+      @PathParam("domain") String domain,
+      @PathParam("schedule") String schedule,
+      @Parameter(description = "The earliest `dueAt`") @QueryParam("from") String from,
+      @Parameter(description = "The first `dueAt` that is left out") @QueryParam("to") String to,
+      @Parameter(description = "Only this outcome") @QueryParam("outcome") String outcome,
+      @Parameter(description = "`nextCursor` of the previous page") @QueryParam("cursor")
+          String cursor,
+      @Parameter(description = "1 to 100. Default: 50") @QueryParam("limit") String limit,
+      @Context HttpServletRequest http) {
+    HistoryQuery query =
+        new HistoryQuery(
+            QueryValues.time("from", from),
+            QueryValues.time("to", to),
+            QueryValues.constant("outcome", outcome, HistoryEntry.Outcome.class),
+            cursor,
+            (int) QueryNumbers.parse("limit", limit, 50, 1, 100));
+    return OccurrenceView.History.of(
+        history.page(RequestFacts.of(http).caller(), new ScheduleAddress(domain, schedule), query));
+  }
+
+  @POST
+  @Path("{schedule}/run")
+  @Extension(name = OpenApiRefusals.ALSO, value = REFUSALS)
+  @Operation(summary = "Send one occurrence now, in addition to the plan")
+  @APIResponse(
+      responseCode = "201",
+      description = "Sent",
+      content = @Content(schema = @Schema(implementation = OccurrenceView.Run.class)))
+  public Response run(
+      @PathParam("domain") String domain,
+      @PathParam("schedule") String schedule,
+      @Context HttpServletRequest http) {
+    RequestFacts facts = RequestFacts.of(http);
+    ScheduleAddress address = new ScheduleAddress(domain, schedule);
+    return writes.run(
+        facts,
+        address,
+        ScheduleResource.manager(address),
+        () -> {
+          Occurrence run = sends.run(facts.caller(), address);
+          return Responses.json(
+              201, new OccurrenceView.Run(run.dueAt().toInstant(), run.messageId()));
+        });
+  }
+
+  @POST
+  @Path("{schedule}/backfill")
+  @Consumes(MediaType.APPLICATION_JSON)
+  @Extension(name = OpenApiRefusals.ALSO, value = REFUSALS)
+  @Operation(
+      summary = "Send past occurrences that were not sent",
+      description = "Handles up to 10,000 occurrences, the oldest first. Safe to repeat.")
+  @APIResponse(
+      responseCode = "200",
+      description = "The numbers of sent and skipped occurrences",
+      content = @Content(schema = @Schema(implementation = OccurrenceView.Backfilled.class)))
+  public Response backfill(
+      @PathParam("domain") String domain,
+      @PathParam("schedule") String schedule,
+      Backfill request,
+      @Context HttpServletRequest http) {
+    RequestFacts facts = RequestFacts.of(http);
+    ScheduleAddress address = new ScheduleAddress(domain, schedule);
+    return writes.runInBatches(
+        facts,
+        request,
+        ScheduleResource.manager(address),
+        () -> history.backfill(facts.caller(), address, request),
+        result -> Responses.json(200, OccurrenceView.Backfilled.of(result)));
+  }
+}

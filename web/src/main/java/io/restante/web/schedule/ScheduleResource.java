@@ -1,0 +1,200 @@
+package io.restante.web.schedule;
+
+import io.restante.access.Authorization;
+import io.restante.access.Capability;
+import io.restante.error.NotFoundException;
+import io.restante.resource.Change;
+import io.restante.resource.ResourceLists;
+import io.restante.schedule.ScheduleAddress;
+import io.restante.schedule.ScheduleAdministration;
+import io.restante.schedule.ScheduleChange;
+import io.restante.schedule.ScheduleDetails;
+import io.restante.schedule.ScheduleList;
+import io.restante.schedule.ScheduleState;
+import io.restante.schedule.Schedules;
+import io.restante.web.due.StateListParameters;
+import io.restante.web.error.OpenApiRefusals;
+import io.restante.web.idempotency.Responses;
+import io.restante.web.idempotency.Writes;
+import io.restante.web.request.BodyLimit;
+import io.restante.web.request.Preconditions;
+import io.restante.web.request.QueryValues;
+import io.restante.web.request.RequestFacts;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.BeanParam;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.PUT;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.time.Clock;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.extensions.Extension;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+
+/** Routes that create, change, show, list, pause and delete schedules. */
+@Path("/v1/domains/{domain}/schedules")
+@ApplicationScoped
+@Produces(MediaType.APPLICATION_JSON)
+@Tag(name = "Schedules")
+public class ScheduleResource {
+  private static final int LIMIT = 6 << 20;
+
+  @Inject private Schedules schedules;
+  @Inject private ScheduleAdministration administration;
+  @Inject private ResourceLists lists;
+  @Inject private Writes writes;
+  @Inject private Clock clock;
+
+  /** The reason of a pause, at most 256 characters. It is stored unencrypted. */
+  public record PauseRequest(String note) {}
+
+  @GET
+  @Operation(summary = "List the schedules that the caller may manage")
+  public ScheduleView.Page list(
+      @PathParam("domain") String domain,
+      @BeanParam StateListParameters parameters,
+      @Context HttpServletRequest http) {
+    ScheduleList list = new ScheduleList(parameters.state(ScheduleState.class), clock.instant());
+    return ScheduleView.Page.of(
+        lists
+            .page(RequestFacts.of(http).caller(), list, parameters.of(domain))
+            .map(ScheduleView::of));
+  }
+
+  @PUT
+  @Path("{schedule}")
+  @BodyLimit(LIMIT)
+  @Consumes(MediaType.APPLICATION_JSON)
+  @Extension(
+      name = OpenApiRefusals.ALSO,
+      value = "REVISION_CONFLICT ENVELOPE_TOO_LARGE UNSUPPORTED_CAPABILITY STORAGE_DAMAGED")
+  @Operation(
+      summary = "Create or change a schedule",
+      description =
+          "An absent field keeps its value. From then on, the schedule sends as the caller.")
+  @APIResponse(
+      responseCode = "200",
+      description = "Changed, or a dry run",
+      content = @Content(schema = @Schema(implementation = ScheduleView.class)))
+  @APIResponse(
+      responseCode = "201",
+      description = "Created",
+      content = @Content(schema = @Schema(implementation = ScheduleView.class)))
+  public Response put(
+      @PathParam("domain") String domain,
+      @PathParam("schedule") String schedule,
+      @Parameter(description = "Stores nothing") @QueryParam("dryRun") @DefaultValue("false")
+          String dryRun,
+      @BeanParam Preconditions preconditions,
+      ScheduleRequest request,
+      @Context HttpServletRequest http) {
+    RequestFacts facts = RequestFacts.of(http);
+    ScheduleAddress address = new ScheduleAddress(domain, schedule);
+    Put put =
+        new Put(request.toChange(preconditions.ifRevision()), QueryValues.flag("dryRun", dryRun));
+    return writes.run(
+        facts,
+        put,
+        manager(address),
+        () -> {
+          Change<ScheduleDetails> change =
+              administration.put(facts.caller(), address, put.change(), put.dryRun());
+          return Responses.json(change.created() ? 201 : 200, ScheduleView.of(change.state()));
+        });
+  }
+
+  @GET
+  @Path("{schedule}")
+  @Operation(summary = "Show a schedule")
+  public ScheduleView get(
+      @PathParam("domain") String domain,
+      @PathParam("schedule") String schedule,
+      @Context HttpServletRequest http) {
+    return schedules
+        .find(RequestFacts.of(http).caller(), new ScheduleAddress(domain, schedule))
+        .map(ScheduleView::of)
+        .orElseThrow(NotFoundException::new);
+  }
+
+  @DELETE
+  @Path("{schedule}")
+  @Operation(summary = "Delete a schedule and its history")
+  @APIResponse(responseCode = "204", description = "Deleted")
+  public Response delete(
+      @PathParam("domain") String domain,
+      @PathParam("schedule") String schedule,
+      @Context HttpServletRequest http) {
+    RequestFacts facts = RequestFacts.of(http);
+    ScheduleAddress address = new ScheduleAddress(domain, schedule);
+    return writes.run(
+        facts, manager(address), () -> administration.delete(facts.caller(), address));
+  }
+
+  @POST
+  @Path("{schedule}/pause")
+  @Consumes(MediaType.APPLICATION_JSON)
+  @Operation(
+      summary = "Pause a schedule",
+      description = "Occurrences that become due in the pause are skipped. Safe to repeat.")
+  @APIResponse(
+      responseCode = "200",
+      description = "The paused schedule",
+      content = @Content(schema = @Schema(implementation = ScheduleView.class)))
+  public Response pause(
+      @PathParam("domain") String domain,
+      @PathParam("schedule") String schedule,
+      PauseRequest request,
+      @Context HttpServletRequest http) {
+    RequestFacts facts = RequestFacts.of(http);
+    ScheduleAddress address = new ScheduleAddress(domain, schedule);
+    return writes.run(
+        facts,
+        request,
+        manager(address),
+        () ->
+            Responses.json(
+                200,
+                ScheduleView.of(administration.pause(facts.caller(), address, request.note()))));
+  }
+
+  @POST
+  @Path("{schedule}/resume")
+  @Operation(summary = "Resume a paused schedule", description = "Safe to repeat.")
+  @APIResponse(
+      responseCode = "200",
+      description = "The resumed schedule",
+      content = @Content(schema = @Schema(implementation = ScheduleView.class)))
+  public Response resume(
+      @PathParam("domain") String domain,
+      @PathParam("schedule") String schedule,
+      @Context HttpServletRequest http) {
+    RequestFacts facts = RequestFacts.of(http);
+    ScheduleAddress address = new ScheduleAddress(domain, schedule);
+    return writes.run(
+        facts,
+        address,
+        manager(address),
+        () -> Responses.json(200, ScheduleView.of(administration.resume(facts.caller(), address))));
+  }
+
+  static Authorization manager(ScheduleAddress schedule) {
+    return Authorization.on(schedule.domain(), schedule.resource(), Capability.SCHEDULE_MANAGE);
+  }
+
+  private record Put(ScheduleChange change, boolean dryRun) {}
+}

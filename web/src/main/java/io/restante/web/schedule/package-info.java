@@ -1,0 +1,2 @@
+/** The routes of schedules. */
+package io.restante.web.schedule;
