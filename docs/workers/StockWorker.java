@@ -31,6 +31,8 @@ record StockWorker(String domainUrl, String accessToken) {
   }
 
   private void run() throws InterruptedException {
+    // A missing collection or grant is NOT_FOUND too, and would later look like a missing item.
+    call("/collections/stock/records?limit=1", null);
     while (true) {
       Json response = call("/queues/orders/receive", "{\"leaseSeconds\":5,\"waitSeconds\":20}");
       for (Json delivery : response.get("deliveries").children().values()) {

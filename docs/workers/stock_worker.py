@@ -16,6 +16,8 @@ import urllib.request
 def main():
     if len(sys.argv) != 2 or "RESTANTE_TOKEN" not in os.environ:
         sys.exit(__doc__)
+    # A missing collection or grant is NOT_FOUND too, and would later look like a missing item.
+    call("/collections/stock/records?limit=1")
     while True:
         response = call("/queues/orders/receive", {"leaseSeconds": 5, "waitSeconds": 20})
         for delivery in response["deliveries"]:

@@ -1,5 +1,7 @@
 package io.restante.due;
 
+import io.restante.error.ValidationFailedException;
+import io.restante.error.RestanteException;
 import io.restante.body.JsonText;
 import io.restante.mailbox.EnvelopeCommands;
 import io.restante.queue.QueueCommands;
@@ -24,7 +26,9 @@ public class TargetCheck {
    * Requires that the item is valid, that the principal may send it, and that the settings of its
    * target allow it.
    */
-  public void require(SendItem item, Origin origin) {
+  public void require(SendItem item, Origin origin) { try { check(item, origin); } catch (ValidationFailedException ofField) { throw ofField; } catch (RestanteException refusal) { throw Sends.naming(item.target(), refusal); } }
+
+private void check(SendItem item, Origin origin) {
     if (item instanceof SendItem.ToQueue message) {
       queues.requireAcceptable(origin.runsAs(), origin.message(message), origin.name());
       JsonText.require("payload", message.payload());

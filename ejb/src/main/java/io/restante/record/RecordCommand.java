@@ -52,7 +52,7 @@ record RecordCommand(
       throw new RestanteException(
           ErrorCode.REVISION_CONFLICT,
           revision == 0
-              ? "The record does not exist, so its revision is 0."
+              ? "The record does not exist. To create it, send If-None-Match: * or ifRevision 0."
               : "The record has revision %d. Read it and decide again.".formatted(revision));
     }
     if (value != null) {
