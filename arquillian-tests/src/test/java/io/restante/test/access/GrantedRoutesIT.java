@@ -1,5 +1,7 @@
 package io.restante.test.access;
 
+import io.restante.test.route.ScheduleCalls;
+import io.restante.test.queue.RestQueue;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.test.harness.Reply;
@@ -18,7 +20,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The routes of a mailbox, for callers with the needed grant and for callers with others. */
+/** The routes of mailboxes, schedules and sagas, for callers with the needed grant and for callers with others. */
 class GrantedRoutesIT {
 
   private static final String[] CAPABILITIES = {
@@ -131,6 +133,39 @@ class GrantedRoutesIT {
     Reply reply = ApiCalls.send(caller.client(), route, at(mailbox));
 
     assertThat(reply.status()).as(reply.toString()).isBetween(200, 204);
+  }
+
+  static Stream<Route> routesOfSchedulesAndSagas() {
+    return ApiDocument.routes().stream().filter(ScheduleCalls::covers);
+  }
+
+  @ParameterizedTest
+  @MethodSource("routesOfSchedulesAndSagas")
+  void scheduleOrSagaNeedsItsOwnGrant(Route route) {
+    RestQueue target = RestQueue.in(own, Map.of());
+    Map<String, String> known = ScheduleCalls.create(target, "text");
+    String needed = ApiCalls.capability(route);
+    boolean ofSaga = needed.equals("saga:manage");
+    String list = ofSaga ? "sagas/" : "schedules/";
+    String path = ofSaga ? ScheduleCalls.saga(target) : ScheduleCalls.schedule(target);
+    String before = own.admin().get(path).expect(200).text();
+
+    RestClient otherKind = producerWith(ofSaga ? "schedule:manage" : "saga:manage", "*");
+    Refusals.require(ApiCalls.send(otherKind, route, known), 403, "FORBIDDEN");
+    RestClient otherName = producerWith(needed, list + "other");
+    Reply hidden = ApiCalls.send(otherName, route, known);
+    Reply unknown = ApiCalls.send(otherName, route, Map.of("domain", own.domain()));
+    Refusals.require(hidden, 404, "NOT_FOUND");
+    assertThat(Refusals.withoutRequestId(hidden)).isEqualTo(Refusals.withoutRequestId(unknown));
+    assertThat(own.admin().get(path).text()).isEqualTo(before);
+    assertThat(target.counter("storedMessages")).isZero();
+
+    Reply granted = ApiCalls.send(producerWith(needed, list + target.name()), route, known);
+    assertThat(granted.status()).as(granted.toString()).isBetween(200, 204);
+  }
+
+  private static RestClient producerWith(String capability, String resource) {
+    return own.principal(own.grant("queue:enqueue", "queues/*"), own.grant(capability, resource)).client();
   }
 
   private static void assertUntouched(RestMailbox mailbox) {

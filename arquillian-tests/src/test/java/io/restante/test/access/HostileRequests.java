@@ -1,5 +1,6 @@
 package io.restante.test.access;
 
+import io.restante.test.route.ScheduleCalls;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.restante.test.harness.RestClient;
 import io.restante.test.mailbox.MailboxFixture;
@@ -266,7 +267,7 @@ final class HostileRequests {
 
   private String text(String name, JsonNode schema) {
     if (schema.path("format").asText().equals("date-time")) {
-      return "2030-01-01T00:00:00Z";
+      return ScheduleCalls.NEVER;
     }
     return name.equals("body") ? "AAAA" : parameters.getOrDefault(name, MARK);
   }

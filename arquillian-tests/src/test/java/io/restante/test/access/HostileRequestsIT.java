@@ -1,5 +1,6 @@
 package io.restante.test.access;
 
+import io.restante.test.route.ScheduleCalls;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -50,7 +51,7 @@ class HostileRequestsIT {
           "topic",
           "topics",
           "collection",
-          "collections");
+          "collections", "schedule", "schedules");
 
   private final ServerLog log = ServerLog.fromNow();
   private final MailboxFixture fixture = MailboxFixture.newDomain();
@@ -119,6 +120,7 @@ class HostileRequestsIT {
                 "principal", fixture.principal().id(),
                 "messageId", "mail",
                 "sender", RestClient.admin().get("/whoami").text("principalId")));
+parameters.putAll(ScheduleCalls.create(queue, HostileRequests.MARK));
     return ApiCalls.withDefaults(parameters);
   }
 
@@ -139,10 +141,12 @@ class HostileRequestsIT {
       parameters.putAll(QueueCalls.queueFor(route, fixture));
       parameters.putAll(TopicCalls.topicFor(route, fixture));
       parameters.put("collection", RecordCalls.collectionFor(route, fixture).name());
+if (ScheduleCalls.covers(route)) { parameters.putAll(ScheduleCalls.create(fixture)); }
+String query = ScheduleCalls.covers(route) ? "" : "?force=true";
       String path =
-          "/domains/%s/%s/%s?force=true"
+          "/domains/%s/%s/%s%s"
               .formatted(
-                  fixture.domain(), DELETED.get(deleted.get()), parameters.get(deleted.get()));
+                  fixture.domain(), DELETED.get(deleted.get()), parameters.get(deleted.get()), query);
       Callable<Reply> call = () -> ApiCalls.send(fixture.admin(), route, parameters);
 
       List<Reply> replies =

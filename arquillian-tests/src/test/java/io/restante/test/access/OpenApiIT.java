@@ -119,6 +119,22 @@ class OpenApiIT {
   }
 
   @Test
+  void routesThatSendStoredItemsListTheErrorsOfTargets() {
+    JsonNode paths = ApiDocument.read().path("paths");
+    String schedule = "/restante/v1/domains/{domain}/schedules/{schedule}";
+    String saga = "/restante/v1/domains/{domain}/sagas/{saga}";
+
+    for (String path : List.of(schedule + "/run", schedule + "/backfill", saga + "/cancel")) {
+      Route route = new Route("POST", path);
+      assertThat(refusal(paths, route, 429)).as(path).contains("`RESOURCE_EXHAUSTED`", "`MAILBOX_FULL`");
+      assertThat(refusal(paths, route, 500)).as(path).contains("`STORAGE_DAMAGED`");
+      assertThat(refusal(paths, route, 503)).as(path).contains("`RECOVERY_REQUIRED`", "`OVERLOADED`");
+    }
+    assertThat(refusal(paths, new Route("PUT", schedule), 409)).contains("`REVISION_CONFLICT`");
+    assertThat(refusal(paths, new Route("PUT", saga), 409)).contains("`CONFLICT`", "`REVISION_CONFLICT`");
+  }
+
+  @Test
   void everyWriteExceptReceivesAcceptsAnIdempotencyKey() {
     JsonNode paths = ApiDocument.read().path("paths");
 

@@ -1,5 +1,6 @@
 package io.restante.test.durability;
 
+import io.restante.test.route.ScheduleCalls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -150,7 +151,10 @@ class TroubledDatabaseIT {
     topic.publish("kept").expect(201);
     RestCollection stock = RestCollection.in(domain, Map.of());
     stock.write("lamp", "kept").expect(201);
+RestQueue target = RestQueue.in(domain, Map.of());
+ScheduleCalls.create(target, "kept");
     own.database().dumpTo(dump);
+long lostSagaRevision = ScheduleCalls.cancel(target).expect(200).json().path("revision").asLong();
     long lostRevision = RestCollection.revision(stock.write("lamp", "lost"));
     topic.publish("lost").expect(201);
     JsonNode lost = topic.read(2).expect(200).json();
@@ -182,6 +186,9 @@ class TroubledDatabaseIT {
     requireEmpty(emptyTopic);
     assertThat(stock.read("lamp").text("value")).isEqualTo("kept");
     assertThat(RestCollection.revision(stock.write("lamp", "new"))).isGreaterThan(lostRevision);
+JsonNode saga = own.admin(0).get(ScheduleCalls.saga(target)).expect(200).json();
+assertThat(saga.path("data").asText()).isEqualTo("kept");
+assertThat(saga.path("revision").asLong()).isGreaterThan(lostSagaRevision);
     assertThat(mailbox.pendingIds()).containsExactly("one", "two", "three", "four");
     receiver.readFromTheBeginning();
     assertThat(receiver.processed()).as("processed once").doesNotHaveDuplicates();

@@ -1,5 +1,6 @@
 package io.restante.test.idempotency;
 
+import io.restante.test.route.ScheduleCalls;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.test.access.ApiDocument;
@@ -112,6 +113,7 @@ class EveryWriteIT {
     if (route.template().contains("{collection}")) {
       parameters.put("collection", RecordCalls.collectionFor(route, fixture).name());
     }
+if (ScheduleCalls.covers(route)) { parameters.putAll(ScheduleCalls.create(fixture)); }
     return AdministrationCalls.parameters(fixture, caller, parameters);
   }
 }

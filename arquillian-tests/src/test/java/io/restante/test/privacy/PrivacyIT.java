@@ -100,7 +100,8 @@ class PrivacyIT {
     reads();
     damages();
     finalizes();
-    records();
+replies.addAll(MarkedState.records(fixture, BODY_MARK, key()));
+replies.addAll(MarkedState.schedulesAndSagas(fixture, BODY_MARK, key()));
     refusals();
     administration();
   }
@@ -272,19 +273,6 @@ class PrivacyIT {
         .contains(Base64.getEncoder().encodeToString(bytes(BODY_MARK)).substring(0, 20));
     kept(mine().submit(id("first"), body())).expect(200);
     kept(mine().submit(id("stays"), body())).expect(201);
-  }
-
-  private static void records() {
-    RestCollection stock =
-        RestCollection.in(fixture, Map.of("maxRecords", 2, "maxRecordBytes", 99));
-    kept(stock.as(stock.caller().withKey(key())).write("kept", BODY_MARK)).expect(201);
-    kept(stock.write("damaged", BODY_MARK)).expect(201);
-    kept(stock.read("kept")).expect(200);
-    kept(stock.ifAbsent().write("kept", BODY_MARK)).expect(409);
-    kept(stock.write("kept", BODY_MARK.repeat(9))).expect(400);
-    kept(stock.write("third", BODY_MARK)).expect(429);
-    stock.damage("damaged");
-    kept(stock.read("damaged")).expect(500);
   }
 
   private static void refusals() {

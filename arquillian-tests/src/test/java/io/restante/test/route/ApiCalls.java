@@ -22,6 +22,7 @@ import java.util.stream.Stream;
  *   <li>{@code job}, the id of a redrive
  *   <li>{@code position} of an event in the topic, and {@code group}, a group of the topic
  *   <li>{@code key} of a latest event of the topic, or of a record in the collection
+ *   <li>{@code schedule}, and {@code saga}, which has the revision 1
  *   <li>{@code scope} of an inbox
  *   <li>{@code home}, a domain that has a mailbox {@code stays}
  *   <li>{@code change} and {@code confirmation} of a retention change that the caller has previewed
@@ -36,7 +37,7 @@ public final class ApiCalls {
               MailboxCalls.SAMPLES,
               QueueCalls.SAMPLES,
               TopicCalls.SAMPLES,
-              RecordCalls.SAMPLES,
+              RecordCalls.SAMPLES, ScheduleCalls.SAMPLES,
               InboxCalls.SAMPLES)
           .flatMap(List::stream)
           .collect(Collectors.toMap(Sample::route, sample -> sample));
@@ -61,6 +62,7 @@ public final class ApiCalls {
         route.template().endsWith("/grants")
             ? caller.with("If-Match", "\"" + parameters.getOrDefault("epoch", "1") + "\"")
             : caller;
+if (route.template().contains("{saga}")) { client = client.with("If-Match", "\"1\""); }
     return client.send(
         route.method(), route.path(parameters), body == null ? null : Route.fill(body, parameters));
   }
@@ -91,6 +93,8 @@ public final class ApiCalls {
                 "position",
                 "1"));
     parameters.put("collection", "orders");
+parameters.put("schedule", "nightly");
+parameters.put("saga", "order-17");
     parameters.putAll(some);
     return parameters;
   }
