@@ -19,6 +19,9 @@ class DocumentedSettingsTest {
   private static final Path SCRIPTS = ROOT.resolve("jms-config/src/main/cli");
   private static final Path DOCUMENT = ROOT.resolve("docs/configuration.md");
 
+/** Headers of messages, whose names look like those of settings. */
+private static final Set<String> HEADERS = Set.of("restante.schedule", "restante.saga");
+
   @Test
   void everySettingIsDocumentedAndEveryDocumentedSettingIsRead() throws IOException {
     Set<String> read = new TreeSet<>();
@@ -27,6 +30,7 @@ class DocumentedSettingsTest {
           found("\"(restante\\.[a-z0-9.-]+)\"", ROOT.resolve(module + "/src/main/java"), ".java"));
     }
 
+read.removeAll(HEADERS);
     read.removeAll(found("jms-(?:queue|topic)=(restante\\.[a-z.]+)", SCRIPTS, ".cli"));
 
     Set<String> documented = found("`(restante\\.[a-z0-9.-]+)[`=<]", DOCUMENT, ".md");

@@ -79,6 +79,24 @@ final class ManyRows {
           INSERT INTO record (collection_id, record_key, revision, value_bytes, updated_at,
             expires_at, encryption_key, value)
           SELECT %5$d, CONCAT('%4$s', seq), seq, 1, %3$s - INTERVAL 1 DAY, %3$s, 1, 'a' FROM
+          """,
+          """
+          INSERT INTO schedule (domain_id, name, revision, runs_as, target, content_bytes, plan_type,
+            plan, time_zone, starts_at, catch_up, grace_seconds, ttl_seconds, spread_seconds, overlap,
+            zone_data, decided_through, ended_at)
+          SELECT (SELECT domain_id FROM queue WHERE id = %2$d), CONCAT('%4$s', seq), 1, '', '', 1,
+            'EVERY', 'P1D', 'UTC', %3$s, 1, 60, 0, 0, 'ALLOW', '9999', %3$s, %3$s FROM
+          """,
+          """
+          INSERT INTO schedule_occurrence (schedule_id, due_at, origin, last_due_at, occurrences,
+            outcome, decided_at)
+          SELECT -%2$d, %3$s, 'PLANNED', %3$s, 1, 'SENT', %3$s FROM
+          """,
+          """
+          INSERT INTO saga (id, domain_id, name, revision, state, changed_at, finished_at,
+            deadline_revision, content_bytes)
+          SELECT %2$d * 1000000 + seq, (SELECT domain_id FROM queue WHERE id = %2$d),
+            CONCAT('%4$s', seq), 1, 'COMPLETED', %3$s, %3$s, 0, 0 FROM
           """);
 
   private static final List<String> DELETE =
@@ -92,6 +110,9 @@ final class ManyRows {
           "DELETE FROM queue_receipt WHERE principal_id = '%s'",
           "DELETE FROM queue_message WHERE message_id LIKE '%s%%'",
           "DELETE FROM record WHERE record_key LIKE '%s%%'",
+"DELETE FROM schedule WHERE name LIKE '%s%%'",
+"DELETE FROM schedule_occurrence WHERE schedule_id = -%2$d",
+"DELETE FROM saga WHERE name LIKE '%s%%'",
           "DELETE FROM queue_place WHERE queue_id = %2$d AND sequence <= " + ROWS,
           "DELETE FROM queue_timer WHERE queue_id = %2$d AND first_sequence <= " + ROWS);
 

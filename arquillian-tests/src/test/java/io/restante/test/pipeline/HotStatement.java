@@ -33,12 +33,13 @@ record HotStatement(String text, String sql, List<Step> plan) {
           "(?i)(?:from|update|into|join) (?:envelope|mailbox|tombstone|idempotency_record|queue|queue_counter"
               + "|queue_message|queue_body|queue_place|queue_order|queue_timer|queue_receipt"
               + "|topic|topic_counter|topic_event|topic_body|topic_group|topic_progress|topic_delivery"
-              + "|topic_busy_key|topic_latest|topic_dead_letter|topic_receipt|collection|record)\\b");
+              + "|topic_busy_key|topic_latest|topic_dead_letter|topic_receipt|collection|record"
++ "|schedule|schedule_content|schedule_occurrence|saga|saga_part)\\b");
 
   private static final Pattern VALUE =
       Pattern.compile(
           "(?s)(?:TIMESTAMP)?'[^'\\\\]*+(?:(?:\\\\.|'')[^'\\\\]*+)*+'"
-              + "|(?<=[=<>(, ])\\d+\\b|\\bNULL\\b(?=[,)])");
+              + "|(?<=[=<>(, ])\\d+\\b|\\bNULL\\b(?=[,)])|(?<== )NULL\\b");
 
   /** Must match the whole value, because the bytes of a digest may begin like a path. */
   private static final Pattern PATH_INTO_JSON = Pattern.compile("'\\$(?:\\[(?:\\*|\\d+)])*'");

@@ -108,6 +108,18 @@ class ContradictoryRowIT {
       collection_bounds: max_bytes = max_record_bytes - 1; ttl_seconds = 0
       collection_counters: record_count = -1; record_bytes = -1; next_revision = 0
       record_counts: revision = 0; value_bytes = 0
+      schedule_bounds: revision = 0; plan_type = 'cron'; overlap = 'QUEUE'; ttl_seconds = -1
+      schedule_bounds: catch_up = -1; catch_up = 1001; grace_seconds = -1; grace_seconds = 86401
+      schedule_bounds: spread_seconds = -1; spread_seconds = 3601
+      schedule_state: due_at = NULL; paused_at = starts_at; next_at = NULL
+      schedule_state: due_at = NULL, ended_at = starts_at; refusal = 'X'; refused_at = starts_at
+      schedule_occurrence_range: last_due_at = '2000-01-01'; occurrences = 2
+      schedule_occurrence_range: outcome = 'LATE', occurrences = 0
+      saga_state: revision = 0; finished_at = changed_at; state = 'COMPLETED'
+      saga_state: state = 'running', finished_at = changed_at
+      saga_deadline: due_at = NULL; deadline_at = NULL; state = 'TIMED_OUT'
+      saga_deadline: refusal = 'X'; refused_at = changed_at
+      saga_part_number: number = -1, step = 's'; number = 102, step = 's'; number = 2; step = 's'
       """;
 
   private static StoredRows rows;

@@ -22,7 +22,7 @@ class IdentifierColumnIT {
       Set.of(
           "access_token.label",
           "node.name",
-          "principal.subject",
+          "principal.subject", "schedule.note",
           "topic_event.filter_headers",
           "topic_latest.filter_headers",
           "topic_group.filter",
@@ -34,9 +34,9 @@ class IdentifierColumnIT {
           "inbox.causation_id",
           "inbox.last_error");
 
-  private static final String IDENTIFIER = "alike-abc";
+  private static final String IDENTIFIER = "alike-a";
   private static final List<String> ALIKE =
-      List.of("ALIKE-ABC", "alike-abc ", "Alike-abc", "alike-ab");
+      List.of("ALIKE-A", "alike-a ", "Alike-a", "alike-");
 
   private Connection connection;
 

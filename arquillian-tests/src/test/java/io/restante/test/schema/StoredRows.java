@@ -104,7 +104,7 @@ ScheduleCalls.run(queue).expect(201);
       case "record" ->
           "collection_id = (SELECT id FROM collection WHERE domain_id = %d)".formatted(domainId);
 case "schedule_content", "schedule_occurrence" -> "schedule_id = (SELECT id FROM schedule WHERE domain_id = %d)".formatted(domainId);
-case "saga_part" -> "saga_id = (SELECT id FROM saga WHERE domain_id = %d)".formatted(domainId);
+case "saga_part" -> "number = 0 AND saga_id = (SELECT id FROM saga WHERE domain_id = %d)".formatted(domainId);
       case "principal" -> "id = " + principalId;
       case "access_token", "access_grant" -> "principal = " + principalId;
       case "audit_record", "inbox", "retention_change" -> "domain = '" + domain + "'";

@@ -1,5 +1,11 @@
 package io.restante.test.server;
 
+import io.restante.test.route.ScheduleCalls;
+import io.restante.test.queue.RestQueue;
+import io.restante.test.request.Rows;
+import io.restante.test.harness.TestServer;
+import java.time.Duration;
+import static org.awaitility.Awaitility.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.test.harness.Metrics;
@@ -35,6 +41,42 @@ class MetricsIT {
     stock.write("lamp", 1).expect(201);
 
     assertThat(Metrics.ofPipeline("collection", "batch_requests_sum")).isGreaterThan(before);
+  }
+
+  @Test
+  void sagasHaveTheirOwnPipeline() {
+    MailboxFixture domain = MailboxFixture.newDomain();
+    double before = Metrics.ofPipeline("saga", "batch_requests_sum");
+
+    ScheduleCalls.create(domain);
+
+    assertThat(Metrics.ofPipeline("saga", "batch_requests_sum")).isGreaterThan(before);
+  }
+
+  @Test
+  void occurrencesAndDeadlinesAreCountedByTheirOutcomes() {
+    RestQueue target = RestQueue.in(MailboxFixture.newDomain(), Map.of("maxStoredMessages", 1));
+    ScheduleCalls.create(target, "text");
+    String due = "UPDATE saga SET deadline_at = '2026-01-01', due_at = deadline_at WHERE name = ?";
+
+    requireCounted("decided", "schedule", "SENT", () -> ScheduleCalls.run(target).expect(201));
+    requireCounted("refused", "saga", "RESOURCE_EXHAUSTED", () -> Rows.change(due, target.name()));
+    requireCounted("decided", "saga", "TIMED_OUT", () -> target.result("ack", target.take()));
+  }
+
+  private static void requireCounted(String metric, String kind, String label, Runnable cause) {
+    double before = ofDueWork(metric, kind, label);
+    cause.run();
+    await().atMost(Duration.ofMinutes(1)).until(() -> ofDueWork(metric, kind, label) > before);
+  }
+
+  /** Returns 0 for a counter that has not counted yet, because it does not exist then. */
+  private static double ofDueWork(String metric, String kind, String label) {
+    return Metrics.all(TestServer.process()).lines()
+        .filter(line -> line.startsWith("restante_due_" + metric + "_total{"))
+        .filter(line -> line.contains("kind=\"" + kind + "\"") && line.contains(label))
+        .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))))
+        .sum();
   }
 
   private static double value(String metric) {
