@@ -8,6 +8,7 @@ import io.restante.due.SendItem;
 import io.restante.encryption.EncryptedTable;
 import io.restante.encryption.RowKey;
 import io.restante.error.ErrorCode;
+import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.keys.Keys;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -48,8 +49,10 @@ class ScheduleContents implements EncryptedTable {
         .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
   }
 
+  /** Returns an item, or throws NOT_FOUND if its schedule was deleted since the caller read it. */
   SendItem item(long id) {
-    return decrypt(id, read(List.of(id)).get(id));
+    return decrypt(
+        id, Optional.ofNullable(read(List.of(id)).get(id)).orElseThrow(NotFoundException::new));
   }
 
   /** Returns an item, or throws STORAGE_DAMAGED if its content is null or damaged. */
