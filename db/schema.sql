@@ -501,6 +501,110 @@ CREATE TABLE `retention_change_mailbox` (
   CONSTRAINT `retention_change_mailbox_sequences` CHECK (`done_sequence` >= 0 and `last_sequence` >= 1)
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
 
+CREATE TABLE `saga` (
+  `id` bigint(20) NOT NULL,
+  `domain_id` bigint(20) NOT NULL,
+  `name` varchar(100) CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,
+  `revision` bigint(20) NOT NULL,
+  `state` varchar(16) CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,
+  `changed_at` datetime(3) NOT NULL,
+  `finished_at` datetime(3) DEFAULT NULL,
+  `deadline_at` datetime(3) DEFAULT NULL,
+  `deadline_revision` bigint(20) NOT NULL,
+  `target` varchar(160) CHARACTER SET ascii COLLATE ascii_nopad_bin DEFAULT NULL,
+  `content_bytes` int(11) NOT NULL,
+  `due_at` datetime(3) DEFAULT NULL,
+  `refusal` varchar(32) CHARACTER SET ascii COLLATE ascii_nopad_bin DEFAULT NULL,
+  `refused_at` datetime(3) DEFAULT NULL,
+  PRIMARY KEY (`id`),
+  UNIQUE KEY `saga_name` (`domain_id`,`name`),
+  KEY `saga_by_state` (`domain_id`,`state`,`name`),
+  KEY `saga_due` (`due_at`),
+  KEY `saga_finished` (`finished_at`),
+  CONSTRAINT `saga_domain` FOREIGN KEY (`domain_id`) REFERENCES `domain` (`id`),
+  CONSTRAINT `saga_state` CHECK (`revision` >= 1 and `state` in ('RUNNING','TIMED_OUT','COMPLETED','CANCELLED') and `finished_at` is null = `state` in ('RUNNING','TIMED_OUT')),
+  CONSTRAINT `saga_deadline` CHECK (`due_at` is null = (`deadline_at` is null) and (`due_at` is null or `state` = 'RUNNING') and `refusal` is null = (`refused_at` is null))
+) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
+
+CREATE TABLE `saga_part` (
+  `saga_id` bigint(20) NOT NULL,
+  `number` int(11) NOT NULL,
+  `recorded_at` datetime(3) NOT NULL,
+  `step` varchar(128) CHARACTER SET ascii COLLATE ascii_nopad_bin DEFAULT NULL,
+  `runs_as` varchar(36) CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,
+  `content_bytes` int(11) NOT NULL,
+  `digest` binary(12) NOT NULL,
+  `encryption_key` int(10) unsigned NOT NULL,
+  `content` mediumblob NOT NULL,
+  PRIMARY KEY (`saga_id`,`number`),
+  CONSTRAINT `saga_part_saga` FOREIGN KEY (`saga_id`) REFERENCES `saga` (`id`) ON DELETE CASCADE,
+  CONSTRAINT `saga_part_number` CHECK (`number` between 0 and 101 and `step` is null = `number` in (0,101))
+) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
+
+CREATE TABLE `schedule` (
+  `id` bigint(20) NOT NULL AUTO_INCREMENT,
+  `domain_id` bigint(20) NOT NULL,
+  `name` varchar(100) CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,
+  `revision` bigint(20) NOT NULL,
+  `runs_as` varchar(36) CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,
+  `target` varchar(160) CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,
+  `content_bytes` int(11) NOT NULL,
+  `plan_type` varchar(8) CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,
+  `plan` varchar(256) CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,
+  `time_zone` varchar(64) CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,
+  `starts_at` datetime(3) NOT NULL,
+  `ends_at` datetime(3) DEFAULT NULL,
+  `catch_up` int(11) NOT NULL,
+  `grace_seconds` int(11) NOT NULL,
+  `ttl_seconds` int(11) NOT NULL,
+  `spread_seconds` int(11) NOT NULL,
+  `overlap` varchar(8) CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,
+  `paused_at` datetime(3) DEFAULT NULL,
+  `paused_by` varchar(36) CHARACTER SET ascii COLLATE ascii_nopad_bin DEFAULT NULL,
+  `note` varchar(256) DEFAULT NULL,
+  `zone_data` varchar(16) CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,
+  `decided_through` datetime(3) NOT NULL,
+  `next_at` datetime(3) DEFAULT NULL,
+  `due_at` datetime(3) DEFAULT NULL,
+  `ended_at` datetime(3) DEFAULT NULL,
+  `last_sent_at` datetime(3) DEFAULT NULL,
+  `last_run_at` datetime(3) DEFAULT NULL,
+  `backfilled_through` datetime(3) DEFAULT NULL,
+  `skipped_as` varchar(16) CHARACTER SET ascii COLLATE ascii_nopad_bin DEFAULT NULL,
+  `skipped_from` datetime(3) DEFAULT NULL,
+  `refusal` varchar(32) CHARACTER SET ascii COLLATE ascii_nopad_bin DEFAULT NULL,
+  `refused_at` datetime(3) DEFAULT NULL,
+  PRIMARY KEY (`id`),
+  UNIQUE KEY `schedule_name` (`domain_id`,`name`),
+  KEY `schedule_due` (`due_at`),
+  KEY `schedule_zone_data` (`zone_data`),
+  KEY `schedule_ended` (`ended_at`),
+  CONSTRAINT `schedule_domain` FOREIGN KEY (`domain_id`) REFERENCES `domain` (`id`),
+  CONSTRAINT `schedule_bounds` CHECK (`revision` >= 1 and `plan_type` in ('CRON','EVERY','AT') and `overlap` in ('ALLOW','SKIP','REPLACE') and `catch_up` between 0 and 1000 and `grace_seconds` between 0 and 86400 and `ttl_seconds` >= 0 and `spread_seconds` between 0 and 3600),
+  CONSTRAINT `schedule_state` CHECK (`due_at` is null = (`paused_at` is not null or `ended_at` is not null) and `next_at` is null = (`ended_at` is not null) and `refusal` is null = (`refused_at` is null))
+) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
+
+CREATE TABLE `schedule_content` (
+  `schedule_id` bigint(20) NOT NULL,
+  `encryption_key` int(10) unsigned NOT NULL,
+  `content` mediumblob NOT NULL,
+  PRIMARY KEY (`schedule_id`),
+  CONSTRAINT `schedule_content_schedule` FOREIGN KEY (`schedule_id`) REFERENCES `schedule` (`id`) ON DELETE CASCADE
+) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
+
+CREATE TABLE `schedule_occurrence` (
+  `schedule_id` bigint(20) NOT NULL,
+  `due_at` datetime(3) NOT NULL,
+  `origin` varchar(8) CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,
+  `last_due_at` datetime(3) NOT NULL,
+  `occurrences` bigint(20) NOT NULL,
+  `outcome` varchar(16) CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,
+  `decided_at` datetime(3) NOT NULL,
+  PRIMARY KEY (`schedule_id`,`due_at`,`origin`),
+  KEY `schedule_occurrence_decided` (`decided_at`),
+  CONSTRAINT `schedule_occurrence_range` CHECK (`last_due_at` >= `due_at` and `occurrences` >= 1 and (`outcome` <> 'SENT' or `occurrences` = 1))
+) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
+
 CREATE TABLE `tombstone` (
   `mailbox_id` bigint(20) NOT NULL,
   `sender` varchar(36) CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,

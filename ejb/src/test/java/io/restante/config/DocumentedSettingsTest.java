@@ -19,8 +19,8 @@ class DocumentedSettingsTest {
   private static final Path SCRIPTS = ROOT.resolve("jms-config/src/main/cli");
   private static final Path DOCUMENT = ROOT.resolve("docs/configuration.md");
 
-/** Headers of messages, whose names look like those of settings. */
-private static final Set<String> HEADERS = Set.of("restante.schedule", "restante.saga");
+  /** Headers of messages, whose names look like those of settings. */
+  private static final Set<String> HEADERS = Set.of("restante.schedule", "restante.saga");
 
   @Test
   void everySettingIsDocumentedAndEveryDocumentedSettingIsRead() throws IOException {
@@ -30,7 +30,7 @@ private static final Set<String> HEADERS = Set.of("restante.schedule", "restante
           found("\"(restante\\.[a-z0-9.-]+)\"", ROOT.resolve(module + "/src/main/java"), ".java"));
     }
 
-read.removeAll(HEADERS);
+    read.removeAll(HEADERS);
     read.removeAll(found("jms-(?:queue|topic)=(restante\\.[a-z.]+)", SCRIPTS, ".cli"));
 
     Set<String> documented = found("`(restante\\.[a-z0-9.-]+)[`=<]", DOCUMENT, ".md");

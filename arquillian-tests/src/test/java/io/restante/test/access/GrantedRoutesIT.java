@@ -1,7 +1,5 @@
 package io.restante.test.access;
 
-import io.restante.test.route.ScheduleCalls;
-import io.restante.test.queue.RestQueue;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.test.harness.Reply;
@@ -9,18 +7,23 @@ import io.restante.test.harness.RestClient;
 import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.mailbox.TestPrincipal;
+import io.restante.test.queue.RestQueue;
 import io.restante.test.request.Refusals;
 import io.restante.test.request.Rows;
 import io.restante.test.route.ApiCalls;
 import io.restante.test.route.MailboxCalls;
 import io.restante.test.route.Route;
+import io.restante.test.route.ScheduleCalls;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The routes of mailboxes, schedules and sagas, for callers with the needed grant and for callers with others. */
+/**
+ * The routes of mailboxes, schedules and sagas, for callers with the needed grant and for callers
+ * with others.
+ */
 class GrantedRoutesIT {
 
   private static final String[] CAPABILITIES = {
@@ -165,7 +168,8 @@ class GrantedRoutesIT {
   }
 
   private static RestClient producerWith(String capability, String resource) {
-    return own.principal(own.grant("queue:enqueue", "queues/*"), own.grant(capability, resource)).client();
+    return own.principal(own.grant("queue:enqueue", "queues/*"), own.grant(capability, resource))
+        .client();
   }
 
   private static void assertUntouched(RestMailbox mailbox) {

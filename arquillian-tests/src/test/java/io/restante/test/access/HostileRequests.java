@@ -1,10 +1,10 @@
 package io.restante.test.access;
 
-import io.restante.test.route.ScheduleCalls;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.restante.test.harness.RestClient;
 import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.route.Route;
+import io.restante.test.route.ScheduleCalls;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

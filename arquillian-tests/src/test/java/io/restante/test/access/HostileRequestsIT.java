@@ -1,6 +1,5 @@
 package io.restante.test.access;
 
-import io.restante.test.route.ScheduleCalls;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -23,6 +22,7 @@ import io.restante.test.route.MailboxCalls;
 import io.restante.test.route.QueueCalls;
 import io.restante.test.route.RecordCalls;
 import io.restante.test.route.Route;
+import io.restante.test.route.ScheduleCalls;
 import io.restante.test.route.TopicCalls;
 import io.restante.test.topic.RestTopic;
 import java.net.URI;
@@ -51,7 +51,9 @@ class HostileRequestsIT {
           "topic",
           "topics",
           "collection",
-          "collections", "schedule", "schedules");
+          "collections",
+          "schedule",
+          "schedules");
 
   private final ServerLog log = ServerLog.fromNow();
   private final MailboxFixture fixture = MailboxFixture.newDomain();
@@ -120,7 +122,7 @@ class HostileRequestsIT {
                 "principal", fixture.principal().id(),
                 "messageId", "mail",
                 "sender", RestClient.admin().get("/whoami").text("principalId")));
-parameters.putAll(ScheduleCalls.create(queue, HostileRequests.MARK));
+    parameters.putAll(ScheduleCalls.create(queue, HostileRequests.MARK));
     return ApiCalls.withDefaults(parameters);
   }
 
@@ -141,12 +143,17 @@ parameters.putAll(ScheduleCalls.create(queue, HostileRequests.MARK));
       parameters.putAll(QueueCalls.queueFor(route, fixture));
       parameters.putAll(TopicCalls.topicFor(route, fixture));
       parameters.put("collection", RecordCalls.collectionFor(route, fixture).name());
-if (ScheduleCalls.covers(route)) { parameters.putAll(ScheduleCalls.create(fixture)); }
-String query = ScheduleCalls.covers(route) ? "" : "?force=true";
+      if (ScheduleCalls.covers(route)) {
+        parameters.putAll(ScheduleCalls.create(fixture));
+      }
+      String query = ScheduleCalls.covers(route) ? "" : "?force=true";
       String path =
           "/domains/%s/%s/%s%s"
               .formatted(
-                  fixture.domain(), DELETED.get(deleted.get()), parameters.get(deleted.get()), query);
+                  fixture.domain(),
+                  DELETED.get(deleted.get()),
+                  parameters.get(deleted.get()),
+                  query);
       Callable<Reply> call = () -> ApiCalls.send(fixture.admin(), route, parameters);
 
       List<Reply> replies =

@@ -126,12 +126,15 @@ class OpenApiIT {
 
     for (String path : List.of(schedule + "/run", schedule + "/backfill", saga + "/cancel")) {
       Route route = new Route("POST", path);
-      assertThat(refusal(paths, route, 429)).as(path).contains("`RESOURCE_EXHAUSTED`", "`MAILBOX_FULL`");
+      assertThat(refusal(paths, route, 429))
+          .as(path)
+          .contains("`RESOURCE_EXHAUSTED`", "`MAILBOX_FULL`");
       assertThat(refusal(paths, route, 500)).as(path).contains("`STORAGE_DAMAGED`");
       assertThat(refusal(paths, route, 503)).as(path).contains("`RECOVERY_REQUIRED`");
     }
     assertThat(refusal(paths, new Route("PUT", schedule), 409)).contains("`REVISION_CONFLICT`");
-    assertThat(refusal(paths, new Route("PUT", saga), 409)).contains("`CONFLICT`", "`REVISION_CONFLICT`");
+    assertThat(refusal(paths, new Route("PUT", saga), 409))
+        .contains("`CONFLICT`", "`REVISION_CONFLICT`");
   }
 
   @Test

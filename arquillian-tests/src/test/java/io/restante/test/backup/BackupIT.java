@@ -44,7 +44,9 @@ class BackupIT {
           "count outbox events",
           "purge the inbox",
           "apply due transitions of messages",
-          "delete old receipts", "delete finished sagas", "delete old occurrences and ended schedules",
+          "delete old receipts",
+          "delete finished sagas",
+          "delete old occurrences and ended schedules",
           "delete finished redrives");
 
   private static final int ENVELOPES = 2_000;

@@ -110,9 +110,9 @@ final class ManyRows {
           "DELETE FROM queue_receipt WHERE principal_id = '%s'",
           "DELETE FROM queue_message WHERE message_id LIKE '%s%%'",
           "DELETE FROM record WHERE record_key LIKE '%s%%'",
-"DELETE FROM schedule WHERE name LIKE '%s%%'",
-"DELETE FROM schedule_occurrence WHERE schedule_id = -%2$d",
-"DELETE FROM saga WHERE name LIKE '%s%%'",
+          "DELETE FROM schedule WHERE name LIKE '%s%%'",
+          "DELETE FROM schedule_occurrence WHERE schedule_id = -%2$d",
+          "DELETE FROM saga WHERE name LIKE '%s%%'",
           "DELETE FROM queue_place WHERE queue_id = %2$d AND sequence <= " + ROWS,
           "DELETE FROM queue_timer WHERE queue_id = %2$d AND first_sequence <= " + ROWS);
 

@@ -1,6 +1,5 @@
 package io.restante.test.durability;
 
-import io.restante.test.route.ScheduleCalls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -18,6 +17,7 @@ import io.restante.test.mailbox.TestPrincipal;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.record.RestCollection;
 import io.restante.test.request.Refusals;
+import io.restante.test.route.ScheduleCalls;
 import io.restante.test.topic.RestTopic;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -151,10 +151,11 @@ class TroubledDatabaseIT {
     topic.publish("kept").expect(201);
     RestCollection stock = RestCollection.in(domain, Map.of());
     stock.write("lamp", "kept").expect(201);
-RestQueue target = RestQueue.in(domain, Map.of());
-ScheduleCalls.create(target, "kept");
+    RestQueue target = RestQueue.in(domain, Map.of());
+    ScheduleCalls.create(target, "kept");
     own.database().dumpTo(dump);
-long lostSagaRevision = ScheduleCalls.cancel(target).expect(200).json().path("revision").asLong();
+    long lostSagaRevision =
+        ScheduleCalls.cancel(target).expect(200).json().path("revision").asLong();
     long lostRevision = RestCollection.revision(stock.write("lamp", "lost"));
     topic.publish("lost").expect(201);
     JsonNode lost = topic.read(2).expect(200).json();
@@ -186,9 +187,9 @@ long lostSagaRevision = ScheduleCalls.cancel(target).expect(200).json().path("re
     requireEmpty(emptyTopic);
     assertThat(stock.read("lamp").text("value")).isEqualTo("kept");
     assertThat(RestCollection.revision(stock.write("lamp", "new"))).isGreaterThan(lostRevision);
-JsonNode saga = own.admin(0).get(ScheduleCalls.saga(target)).expect(200).json();
-assertThat(saga.path("data").asText()).isEqualTo("kept");
-assertThat(saga.path("revision").asLong()).isGreaterThan(lostSagaRevision);
+    JsonNode saga = own.admin(0).get(ScheduleCalls.saga(target)).expect(200).json();
+    assertThat(saga.path("data").asText()).isEqualTo("kept");
+    assertThat(saga.path("revision").asLong()).isGreaterThan(lostSagaRevision);
     assertThat(mailbox.pendingIds()).containsExactly("one", "two", "three", "four");
     receiver.readFromTheBeginning();
     assertThat(receiver.processed()).as("processed once").doesNotHaveDuplicates();

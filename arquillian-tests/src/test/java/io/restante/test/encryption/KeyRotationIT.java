@@ -1,6 +1,5 @@
 package io.restante.test.encryption;
 
-import io.restante.test.route.ScheduleCalls;
 import static io.restante.test.harness.Management.operation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -20,6 +19,7 @@ import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.record.RestCollection;
 import io.restante.test.request.Refusals;
+import io.restante.test.route.ScheduleCalls;
 import io.restante.test.topic.RestTopic;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -66,7 +66,9 @@ class KeyRotationIT {
           "envelope",
           "queue_body",
           "topic_latest",
-          "record", "schedule_content", "saga_part",
+          "record",
+          "schedule_content",
+          "saga_part",
           "idempotency_record",
           "mailbox_webhook");
 
@@ -108,8 +110,8 @@ class KeyRotationIT {
     topic.publish("retained").expect(201);
     stock = RestCollection.in(fixture, Map.of());
     stock.writeAll(RestCollection.keys(BATCH + 1));
-target = RestQueue.in(fixture, Map.of());
-ScheduleCalls.create(target, "stored");
+    target = RestQueue.in(fixture, Map.of());
+    ScheduleCalls.create(target, "stored");
     drained.submit("drained").expect(201);
     drain = keyed(0, "drain").drain(1).expect(200);
     oldCursor = mailbox.pull("limit=10").expect(200).text("nextCursor");
@@ -281,10 +283,11 @@ ScheduleCalls.create(target, "stored");
     assertThat(RestCollection.keys(BATCH + 1))
         .allSatisfy(
             key -> assertThat(stock.as(own.admin(1)).read(key).text("value")).isEqualTo(key));
-assertThat(own.admin(1).get(ScheduleCalls.saga(target)).text("data")).isEqualTo("stored");
-ScheduleCalls.run(target.as(own.admin(1))).expect(201);
-ScheduleCalls.cancel(target.as(own.admin(1))).expect(200);
-assertThat(List.of(target.take(), target.take())).allMatch(given -> given.payload().asText().equals("stored"));
+    assertThat(own.admin(1).get(ScheduleCalls.saga(target)).text("data")).isEqualTo("stored");
+    ScheduleCalls.run(target.as(own.admin(1))).expect(201);
+    ScheduleCalls.cancel(target.as(own.admin(1))).expect(200);
+    assertThat(List.of(target.take(), target.take()))
+        .allMatch(given -> given.payload().asText().equals("stored"));
     mailbox.as(own.admin(0)).pull("cursor=" + oldCursor).expect(200);
     assertReadable(1);
     assertThat(state(1).path("keys").findValuesAsText("key"))

@@ -1,6 +1,5 @@
 package io.restante.test.idempotency;
 
-import io.restante.test.route.ScheduleCalls;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.test.access.ApiDocument;
@@ -15,6 +14,7 @@ import io.restante.test.route.MailboxCalls;
 import io.restante.test.route.QueueCalls;
 import io.restante.test.route.RecordCalls;
 import io.restante.test.route.Route;
+import io.restante.test.route.ScheduleCalls;
 import io.restante.test.route.TopicCalls;
 import java.util.HashMap;
 import java.util.Map;
@@ -113,7 +113,9 @@ class EveryWriteIT {
     if (route.template().contains("{collection}")) {
       parameters.put("collection", RecordCalls.collectionFor(route, fixture).name());
     }
-if (ScheduleCalls.covers(route)) { parameters.putAll(ScheduleCalls.create(fixture)); }
+    if (ScheduleCalls.covers(route)) {
+      parameters.putAll(ScheduleCalls.create(fixture));
+    }
     return AdministrationCalls.parameters(fixture, caller, parameters);
   }
 }

@@ -55,11 +55,14 @@ final class HotDueWork {
   void fill(Statement statement) throws SQLException {
     ScheduleCalls.create(target, "text");
     Map<String, Object> item = Map.of("queue", target.name(), "payload", 1);
-    admin.put(ScheduleCalls.schedule(target) + "-2", Map.of("at", ScheduleCalls.NEVER, "send", item)).expect(201);
+    admin
+        .put(ScheduleCalls.schedule(target) + "-2", Map.of("at", ScheduleCalls.NEVER, "send", item))
+        .expect(201);
     for (String insert : MORE_ROWS) {
       statement.execute(insert.formatted(target.domain()));
     }
-    statement.execute("ANALYZE TABLE schedule, schedule_content, schedule_occurrence, saga, saga_part");
+    statement.execute(
+        "ANALYZE TABLE schedule, schedule_content, schedule_occurrence, saga, saga_part");
   }
 
   /** Lets two schedules, one schedule and a deadline send. Changes sagas, and runs the timers. */
@@ -76,7 +79,8 @@ final class HotDueWork {
   }
 
   private void useSagas() {
-    List<?> begun = Stream.of("a", "b").map(id -> Map.of("saga", id, "ifRevision", 0, "data", 1)).toList();
+    List<?> begun =
+        Stream.of("a", "b").map(id -> Map.of("saga", id, "ifRevision", 0, "data", 1)).toList();
     String domain = "/domains/" + target.domain();
     admin.post(domain + "/commands", Map.of("sagas", begun)).expect(200);
     admin.with("If-Match", "\"1\"").post(domain + "/sagas/a/cancel", "{}").expect(200);

@@ -34,7 +34,7 @@ record HotStatement(String text, String sql, List<Step> plan) {
               + "|queue_message|queue_body|queue_place|queue_order|queue_timer|queue_receipt"
               + "|topic|topic_counter|topic_event|topic_body|topic_group|topic_progress|topic_delivery"
               + "|topic_busy_key|topic_latest|topic_dead_letter|topic_receipt|collection|record"
-+ "|schedule|schedule_content|schedule_occurrence|saga|saga_part)\\b");
+              + "|schedule|schedule_content|schedule_occurrence|saga|saga_part)\\b");
 
   private static final Pattern VALUE =
       Pattern.compile(
@@ -139,6 +139,10 @@ record HotStatement(String text, String sql, List<Step> plan) {
       return steps;
     }
     String readable = sql.replaceAll("(?s)(?<=key_hash in \\().*(?=\\))", "REPEAT('a',32)");
+    if (readable.stripTrailing().endsWith("= ?")) {
+      // The log lacks the values of an update in bulk.
+      readable = readable.replace('?', '1');
+    }
     try (Statement statement = connection.createStatement();
         ResultSet row = statement.executeQuery("EXPLAIN " + readable)) {
       while (row.next()) {

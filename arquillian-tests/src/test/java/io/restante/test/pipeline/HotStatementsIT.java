@@ -133,14 +133,16 @@ class HotStatementsIT {
     MailboxFixture fixture = MailboxFixture.newDomain(own.admin(0));
     RestMailbox mailbox = fill(fixture);
     HotTopics topics = new HotTopics(fixture);
-    HotRecords records = new HotRecords(fixture); HotDueWork dueWork = new HotDueWork(own, fixture);
+    HotRecords records = new HotRecords(fixture);
+    HotDueWork dueWork = new HotDueWork(own, fixture);
     try (Connection connection = own.openDatabase();
         Statement statement = connection.createStatement()) {
       statement.execute(MORE_MAILBOXES);
       fillQueues(fixture);
       statement.execute(MORE_QUEUES);
       topics.fill(statement);
-      records.fill(statement); dueWork.fill(statement);
+      records.fill(statement);
+      dueWork.fill(statement);
       statement.execute(MORE_DOMAINS);
       statement.execute(
           "ANALYZE TABLE domain, envelope, mailbox, tombstone, idempotency_record, queue, queue_counter,"
@@ -153,7 +155,8 @@ class HotStatementsIT {
     use(fixture, mailbox);
     useQueues();
     topics.use();
-    records.use(); dueWork.use();
+    records.use();
+    dueWork.use();
     Awaitility.await().atMost(Duration.ofMinutes(2)).until(records::expired);
     Awaitility.await()
         .atMost(Duration.ofMinutes(2))

@@ -6,7 +6,6 @@ import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.record.RestCollection;
 import io.restante.test.route.ScheduleCalls;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -15,7 +14,8 @@ final class MarkedState {
   private MarkedState() {}
 
   static List<Reply> records(MailboxFixture fixture, String mark, String key) {
-    RestCollection stock = RestCollection.in(fixture, Map.of("maxRecords", 2, "maxRecordBytes", 99));
+    RestCollection stock =
+        RestCollection.in(fixture, Map.of("maxRecords", 2, "maxRecordBytes", 99));
     stock.write("damaged", mark).expect(201);
     stock.damage("damaged");
     return List.of(

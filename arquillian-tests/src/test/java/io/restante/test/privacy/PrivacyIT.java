@@ -13,7 +13,6 @@ import io.restante.test.harness.TestServer;
 import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.mailbox.TestPrincipal;
-import io.restante.test.record.RestCollection;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -100,8 +99,8 @@ class PrivacyIT {
     reads();
     damages();
     finalizes();
-replies.addAll(MarkedState.records(fixture, BODY_MARK, key()));
-replies.addAll(MarkedState.schedulesAndSagas(fixture, BODY_MARK, key()));
+    replies.addAll(MarkedState.records(fixture, BODY_MARK, key()));
+    replies.addAll(MarkedState.schedulesAndSagas(fixture, BODY_MARK, key()));
     refusals();
     administration();
   }

@@ -37,7 +37,8 @@ public final class ApiCalls {
               MailboxCalls.SAMPLES,
               QueueCalls.SAMPLES,
               TopicCalls.SAMPLES,
-              RecordCalls.SAMPLES, ScheduleCalls.SAMPLES,
+              RecordCalls.SAMPLES,
+              ScheduleCalls.SAMPLES,
               InboxCalls.SAMPLES)
           .flatMap(List::stream)
           .collect(Collectors.toMap(Sample::route, sample -> sample));
@@ -62,7 +63,9 @@ public final class ApiCalls {
         route.template().endsWith("/grants")
             ? caller.with("If-Match", "\"" + parameters.getOrDefault("epoch", "1") + "\"")
             : caller;
-if (route.template().contains("{saga}")) { client = client.with("If-Match", "\"1\""); }
+    if (route.template().contains("{saga}")) {
+      client = client.with("If-Match", "\"1\"");
+    }
     return client.send(
         route.method(), route.path(parameters), body == null ? null : Route.fill(body, parameters));
   }
@@ -93,8 +96,8 @@ if (route.template().contains("{saga}")) { client = client.with("If-Match", "\"1
                 "position",
                 "1"));
     parameters.put("collection", "orders");
-parameters.put("schedule", "nightly");
-parameters.put("saga", "order-17");
+    parameters.put("schedule", "nightly");
+    parameters.put("saga", "order-17");
     parameters.putAll(some);
     return parameters;
   }

@@ -3,7 +3,6 @@ package io.restante.test.route;
 import io.restante.test.harness.Reply;
 import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.queue.RestQueue;
-import io.restante.test.request.Rows;
 import java.util.List;
 import java.util.Map;
 
@@ -30,7 +29,10 @@ public final class ScheduleCalls {
           new Sample("POST", SCHEDULE + "/resume", MANAGE, null),
           new Sample("GET", SCHEDULE + "/next", MANAGE, null),
           new Sample("POST", SCHEDULE + "/run", MANAGE, null),
-          new Sample("POST", SCHEDULE + "/backfill", MANAGE,
+          new Sample(
+              "POST",
+              SCHEDULE + "/backfill",
+              MANAGE,
               "{\"from\":\"2026-01-01T00:00:00Z\",\"to\":\"2026-01-03T00:00:00Z\"}"),
           new Sample("GET", SCHEDULE + "/occurrences", MANAGE, null),
           new Sample("GET", SAGAS, MANAGE_SAGA, null),
@@ -55,11 +57,15 @@ public final class ScheduleCalls {
    */
   public static Map<String, String> create(RestQueue queue, String payload) {
     Map<String, String> item = Map.of("queue", queue.name(), "payload", payload);
-    queue.caller().put(schedule(queue), Map.of("cron", "0 0 * * *", "from", NEVER, "send", item)).expect(201);
-    Map<String, Object> saga = Map.of(
-        "data", payload,
-        "steps", List.of(Map.of("step", "reserve", "undo", item)),
-        "deadline", Map.of("at", NEVER, "send", item));
+    queue
+        .caller()
+        .put(schedule(queue), Map.of("cron", "0 0 * * *", "from", NEVER, "send", item))
+        .expect(201);
+    Map<String, Object> saga =
+        Map.of(
+            "data", payload,
+            "steps", List.of(Map.of("step", "reserve", "undo", item)),
+            "deadline", Map.of("at", NEVER, "send", item));
     queue.caller().with("If-None-Match", "*").put(saga(queue), saga).expect(201);
     return Map.of("domain", queue.domain(), "schedule", queue.name(), "saga", queue.name());
   }

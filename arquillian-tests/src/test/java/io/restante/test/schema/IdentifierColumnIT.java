@@ -22,7 +22,8 @@ class IdentifierColumnIT {
       Set.of(
           "access_token.label",
           "node.name",
-          "principal.subject", "schedule.note",
+          "principal.subject",
+          "schedule.note",
           "topic_event.filter_headers",
           "topic_latest.filter_headers",
           "topic_group.filter",
@@ -35,8 +36,7 @@ class IdentifierColumnIT {
           "inbox.last_error");
 
   private static final String IDENTIFIER = "alike-a";
-  private static final List<String> ALIKE =
-      List.of("ALIKE-A", "alike-a ", "Alike-a", "alike-");
+  private static final List<String> ALIKE = List.of("ALIKE-A", "alike-a ", "Alike-a", "alike-");
 
   private Connection connection;
 

@@ -1,6 +1,5 @@
 package io.restante.test.schema;
 
-import io.restante.test.route.ScheduleCalls;
 import io.restante.test.encryption.StoredBodies;
 import io.restante.test.group.RestGroup;
 import io.restante.test.mailbox.MailboxFixture;
@@ -10,6 +9,7 @@ import io.restante.test.queue.RestQueue;
 import io.restante.test.record.RestCollection;
 import io.restante.test.request.Rows;
 import io.restante.test.retention.Changes;
+import io.restante.test.route.ScheduleCalls;
 import io.restante.test.topic.RestTopic;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -49,8 +49,8 @@ final class StoredRows {
     group.receive(Map.of("requestId", "r1")).expect(200);
     topicId = Rows.count("SELECT id FROM topic WHERE domain_id = ?", domainId);
     RestCollection.in(fixture, Map.of()).write("k", 1).expect(201);
-ScheduleCalls.create(queue, "text");
-ScheduleCalls.run(queue).expect(201);
+    ScheduleCalls.create(queue, "text");
+    ScheduleCalls.run(queue).expect(201);
     new Changes(fixture.admin()).preview(domain, "*", 3_600);
     // A node that was last seen an hour ago, so that the server does not compare itself with it.
     Rows.change(
@@ -100,11 +100,14 @@ ScheduleCalls.run(queue).expect(201);
   private String condition(String table) {
     return switch (table) {
       case "domain" -> "id = " + domainId;
-      case "mailbox", "queue", "topic", "collection", "schedule", "saga" -> "domain_id = " + domainId;
+      case "mailbox", "queue", "topic", "collection", "schedule", "saga" ->
+          "domain_id = " + domainId;
       case "record" ->
           "collection_id = (SELECT id FROM collection WHERE domain_id = %d)".formatted(domainId);
-case "schedule_content", "schedule_occurrence" -> "schedule_id = (SELECT id FROM schedule WHERE domain_id = %d)".formatted(domainId);
-case "saga_part" -> "number = 0 AND saga_id = (SELECT id FROM saga WHERE domain_id = %d)".formatted(domainId);
+      case "schedule_content", "schedule_occurrence" ->
+          "schedule_id = (SELECT id FROM schedule WHERE domain_id = %d)".formatted(domainId);
+      case "saga_part" ->
+          "number = 0 AND saga_id = (SELECT id FROM saga WHERE domain_id = %d)".formatted(domainId);
       case "principal" -> "id = " + principalId;
       case "access_token", "access_grant" -> "principal = " + principalId;
       case "audit_record", "inbox", "retention_change" -> "domain = '" + domain + "'";

@@ -1,16 +1,16 @@
 package io.restante.test.server;
 
-import io.restante.test.route.ScheduleCalls;
-import io.restante.test.queue.RestQueue;
-import io.restante.test.request.Rows;
-import io.restante.test.harness.TestServer;
-import java.time.Duration;
-import static org.awaitility.Awaitility.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.restante.test.harness.Metrics;
+import io.restante.test.harness.TestServer;
 import io.restante.test.mailbox.MailboxFixture;
+import io.restante.test.queue.RestQueue;
 import io.restante.test.record.RestCollection;
+import io.restante.test.request.Rows;
+import io.restante.test.route.ScheduleCalls;
+import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -72,7 +72,8 @@ class MetricsIT {
 
   /** Returns 0 for a counter that has not counted yet, because it does not exist then. */
   private static double ofDueWork(String metric, String kind, String label) {
-    return Metrics.all(TestServer.process()).lines()
+    return Metrics.all(TestServer.process())
+        .lines()
         .filter(line -> line.startsWith("restante_due_" + metric + "_total{"))
         .filter(line -> line.contains("kind=\"" + kind + "\"") && line.contains(label))
         .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))))

@@ -1,20 +1,17 @@
 package io.restante.test.shop;
 
 import io.restante.access.Caller;
-import io.restante.record.CollectionAddress;
-import io.restante.record.Records;
-import io.restante.record.WriteOptions;
+import io.restante.due.SendItem;
+import io.restante.saga.SagaAddress;
+import io.restante.saga.SagaChange;
+import io.restante.saga.SagaChange.Deadline;
+import io.restante.saga.Sagas;
 import jakarta.ejb.EJB;
 import jakarta.ejb.Stateless;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 import java.time.Instant;
 import java.util.List;
-import io.restante.due.SendItem;
-import io.restante.saga.Sagas;
-import io.restante.saga.SagaAddress;
-import io.restante.saga.SagaChange;
-import io.restante.saga.SagaChange.Deadline;
 
 /** The example for sagas in docs/session-beans.md. */
 @Stateless

@@ -31,9 +31,9 @@ class TimersIT {
     "delete old receipts, 4/10",
     "delete finished redrives, 4/10",
     "redrive dead letters, *",
-"delete finished sagas, 41",
-"delete old occurrences and ended schedules, 43",
-"apply new time zone data, 47",
+    "delete finished sagas, 41",
+    "delete old occurrences and ended schedules, 43",
+    "apply new time zone data, 47",
     "report that this node runs, 4/10"
   })
   void taskHasATimerWithThisSchedule(String task, String seconds) {
