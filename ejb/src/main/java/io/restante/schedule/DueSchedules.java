@@ -3,10 +3,12 @@ package io.restante.schedule;
 import io.restante.access.Capability;
 import io.restante.body.EncryptedBody;
 import io.restante.command.Command;
+import io.restante.database.FailureLog;
 import io.restante.due.DueWork;
 import io.restante.due.SendItem;
 import io.restante.due.Sends;
 import io.restante.error.RestanteException;
+import io.restante.error.ValidationFailedException;
 import io.restante.queue.QueueDirectory;
 import io.restante.queue.QueueEntry;
 import io.restante.resource.ResourceKind;
@@ -47,10 +49,15 @@ public class DueSchedules implements DueWork {
     Map<Long, EncryptedBody> items = contents.read(ids);
     List<DueSchedulesCommand.Planned> planned = new ArrayList<>();
     for (Schedule schedule : schedules) {
-      // These decisions change only a copy. The command decides again under the lock.
-      Occurrences due = new Occurrences(schedule, clock.instant(), entry -> {});
-      if (!schedule.isPaused() && due.next().isPresent()) {
-        planned.add(plan(schedule, due, items.get(schedule.id()), schedule.share(ids.size())));
+      try {
+        // These decisions change only a copy. The command decides again under the lock.
+        Occurrences due = new Occurrences(schedule, clock.instant(), entry -> {});
+        if (!schedule.isPaused() && due.next().isPresent()) {
+          planned.add(plan(schedule, due, items.get(schedule.id()), schedule.share(ids.size())));
+        }
+      } catch (ValidationFailedException unknown) {
+        // The schedule stays due for a node with newer time zone data.
+        FailureLog.failed("A schedule whose time zone or plan this node does not know", unknown);
       }
     }
     return planned.isEmpty() ? List.of() : List.of(new DueSchedulesCommand(planned));
