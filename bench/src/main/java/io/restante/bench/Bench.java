@@ -4,6 +4,7 @@ import io.restante.bench.atomic.CommandBench;
 import io.restante.bench.queue.ElasticMqSystem;
 import io.restante.bench.queue.QueueBench;
 import io.restante.bench.queue.QueuePeers;
+import io.restante.bench.schedule.ScheduleBench;
 import io.restante.bench.topic.TopicBench;
 import io.restante.bench.topic.TopicGrowth;
 import java.io.IOException;
@@ -52,7 +53,8 @@ public final class Bench {
         new TopicBench(form, servers, directory, figures).run();
       } else if (form.isForCommands()) {
         new CommandBench(form, servers, figures).run();
-      } else if (form.isForTopicGrowth()) {
+      } else if (form.isForSchedules()) { new ScheduleBench(form, servers, figures).run();
+} else if (form.isForTopicGrowth()) {
         new TopicGrowth(form, servers, figures).run();
       } else {
         measure(form, servers, directory, figures);

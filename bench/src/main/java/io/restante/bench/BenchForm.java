@@ -75,6 +75,9 @@ public record BenchForm(
     return name.equals("commands");
   }
 
+  /** Returns true if schedules are measured. */
+boolean isForSchedules() { return name.equals("schedules"); }
+
   /** Returns true if topics in demanding states are compared with plain ones. */
   boolean isForTopicGrowth() {
     return name.equals("topic-growth");
@@ -102,9 +105,20 @@ public record BenchForm(
     return names.stream().map(cases::get).toList();
   }
 
+  /**
+   * Runs all sides in each round. They take turns to be first, as a load leaves work to MariaDB.
+   */
+  public void alternate(Runnable... sides) {
+    for (int round = 0; round < rounds; round++) {
+      for (int side = 0; side < sides.length; side++) {
+        sides[(round + side) % sides.length].run();
+      }
+    }
+  }
+
   /** Returns true if the results are written to the performance guide. */
   boolean isForTheRecord() {
-    return !trial && List.of("quick", "full", "queues", "topics", "commands").contains(name);
+    return !trial && List.of("quick", "full", "queues", "topics", "commands", "schedules").contains(name);
   }
 
   /** Returns true if an earlier build is compared with the current one. */
@@ -194,6 +208,7 @@ public record BenchForm(
       case "commands" ->
           new BenchForm(
               "commands", 10, Duration.ofSeconds(2), Duration.ofSeconds(140), 64, 0, 1_000_000);
+case "schedules" -> new BenchForm("schedules", 3, Duration.ofSeconds(4), Duration.ofSeconds(60), 64, 0, 100_000);
       case "topic-growth" ->
           new BenchForm(
               "topic-growth",
@@ -232,7 +247,7 @@ public record BenchForm(
       default ->
           throw new IllegalArgumentException(
               "bench.form is quick, full, builds, growth, webhooks, queues, topics, topic-growth,"
-                  + " commands, profile, profile-batch, profile-queues-enqueue or"
+                  + " commands, schedules, profile, profile-batch, profile-queues-enqueue or"
                   + " profile-queues-receive");
     };
   }

@@ -2,6 +2,7 @@ package io.restante.bench;
 
 import io.restante.bench.atomic.RestCommands;
 import io.restante.bench.queue.RestQueues;
+import io.restante.bench.schedule.RestSchedules;
 import io.restante.bench.topic.RestTopics;
 import io.restante.server.Distribution;
 import io.restante.server.EmbeddedMariaDb;
@@ -67,6 +68,8 @@ public final class Servers implements AutoCloseable {
     return new RestCommands(server.rootUri(), TOKEN);
   }
 
+public RestSchedules schedules() { return new RestSchedules(server.rootUri(), TOKEN); }
+
   public RestTopics topics() {
     return new RestTopics(server.rootUri(), TOKEN);
   }
@@ -108,7 +111,7 @@ public final class Servers implements AutoCloseable {
 
   /** The processor times of WildFly, MariaDB and the benchmark itself. */
   public record Cpu(Duration server, Duration database, Duration driver) {
-    Cpu since(Cpu earlier) {
+    public Cpu since(Cpu earlier) {
       return new Cpu(
           server.minus(earlier.server),
           database.minus(earlier.database),

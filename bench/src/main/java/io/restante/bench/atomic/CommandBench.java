@@ -86,7 +86,7 @@ public final class CommandBench {
     JdbcRecords jdbc = new JdbcRecords(servers.jdbc());
     QueuePair plain = new QueuePair("plain-", JDBC_BACKLOG);
     plain.move(jdbc::worker);
-    alternate(
+    form.alternate(
         () -> costs.measure("command", () -> queues.move(rest::atomicWorker)),
         () -> costs.measure("threeRequests", () -> queues.move(rest::separateWorker)),
         () ->
@@ -99,7 +99,7 @@ public final class CommandBench {
     LockedMailbox mailbox = new LockedMailbox(servers);
     // The warm-up has neither submitted an envelope nor waited for a lock.
     mailbox.measure(true, new Figures());
-    alternate(() -> mailbox.measure(false, figures), () -> mailbox.measure(true, figures));
+    form.alternate(() -> mailbox.measure(false, figures), () -> mailbox.measure(true, figures));
     figures.ratio(
         "mailbox.locked.p99VsFree",
         "mailbox.locked.receiveAck.p99Millis",
@@ -120,7 +120,7 @@ public final class CommandBench {
         () ->
             Load.closed(
                 form.connections(), form.round(), i -> jdbc.writer(collections, this::newKey));
-    alternate(
+    form.alternate(
         () -> costs.measure(name, () -> put(collections)),
         () -> costs.measureOther(name + ".jdbc", this::databaseCpu, plain));
     figures.ratio(name + ".vsJdbc", name + ".restante", name + ".jdbc");
@@ -132,24 +132,13 @@ public final class CommandBench {
     new JdbcRecords(servers.jdbc()).fill("stored-0", form.stored()[0]);
     put(() -> "stored-0");
     AtomicInteger round = new AtomicInteger();
-    alternate(
+    form.alternate(
         () -> costs.measure("put.stored", () -> put(() -> "stored-0")),
         () -> {
           String empty = "empty-" + round.getAndIncrement();
           costs.measure("put.empty", () -> put(() -> empty));
         });
     figures.ratio("put.stored.vsEmpty", "put.stored.restante", "put.empty.restante");
-  }
-
-  /**
-   * Runs all sides in each round. They take turns to be first, as a load leaves work to MariaDB.
-   */
-  private void alternate(Runnable... sides) {
-    for (int round = 0; round < form.rounds(); round++) {
-      for (int side = 0; side < sides.length; side++) {
-        sides[(round + side) % sides.length].run();
-      }
-    }
   }
 
   private Load put(Supplier<String> collections) {

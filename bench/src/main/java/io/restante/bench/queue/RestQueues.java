@@ -178,7 +178,7 @@ public final class RestQueues implements QueueSystem {
   }
 
   /** Returns a client that sends requests of a hundred messages, which are ready at once. */
-  Client batchEnqueuer(String queue) {
+  public Client batchEnqueuer(String queue) {
     return batchEnqueuer(queue, "");
   }
 
@@ -317,6 +317,9 @@ public final class RestQueues implements QueueSystem {
       }
       return tokens;
     }
+
+/** Returns the ids of the messages that the last request has received. */
+public List<String> receivedIds() { return answer().findValuesAsText("messageId"); }
 
     public void acknowledge(List<String> tokens) {
       String items =
