@@ -146,6 +146,13 @@ public final class OwnServer implements AutoCloseable {
     return new LiveSettings(properties, new ServerClock(properties)::pass);
   }
 
+  /** Sets the clock of a node. The offset also applies after a restart. */
+  public void setClockOffset(int index, Duration offset) {
+    try (Management management = management(index)) {
+      new ServerClock(new SystemProperties(management)).setOffset(offset);
+    }
+  }
+
   /** Kills all processes, and deletes their data and logs unless a test failed. */
   @Override
   public void close() {

@@ -1,0 +1,2 @@
+/** Tests schedules while nodes are killed or their clocks are wrong. */
+package io.restante.test.schedule.nodes;
