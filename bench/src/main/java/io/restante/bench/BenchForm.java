@@ -208,7 +208,7 @@ boolean isForSchedules() { return name.equals("schedules"); }
       case "commands" ->
           new BenchForm(
               "commands", 10, Duration.ofSeconds(2), Duration.ofSeconds(140), 64, 0, 1_000_000);
-case "schedules" -> new BenchForm("schedules", 3, Duration.ofSeconds(4), Duration.ofSeconds(60), 64, 0, 100_000);
+case "schedules" -> new BenchForm("schedules", 2, Duration.ofSeconds(4), Duration.ofSeconds(30), 64, 0, 100_000);
       case "topic-growth" ->
           new BenchForm(
               "topic-growth",

@@ -48,6 +48,7 @@ public final class ScheduleBench {
   private final RestSchedules schedules;
   private final StoredSchedules stored;
   private final ScheduleSet mass;
+  private final AtomicInteger others = new AtomicInteger();
 
   public ScheduleBench(BenchForm form, Servers servers, Figures figures) {
     this.form = form;
@@ -69,9 +70,8 @@ public final class ScheduleBench {
     idle("idle.without");
     make(mass, DAILY);
     idle("idle.with");
-    AtomicInteger round = new AtomicInteger();
     form.alternate(
-        () -> massBeside(new ScheduleSet("other" + round.getAndIncrement() + "-", 1, 1)),
+        this::sendMass,
         () -> costs.measure("batches", () -> sendBatches(mass.schedules())));
     figures.ratio("mass.vsBatches", "mass.restante", "batches.restante");
     for (int i = 0; i < form.rounds() * BURSTS_PER_ROUND; i++) { addDelays("burst", burst()); }
@@ -99,20 +99,26 @@ public final class ScheduleBench {
     return Client.of(consumer::work, () -> { consumer.close(); delays.add(own); });
   }
 
-  private void massBeside(ScheduleSet other) {
-    Instant dueAt = stored.makeDueSoon(mass);
-    // The other schedule first sends at the same instant, so that only its delays under load count.
-    pause(since(dueAt).negated().minusSeconds(1));
-    make(other, Duration.ofSeconds(1));
-    Histogram delays = new Histogram(3);
-    beside(1, i -> schedules.consumer(other.queue(0), delays), () -> costs.measure("mass", () -> {
-      stored.awaitDecided(dueAt);
-      return new Load(mass.schedules() * 1e9 / since(dueAt).toNanos(), mass.schedules(), new Histogram(3));
-    }));
-    schedules.delete(other);
-    stored.requireSentOnce(mass, dueAt);
-    addDelays("mass.other", delays);
-  }
+private void sendMass() {
+Instant dueAt = stored.makeDueSoon(mass);
+Runnable measurement = () -> costs.measure("mass", () -> {
+ stored.awaitDecided(dueAt);
+ return new Load(mass.schedules() * 1e9 / since(dueAt).toNanos(), mass.schedules(), new Histogram(3));
+});
+besideOther("mass.otherAtOnce", dueAt, () -> besideOther("mass.otherLater", dueAt.plusSeconds(1), measurement));
+stored.requireSentOnce(mass, dueAt);
+}
+
+/** Measures the delays of a schedule that is due each second, for as long as the work takes. */
+private void besideOther(String figure, Instant first, Runnable work) {
+ScheduleSet other = new ScheduleSet("other" + others.getAndIncrement() + "-", 1, 1);
+pause(since(first).negated().minusSeconds(1));
+make(other, Duration.ofSeconds(1));
+Histogram delays = new Histogram(3);
+beside(1, i -> schedules.consumer(other.queue(0), delays), work);
+schedules.delete(other);
+addDelays(figure, delays);
+}
 
   private Load sendBatches(int messages) {
     return Load.times(MASS_QUEUES, messages / 100, i -> queues.batchEnqueuer("batch-" + i));
