@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Looks for the due rows of one kind at each full second. A round reads the rows that became due
@@ -74,7 +75,7 @@ final class DueLoop implements Runnable {
         || !node.hasRightClock()) {
       return;
     }
-    scan(DueRows.Position.after(previous), second, row -> true);
+    scanNew(DueRows.Position.after(previous), second);
     backlog = scan(backlog, previous, row -> true);
     if (previous.isBefore(second) && !retried.isEmpty()) {
       Set<String> refusals = new HashSet<>(retried);
@@ -84,6 +85,18 @@ final class DueLoop implements Runnable {
           second.plus(SendRefusal.LONGEST_WAIT),
           row -> refusals.contains(row.refusal()));
     }
+  }
+
+  /** If very many rows become due at once, the targets that fill the first page come last. */
+  private void scanNew(DueRows.Position start, Instant until) throws InterruptedException {
+    List<DueRows.Due> first = node.rows().page(kind, start, until, PAGE);
+    if (first.size() < PAGE) {
+      batches.run(first);
+      return;
+    }
+    Set<String> crowded = first.stream().map(DueRows.Due::target).collect(Collectors.toSet());
+    scan(first.get(PAGE - 1).position(), until, row -> !crowded.contains(row.target()));
+    scan(start, until, row -> true);
   }
 
   /**

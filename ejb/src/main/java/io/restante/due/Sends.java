@@ -44,16 +44,22 @@ public class Sends {
     Caller caller = origin.runsAs();
     if (item instanceof SendItem.ToQueue message) {
       requireGrant(Capability.QUEUE_ENQUEUE, item, origin);
-      return send(item, queues.enqueue(caller, origin.message(message), origin.name()),
+      return send(
+          item,
+          queues.enqueue(caller, origin.message(message), origin.name()),
           EnqueueReceipt::duplicate);
     }
     if (item instanceof SendItem.ToTopic event) {
       requireGrant(Capability.TOPIC_PUBLISH, item, origin);
-      return send(item, topics.publish(caller, List.of(Decision.of(origin.event(event))), Optional.empty()),
+      return send(
+          item,
+          topics.publish(caller, List.of(Decision.of(origin.event(event))), Optional.empty()),
           PublishReceipt::duplicate);
     }
     requireGrant(Capability.MAILBOX_SUBMIT, item, origin);
-    return send(item, envelopes.submit(
+    return send(
+        item,
+        envelopes.submit(
             caller, null, List.of(Decision.of(origin.envelope((SendItem.ToMailbox) item)))),
         SubmitReceipt::duplicate);
   }
@@ -66,19 +72,34 @@ public class Sends {
     if (!access.allows(origin.runsAs(), wanted, origin.domain(), item.target())) {
       throw new RestanteException(
           ErrorCode.FORBIDDEN,
-          "The item is sent as the principal %s, which lacks %s on %s. Ask an administrator.".formatted(origin.runsAs().principalId(), wanted.text(), item.target()));
+          "The item is sent as the principal %s, which lacks %s on %s. Ask an administrator."
+              .formatted(origin.runsAs().principalId(), wanted.text(), item.target()));
     }
   }
 
-  private static <T> Command<Boolean> send(SendItem item, ItemsCommand<T> command, Predicate<T> isDuplicate) {
-    command.refusals().forEach(decision -> require(item.target(), decision)); return new Send<>(item.target(), command, isDuplicate); }
+  private static <T> Command<Boolean> send(
+      SendItem item, ItemsCommand<T> command, Predicate<T> isDuplicate) {
+    command.refusals().forEach(decision -> require(item.target(), decision));
+    return new Send<>(item.target(), command, isDuplicate);
+  }
 
-private static <T> T require(String target, Decision<T> decision) { if (decision.refusal() != null) { throw naming(target, decision.refusal()); } return decision.result(); }
+  private static <T> T require(String target, Decision<T> decision) {
+    if (decision.refusal() != null) {
+      throw naming(target, decision.refusal());
+    }
+    return decision.result();
+  }
 
-/** Adds the target to its refusal. Otherwise the caller would take it for a refusal of the schedule or saga. */
-static RestanteException naming(String target, RestanteException refusal) {
-  return new RestanteException(refusal.code(), "The item for " + target + " was refused: " + refusal.getMessage(), refusal.retryAfter().orElse(null));
-}
+  /**
+   * Adds the target to its refusal. Otherwise the caller would take it for a refusal of the
+   * schedule or saga.
+   */
+  static RestanteException naming(String target, RestanteException refusal) {
+    return new RestanteException(
+        refusal.code(),
+        "The item for " + target + " was refused: " + refusal.getMessage(),
+        refusal.retryAfter().orElse(null));
+  }
 
   private record Send<T>(String target, ItemsCommand<T> command, Predicate<T> isDuplicate)
       implements Command<Boolean> {

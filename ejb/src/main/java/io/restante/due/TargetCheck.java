@@ -1,8 +1,8 @@
 package io.restante.due;
 
-import io.restante.error.ValidationFailedException;
-import io.restante.error.RestanteException;
 import io.restante.body.JsonText;
+import io.restante.error.RestanteException;
+import io.restante.error.ValidationFailedException;
 import io.restante.mailbox.EnvelopeCommands;
 import io.restante.queue.QueueCommands;
 import io.restante.topic.TopicCommands;
@@ -26,9 +26,17 @@ public class TargetCheck {
    * Requires that the item is valid, that the principal may send it, and that the settings of its
    * target allow it.
    */
-  public void require(SendItem item, Origin origin) { try { check(item, origin); } catch (ValidationFailedException ofField) { throw ofField; } catch (RestanteException refusal) { throw Sends.naming(item.target(), refusal); } }
+  public void require(SendItem item, Origin origin) {
+    try {
+      check(item, origin);
+    } catch (ValidationFailedException ofField) {
+      throw ofField;
+    } catch (RestanteException refusal) {
+      throw Sends.naming(item.target(), refusal);
+    }
+  }
 
-private void check(SendItem item, Origin origin) {
+  private void check(SendItem item, Origin origin) {
     if (item instanceof SendItem.ToQueue message) {
       queues.requireAcceptable(origin.runsAs(), origin.message(message), origin.name());
       JsonText.require("payload", message.payload());
