@@ -53,8 +53,9 @@ public final class Bench {
         new TopicBench(form, servers, directory, figures).run();
       } else if (form.isForCommands()) {
         new CommandBench(form, servers, figures).run();
-      } else if (form.isForSchedules()) { new ScheduleBench(form, servers, figures).run();
-} else if (form.isForTopicGrowth()) {
+      } else if (form.isForSchedules()) {
+        new ScheduleBench(form, servers, figures).run();
+      } else if (form.isForTopicGrowth()) {
         new TopicGrowth(form, servers, figures).run();
       } else {
         measure(form, servers, directory, figures);

@@ -76,7 +76,9 @@ public record BenchForm(
   }
 
   /** Returns true if schedules are measured. */
-boolean isForSchedules() { return name.equals("schedules"); }
+  boolean isForSchedules() {
+    return name.equals("schedules");
+  }
 
   /** Returns true if topics in demanding states are compared with plain ones. */
   boolean isForTopicGrowth() {
@@ -118,7 +120,8 @@ boolean isForSchedules() { return name.equals("schedules"); }
 
   /** Returns true if the results are written to the performance guide. */
   boolean isForTheRecord() {
-    return !trial && List.of("quick", "full", "queues", "topics", "commands", "schedules").contains(name);
+    return !trial
+        && List.of("quick", "full", "queues", "topics", "commands", "schedules").contains(name);
   }
 
   /** Returns true if an earlier build is compared with the current one. */
@@ -208,7 +211,9 @@ boolean isForSchedules() { return name.equals("schedules"); }
       case "commands" ->
           new BenchForm(
               "commands", 10, Duration.ofSeconds(2), Duration.ofSeconds(140), 64, 0, 1_000_000);
-case "schedules" -> new BenchForm("schedules", 2, Duration.ofSeconds(4), Duration.ofSeconds(30), 64, 0, 100_000);
+      case "schedules" ->
+          new BenchForm(
+              "schedules", 2, Duration.ofSeconds(4), Duration.ofSeconds(30), 64, 0, 100_000);
       case "topic-growth" ->
           new BenchForm(
               "topic-growth",

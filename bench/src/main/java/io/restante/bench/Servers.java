@@ -68,7 +68,9 @@ public final class Servers implements AutoCloseable {
     return new RestCommands(server.rootUri(), TOKEN);
   }
 
-public RestSchedules schedules() { return new RestSchedules(server.rootUri(), TOKEN); }
+  public RestSchedules schedules() {
+    return new RestSchedules(server.rootUri(), TOKEN);
+  }
 
   public RestTopics topics() {
     return new RestTopics(server.rootUri(), TOKEN);

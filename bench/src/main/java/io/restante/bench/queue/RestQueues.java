@@ -318,8 +318,10 @@ public final class RestQueues implements QueueSystem {
       return tokens;
     }
 
-/** Returns the ids of the messages that the last request has received. */
-public List<String> receivedIds() { return answer().findValuesAsText("messageId"); }
+    /** Returns the ids of the messages that the last request has received. */
+    public List<String> receivedIds() {
+      return answer().findValuesAsText("messageId");
+    }
 
     public void acknowledge(List<String> tokens) {
       String items =

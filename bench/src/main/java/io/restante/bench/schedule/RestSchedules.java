@@ -1,37 +1,18 @@
 package io.restante.bench.schedule;
 
-import io.restante.bench.BenchForm;
-import io.restante.bench.Servers;
-import io.restante.bench.Figures;
-import io.restante.bench.Costs;
-import io.restante.bench.Load;
 import io.restante.bench.Client;
 import io.restante.bench.HttpConnection;
-import io.restante.bench.Texts;
-import io.restante.bench.JdbcSystem;
+import io.restante.bench.Load;
 import io.restante.bench.RestSystem;
-import io.restante.bench.queue.QueueClient;
+import io.restante.bench.Texts;
 import io.restante.bench.queue.RestQueues;
+import java.net.URI;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.LocalDateTime;
-import java.time.ZoneOffset;
-import java.time.temporal.ChronoUnit;
-import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
-import java.sql.SQLException;
-import java.net.URI;
 import java.util.List;
-import java.util.Map;
-import java.util.LinkedHashMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.LockSupport;
 import org.HdrHistogram.Histogram;
-import org.HdrHistogram.ConcurrentHistogram;
 
 /** The schedules of Restante and the consumers of their messages, over REST. */
 public final class RestSchedules {
@@ -42,19 +23,34 @@ public final class RestSchedules {
   private final URI server;
   private final String token;
 
-  public RestSchedules(URI server, String token) { this.server = server; this.token = token; }
+  public RestSchedules(URI server, String token) {
+    this.server = server;
+    this.token = token;
+  }
 
   void make(ScheduleSet set, Duration period) {
     AtomicInteger next = new AtomicInteger();
-    Load.times(MAKERS, set.schedules(), i -> {
-      HttpConnection connection = new HttpConnection(server, token);
-      return Client.of(() -> {
-        int number = next.getAndIncrement();
-        String body = "{\"every\":\"%s\",\"send\":{\"queue\":\"%s\",\"payload\":\"%s\"}}".formatted(period, set.queue(number), PAYLOAD);
-        connection.expect(201, "PUT", SCHEDULES + set.prefix() + number, "application/json", Texts.ascii(body));
-        return 1;
-      }, connection::close);
-    });
+    Load.times(
+        MAKERS,
+        set.schedules(),
+        i -> {
+          HttpConnection connection = new HttpConnection(server, token);
+          return Client.of(
+              () -> {
+                int number = next.getAndIncrement();
+                String body =
+                    "{\"every\":\"%s\",\"send\":{\"queue\":\"%s\",\"payload\":\"%s\"}}"
+                        .formatted(period, set.queue(number), PAYLOAD);
+                connection.expect(
+                    201,
+                    "PUT",
+                    SCHEDULES + set.prefix() + number,
+                    "application/json",
+                    Texts.ascii(body));
+                return 1;
+              },
+              connection::close);
+        });
   }
 
   void delete(ScheduleSet set) {
@@ -65,18 +61,26 @@ public final class RestSchedules {
     }
   }
 
-  /** Returns a waiting consumer. It records the milliseconds from the planned instant of each message. */
+  /**
+   * Returns a waiting consumer. It records the milliseconds from the planned instant of each
+   * message.
+   */
   Client consumer(String queue, Histogram delays) {
-    RestQueues.Session session = new RestQueues(server, token).open(new HttpConnection(server, token), queue);
-    return Client.of(() -> {
-      List<String> tokens = session.take(100, ",\"waitSeconds\":5");
-      Instant now = Clock.systemUTC().instant();
-      for (String id : session.receivedIds()) {
-        Instant dueAt = Instant.parse(id.substring(id.indexOf('@') + 1));
-        delays.recordValue(Duration.between(dueAt, now).toMillis());
-      }
-      if (!tokens.isEmpty()) { session.acknowledge(tokens); }
-      return tokens.size();
-    }, session::close);
+    RestQueues.Session session =
+        new RestQueues(server, token).open(new HttpConnection(server, token), queue);
+    return Client.of(
+        () -> {
+          List<String> tokens = session.take(100, ",\"waitSeconds\":5");
+          Instant now = Clock.systemUTC().instant();
+          for (String id : session.receivedIds()) {
+            Instant dueAt = Instant.parse(id.substring(id.indexOf('@') + 1));
+            delays.recordValue(Duration.between(dueAt, now).toMillis());
+          }
+          if (!tokens.isEmpty()) {
+            session.acknowledge(tokens);
+          }
+          return tokens.size();
+        },
+        session::close);
   }
 }

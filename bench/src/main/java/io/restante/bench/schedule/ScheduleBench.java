@@ -1,39 +1,27 @@
 package io.restante.bench.schedule;
 
 import io.restante.bench.BenchForm;
-import io.restante.bench.Servers;
-import io.restante.bench.Figures;
-import io.restante.bench.Costs;
-import io.restante.bench.Load;
 import io.restante.bench.Client;
-import io.restante.bench.HttpConnection;
-import io.restante.bench.Texts;
-import io.restante.bench.JdbcSystem;
-import io.restante.bench.RestSystem;
+import io.restante.bench.Costs;
+import io.restante.bench.Figures;
+import io.restante.bench.Load;
+import io.restante.bench.Servers;
 import io.restante.bench.queue.QueueClient;
 import io.restante.bench.queue.RestQueues;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.LocalDateTime;
-import java.time.ZoneOffset;
-import java.time.temporal.ChronoUnit;
-import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
-import java.sql.SQLException;
-import java.net.URI;
-import java.util.function.IntFunction;
-import java.util.Map;
-import java.util.LinkedHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.IntFunction;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.SynchronizedHistogram;
 
-/** Measures schedules that are due beside other load, that are due all at once, and that are not due. */
+/**
+ * Measures schedules that are due beside other load, that are due all at once, and that are not
+ * due.
+ */
 public final class ScheduleBench {
   private static final ScheduleSet BURST = new ScheduleSet("burst-", 1_000, 50);
   private static final Duration DAILY = Duration.ofDays(1);
@@ -66,15 +54,21 @@ public final class ScheduleBench {
     queues.make("load");
     queues.make("batch-", MASS_QUEUES);
     make(BURST, DAILY);
-    Load.repeatFor(form.warmUp(), () -> { burst(); sendBatches(5_000); });
+    Load.repeatFor(
+        form.warmUp(),
+        () -> {
+          burst();
+          sendBatches(5_000);
+        });
     idle("idle.without");
     make(mass, DAILY);
     idle("idle.with");
     form.alternate(
-        this::sendMass,
-        () -> costs.measure("batches", () -> sendBatches(mass.schedules())));
+        this::sendMass, () -> costs.measure("batches", () -> sendBatches(mass.schedules())));
     figures.ratio("mass.vsBatches", "mass.restante", "batches.restante");
-    for (int i = 0; i < form.rounds() * BURSTS_PER_ROUND; i++) { addDelays("burst", burst()); }
+    for (int i = 0; i < form.rounds() * BURSTS_PER_ROUND; i++) {
+      addDelays("burst", burst());
+    }
   }
 
   private void make(ScheduleSet set, Duration period) {
@@ -85,7 +79,9 @@ public final class ScheduleBench {
   private Histogram burst() {
     Histogram delays = new SynchronizedHistogram(3);
     stored.makeDueSoon(BURST);
-    beside(form.connections(), i -> QueueClient.life(queues.open("load")),
+    beside(
+        form.connections(),
+        i -> QueueClient.life(queues.open("load")),
         () -> Load.closed(BURST.queues(), Duration.ofMinutes(1), i -> burstConsumer(i, delays)));
     if (delays.getTotalCount() != BURST.schedules()) {
       throw new IllegalStateException(BURST + " sent " + delays.getTotalCount() + " messages.");
@@ -95,30 +91,48 @@ public final class ScheduleBench {
 
   private Client burstConsumer(int number, Histogram delays) {
     Histogram own = new Histogram(3);
-    Client consumer = Client.whileTrue(() -> own.getTotalCount() < BURST.schedules() / BURST.queues(), schedules.consumer(BURST.queue(number), own));
-    return Client.of(consumer::work, () -> { consumer.close(); delays.add(own); });
+    Client consumer =
+        Client.whileTrue(
+            () -> own.getTotalCount() < BURST.schedules() / BURST.queues(),
+            schedules.consumer(BURST.queue(number), own));
+    return Client.of(
+        consumer::work,
+        () -> {
+          consumer.close();
+          delays.add(own);
+        });
   }
 
-private void sendMass() {
-Instant dueAt = stored.makeDueSoon(mass);
-Runnable measurement = () -> costs.measure("mass", () -> {
- stored.awaitDecided(dueAt);
- return new Load(mass.schedules() * 1e9 / since(dueAt).toNanos(), mass.schedules(), new Histogram(3));
-});
-besideOther("mass.otherAtOnce", dueAt, () -> besideOther("mass.otherLater", dueAt.plusSeconds(1), measurement));
-stored.requireSentOnce(mass, dueAt);
-}
+  private void sendMass() {
+    Instant dueAt = stored.makeDueSoon(mass);
+    Runnable measurement =
+        () ->
+            costs.measure(
+                "mass",
+                () -> {
+                  stored.awaitDecided(dueAt);
+                  return new Load(
+                      mass.schedules() * 1e9 / since(dueAt).toNanos(),
+                      mass.schedules(),
+                      new Histogram(3));
+                });
+    besideOther(
+        "mass.otherAtOnce",
+        dueAt,
+        () -> besideOther("mass.otherLater", dueAt.plusSeconds(1), measurement));
+    stored.requireSentOnce(mass, dueAt);
+  }
 
-/** Measures the delays of a schedule that is due each second, for as long as the work takes. */
-private void besideOther(String figure, Instant first, Runnable work) {
-ScheduleSet other = new ScheduleSet("other" + others.getAndIncrement() + "-", 1, 1);
-pause(since(first).negated().minusSeconds(1));
-make(other, Duration.ofSeconds(1));
-Histogram delays = new Histogram(3);
-beside(1, i -> schedules.consumer(other.queue(0), delays), work);
-schedules.delete(other);
-addDelays(figure, delays);
-}
+  /** Measures the delays of a schedule that is due each second, for as long as the work takes. */
+  private void besideOther(String figure, Instant first, Runnable work) {
+    ScheduleSet other = new ScheduleSet("other" + others.getAndIncrement() + "-", 1, 1);
+    pause(since(first).negated().minusSeconds(1));
+    make(other, Duration.ofSeconds(1));
+    Histogram delays = new Histogram(3);
+    beside(1, i -> schedules.consumer(other.queue(0), delays), work);
+    schedules.delete(other);
+    addDelays(figure, delays);
+  }
 
   private Load sendBatches(int messages) {
     return Load.times(MASS_QUEUES, messages / 100, i -> queues.batchEnqueuer("batch-" + i));
@@ -150,7 +164,11 @@ addDelays(figure, delays);
     running.join();
   }
 
-  private static Duration since(Instant time) { return Duration.between(time, Clock.systemUTC().instant()); }
+  private static Duration since(Instant time) {
+    return Duration.between(time, Clock.systemUTC().instant());
+  }
 
-  private static void pause(Duration time) { Load.repeatFor(time, () -> LockSupport.parkNanos(10_000_000)); }
+  private static void pause(Duration time) {
+    Load.repeatFor(time, () -> LockSupport.parkNanos(10_000_000));
+  }
 }

@@ -1,37 +1,17 @@
 package io.restante.bench.schedule;
 
-import io.restante.bench.BenchForm;
-import io.restante.bench.Servers;
-import io.restante.bench.Figures;
-import io.restante.bench.Costs;
-import io.restante.bench.Load;
-import io.restante.bench.Client;
-import io.restante.bench.HttpConnection;
-import io.restante.bench.Texts;
 import io.restante.bench.JdbcSystem;
-import io.restante.bench.RestSystem;
-import io.restante.bench.queue.QueueClient;
-import io.restante.bench.queue.RestQueues;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
-import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
-import java.sql.SQLException;
-import java.net.URI;
-import java.util.List;
-import java.util.Map;
-import java.util.LinkedHashMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
-import org.HdrHistogram.Histogram;
-import org.HdrHistogram.ConcurrentHistogram;
 
 /** The rows of schedules. Planning 100,000 again over REST would take much longer than a round. */
 record StoredSchedules(JdbcSystem jdbc) {
@@ -40,10 +20,18 @@ record StoredSchedules(JdbcSystem jdbc) {
   /** Lets the periods of all schedules begin at one instant in the near future, and returns it. */
   Instant makeDueSoon(ScheduleSet set) {
     Clock clock = Clock.systemUTC();
-    Instant dueAt = clock.instant().truncatedTo(ChronoUnit.SECONDS).plusSeconds(2L + set.schedules() / 15_000);
+    Instant dueAt =
+        clock.instant().truncatedTo(ChronoUnit.SECONDS).plusSeconds(2L + set.schedules() / 15_000);
     LocalDateTime time = LocalDateTime.ofInstant(dueAt, ZoneOffset.UTC);
-    execute("UPDATE schedule SET starts_at = ?, next_at = ?, due_at = ? WHERE name LIKE ?", time, time, time, set.prefix() + "%");
-    if (clock.instant().isAfter(dueAt)) { throw new IllegalStateException("The schedules were due before they were planned."); }
+    execute(
+        "UPDATE schedule SET starts_at = ?, next_at = ?, due_at = ? WHERE name LIKE ?",
+        time,
+        time,
+        time,
+        set.prefix() + "%");
+    if (clock.instant().isAfter(dueAt)) {
+      throw new IllegalStateException("The schedules were due before they were planned.");
+    }
     return dueAt;
   }
 
@@ -56,17 +44,33 @@ record StoredSchedules(JdbcSystem jdbc) {
   }
 
   void requireSentOnce(ScheduleSet set, Instant dueAt) {
-    long sent = execute("SELECT count(*) FROM queue q JOIN queue_message m ON m.queue_id = q.id WHERE q.name LIKE ? AND m.message_id LIKE ?", set.prefix() + "%", "%@" + dueAt);
-    if (sent != set.schedules()) { throw new IllegalStateException(set + " sent " + sent + " messages."); }
+    long sent =
+        execute(
+            "SELECT count(*) FROM queue q JOIN queue_message m ON m.queue_id = q.id WHERE q.name LIKE ? AND m.message_id LIKE ?",
+            set.prefix() + "%",
+            "%@" + dueAt);
+    if (sent != set.schedules()) {
+      throw new IllegalStateException(set + " sent " + sent + " messages.");
+    }
   }
 
   /** Returns the first value of a query, or the number of changed rows. */
   private long execute(String sql, Object... parameters) {
-    try (Connection connection = jdbc.connect(); PreparedStatement statement = connection.prepareStatement(sql)) {
+    try (Connection connection = jdbc.connect();
+        PreparedStatement statement = connection.prepareStatement(sql)) {
       connection.setAutoCommit(true);
-      for (int i = 0; i < parameters.length; i++) { statement.setObject(i + 1, parameters[i]); }
-      if (!statement.execute()) { return statement.getUpdateCount(); }
-      try (ResultSet row = statement.getResultSet()) { row.next(); return row.getLong(1); }
-    } catch (SQLException e) { throw new IllegalStateException(e); }
+      for (int i = 0; i < parameters.length; i++) {
+        statement.setObject(i + 1, parameters[i]);
+      }
+      if (!statement.execute()) {
+        return statement.getUpdateCount();
+      }
+      try (ResultSet row = statement.getResultSet()) {
+        row.next();
+        return row.getLong(1);
+      }
+    } catch (SQLException e) {
+      throw new IllegalStateException(e);
+    }
   }
 }
