@@ -31,7 +31,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /**
  * The mailboxes that a transaction has locked, and the envelopes that its commands need. Each
@@ -94,13 +93,12 @@ public final class LockedMailboxes implements Participant {
   @Override
   public Set<Long> lock(SortedSet<Long> ids, boolean waiting) {
     beans.mailboxes().lock(ids, waiting).forEach(mailbox -> mailboxes.put(mailbox.id(), mailbox));
-    Set<Long> absent = new HashSet<>(ids);
-    absent.removeAll(mailboxes.keySet());
-    return waiting || absent.isEmpty()
+    return waiting
         ? Set.of()
-        : beans.mailboxes().entries(absent).stream()
-            .map(MailboxEntry::id)
-            .collect(Collectors.toSet());
+        : Participant.skipped(
+            ids,
+            mailboxes.keySet().stream(),
+            absent -> beans.mailboxes().entries(absent).stream().map(MailboxEntry::id).toList());
   }
 
   @Override

@@ -130,7 +130,7 @@ class JpaOutboxStore {
         : entities
             .createNativeQuery(LOCK, OutboxEvent.class)
             .setFlushMode(FlushModeType.COMMIT)
-            .setParameter("ids", JsonList.of(ids, (id, json) -> json.write(id)))
+            .setParameter("ids", JsonList.ofIds(ids))
             .getResultList();
   }
 

@@ -55,10 +55,6 @@ public class QueuesBean implements Queues {
   }
 
   private static <T> T only(List<Decision<T>> decisions) {
-    Decision<T> decision = decisions.get(0);
-    if (decision.refusal() != null) {
-      throw decision.refusal();
-    }
-    return decision.result();
+    return decisions.get(0).require();
   }
 }

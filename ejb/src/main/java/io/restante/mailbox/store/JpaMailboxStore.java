@@ -148,7 +148,7 @@ public class JpaMailboxStore {
     String statement = waiting ? LOCK : LOCK_IF_FREE;
     return query(entities.createNativeQuery(statement, Mailbox.class))
         .setHint(AvailableHints.HINT_READ_ONLY, true)
-        .setParameter("ids", JsonList.of(ids, (id, json) -> json.write(id)))
+        .setParameter("ids", JsonList.ofIds(ids))
         .getResultList();
   }
 

@@ -40,7 +40,7 @@ public class ListParameters {
     return new ResourceQuery(
         domain,
         prefix,
-        state == null ? null : ListedState.parse(state),
+        QueryValues.constant("state", state, ListedState.class),
         sort,
         (int) QueryNumbers.parse("limit", limit, 50, 1, 100),
         cursor);

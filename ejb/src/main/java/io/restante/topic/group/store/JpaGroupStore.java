@@ -49,11 +49,6 @@ public class JpaGroupStore {
               + GROUP
               + " WHERE p.group_id = ?");
 
-  private static final Sql EXISTING =
-      new Sql(
-          "SELECT p.group_id FROM JSON_TABLE(?, '$[*]' COLUMNS (id BIGINT PATH '$')) k"
-              + " STRAIGHT_JOIN topic_progress p ON p.group_id = k.id");
-
   private static final Sql CREATE_PROGRESS =
       new Sql(
           "INSERT INTO topic_progress (group_id, topic_id, generation, checkpoint, issued,"
@@ -197,7 +192,7 @@ public class JpaGroupStore {
 
   /** Returns the ids of those groups that exist, read without a lock. */
   public List<Long> existing(Collection<Long> ids) {
-    return EXISTING.list(entities, Row::number, JsonList.of(ids, (id, json) -> json.write(id)));
+    return LOCK.existing(entities, ids);
   }
 
   public void save(Collection<GroupProgress> changed) {
