@@ -86,7 +86,7 @@ CREATE TABLE IF NOT EXISTS queue_counter (
 -- change, so a lease or an acknowledgement changes no index. Columns that each lease changes have a fixed length, so that
 -- InnoDB updates them in place.
 -- content_hash: a keyed hash of the message and its producer, to recognize a repeated message. Its first four bytes are
--- the id of the hashing key.
+-- the id of the hashing key. Of a forwarded message, it covers the origin instead of the content.
 -- state: 0 SCHEDULED, 1 READY, 2 LEASED, 3 ACKED, 4 DEAD_LETTERED, 5 CANCELLED, 6 EXPIRED, 7 PENDING_DEAD_LETTER.
 -- fence, holder: the number and the consumer of the last lease.
 -- state_time: if LEASED, the end of the lease. If SCHEDULED, when the message becomes ready. Otherwise, when it got its
@@ -94,6 +94,8 @@ CREATE TABLE IF NOT EXISTS queue_counter (
 -- place: the place among the ready messages, or among the dead letters.
 -- key_place: the place among the messages with the same ordering key.
 -- finished_by: the digest of the atomic command that acknowledged the message. Otherwise zeros.
+-- hops: how often the message was forwarded on its way to this queue.
+-- forward_fence: the number of the first lease that a forward took. A redrive clears it.
 CREATE TABLE IF NOT EXISTS queue_message (
   queue_id      BIGINT       NOT NULL,
   sequence      BIGINT       NOT NULL,
@@ -110,6 +112,8 @@ CREATE TABLE IF NOT EXISTS queue_message (
   state_time    DATETIME(3)  NOT NULL,
   place         BIGINT       NOT NULL,
   finished_by   BINARY(16)   NOT NULL DEFAULT '',
+  hops          TINYINT      NOT NULL DEFAULT 0,
+  forward_fence BIGINT       NULL,
   ordering_key  VARCHAR(128) CHARACTER SET ascii COLLATE ascii_nopad_bin NULL,
   key_place     BIGINT       NULL,
   expires_at    DATETIME(3)  NULL,

@@ -51,6 +51,8 @@ public enum Capability {
   SCHEDULE_MANAGE("schedule:manage"),
   /** Begins, changes, shows and ends sagas. */
   SAGA_MANAGE("saga:manage"),
+  /** Sets, shows and deletes the forward of a queue. */
+  TRANSFER_OPERATE("transfer:operate"),
   /** Lists the dead letters of a queue or a consumer group. */
   DEADLETTER_READ("deadletter:read"),
   /** Parks and redrives the dead letters of a queue or a consumer group. */

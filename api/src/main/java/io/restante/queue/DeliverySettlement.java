@@ -12,8 +12,10 @@ import java.time.Duration;
  *     to the limit of the queue. Required for {@code RENEW}, and ignored otherwise
  * @param reason the reason of a {@link Settlement#NACK}, which administrators see: an identifier,
  *     or null
+ * @param isFinal true if a {@link Settlement#NACK} parks the message at once, although it has
+ *     attempts left
  */
-public record DeliverySettlement(String token, Duration lease, String reason) {
+public record DeliverySettlement(String token, Duration lease, String reason, boolean isFinal) {
   private static final int LONGEST = 1_024;
 
   /**
@@ -26,5 +28,10 @@ public record DeliverySettlement(String token, Duration lease, String reason) {
     if (reason != null) {
       Identifiers.require("reason", reason);
     }
+  }
+
+  /** Creates a settlement that is not final. */
+  public DeliverySettlement(String token, Duration lease, String reason) {
+    this(token, lease, reason, false);
   }
 }

@@ -25,6 +25,7 @@ import java.util.Objects;
  *     milliseconds, in the years 0 to 9999
  * @param expiresAt the time from which on the message is not delivered, or null. It must be in the
  *     future and after {@code notBefore}. Cut to milliseconds, in the years 0 to 9999
+ * @param origin null, unless a forward sends the message
  */
 public record OutgoingMessage(
     QueueAddress queue,
@@ -33,7 +34,8 @@ public record OutgoingMessage(
     Map<String, String> headers,
     String orderingKey,
     Instant notBefore,
-    Instant expiresAt) {
+    Instant expiresAt,
+    MessageOrigin origin) {
   /**
    * @throws ValidationFailedException if a field is absent or out of bounds
    */
@@ -49,5 +51,17 @@ public record OutgoingMessage(
     }
     notBefore = Times.require("notBefore", notBefore);
     expiresAt = Times.require("expiresAt", expiresAt);
+  }
+
+  /** Creates a message without an origin. */
+  public OutgoingMessage(
+      QueueAddress queue,
+      String messageId,
+      String payload,
+      Map<String, String> headers,
+      String orderingKey,
+      Instant notBefore,
+      Instant expiresAt) {
+    this(queue, messageId, payload, headers, orderingKey, notBefore, expiresAt, null);
   }
 }

@@ -39,7 +39,14 @@ import org.jboss.logging.Logger;
  */
 @Singleton
 @Startup
-@DependsOn({"CommandWorkers", "JwtStart", "MaintenanceTimers", "RateLimitStart", "WebhookStart"})
+@DependsOn({
+  "CommandWorkers",
+  "Forwarders",
+  "JwtStart",
+  "MaintenanceTimers",
+  "RateLimitStart",
+  "WebhookStart"
+})
 @TransactionManagement(TransactionManagementType.BEAN)
 public class NodeStart {
   private static final Logger LOG = Logger.getLogger(NodeStart.class);

@@ -129,7 +129,7 @@ record EnqueueCommand(
           ErrorCode.CONFLICT,
           "An earlier message with this ordering key was refused. Send both again.");
     }
-    MessageTerms terms = item.terms().orKey(defaultKey, queue.policy());
+    MessageTerms terms = item.terms().forQueue(queue.policy(), defaultKey);
     terms.require(queue.policy(), queue.now());
     QueueMessage message = queues.decide(() -> queue.enqueue(terms, item.body()));
     queues.addSent(message);
@@ -140,8 +140,8 @@ record EnqueueCommand(
     if (!item.terms().digest().recognizes(earlier.contentHash())) {
       throw new RestanteException(
           ErrorCode.CONFLICT,
-          "The queue has a message with this messageId and other content, or of another principal."
-              + " Use a new messageId.");
+          "The queue has a message with this messageId and other content, another origin, or of"
+              + " another principal. Use a new messageId.");
     }
   }
 

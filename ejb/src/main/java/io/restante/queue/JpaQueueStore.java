@@ -159,6 +159,14 @@ public class JpaQueueStore {
   }
 
   /**
+   * Locks the counters of a queue, and returns the number of its next lease. Returns nothing if the
+   * queue was deleted.
+   */
+  public Optional<Long> lockNextFence(long id) {
+    return lockToChange(id).map(queue -> locked(id).nextFence());
+  }
+
+  /**
    * Locks queues by ascending id. Queues that do not exist are left out. Only {@link #saveCounters}
    * writes changes of their counters.
    *

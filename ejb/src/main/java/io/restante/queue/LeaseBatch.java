@@ -21,7 +21,7 @@ final class LeaseBatch {
   private final LockedQueue queue;
   private final ReadyMessages ready;
   private final MessageBodies bodies;
-  private final String holder;
+  private final ReceiveCommand receive;
   private final ReceiveRequest request;
   private final Duration lease;
   private final List<Leased> leased = new ArrayList<>();
@@ -35,14 +35,13 @@ final class LeaseBatch {
       LockedQueue queue,
       ReadyMessages ready,
       MessageBodies bodies,
-      String holder,
-      ReceiveRequest request,
+      ReceiveCommand receive,
       Duration lease) {
     this.queue = queue;
     this.ready = ready;
     this.bodies = bodies;
-    this.holder = holder;
-    this.request = request;
+    this.receive = receive;
+    this.request = receive.request();
     this.lease = lease;
   }
 
@@ -107,7 +106,7 @@ final class LeaseBatch {
 
   private void lease(QueueMessage message, MessageBody body) {
     ready.give();
-    leased.add(new Leased(queue.lease(message, holder, lease), body));
+    leased.add(new Leased(queue.lease(message, receive, lease), body));
     bytes += message.bytes();
   }
 

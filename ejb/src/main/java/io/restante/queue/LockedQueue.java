@@ -172,7 +172,7 @@ public final class LockedQueue {
    * @param length the length of the lease, for RENEW
    * @param reason the reason of the consumer for NACK, or null
    */
-  MessageState settle(
+  public MessageState settle(
       QueueMessage message, long fence, Settlement settlement, Duration length, String reason) {
     QueueMessage settled =
         switch (settlement) {
@@ -182,6 +182,11 @@ public final class LockedQueue {
           case RELEASE -> message.release(fence, counters, now);
         };
     return change(message, settled).state();
+  }
+
+  /** Nacks a delivery, and parks its message at once. Returns the new state. */
+  public MessageState nackFinal(QueueMessage message, long fence, String reason) {
+    return change(message, message.nackFinal(fence, reason, policy, counters, now)).state();
   }
 
   /** Acknowledges a delivery, and stores the digest of its atomic command. */
@@ -234,8 +239,9 @@ public final class LockedQueue {
     change(message, message.parkDamaged(policy, counters, now));
   }
 
-  QueueMessage lease(QueueMessage message, String holder, Duration length) {
-    return change(message, message.lease(holder, length, counters, now));
+  QueueMessage lease(QueueMessage message, ReceiveCommand receive, Duration length) {
+    QueueMessage leased = message.lease(receive.principalId(), length, counters, now);
+    return change(message, receive.forwards() ? leased.forwarded() : leased);
   }
 
   /**

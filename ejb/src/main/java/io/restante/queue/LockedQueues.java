@@ -80,7 +80,7 @@ public final class LockedQueues implements Participant {
   }
 
   /** Announces messages that a command settles. */
-  void expectMessages(Collection<MessageKey> keys) {
+  public void expectMessages(Collection<MessageKey> keys) {
     expectedMessages.addAll(keys);
   }
 
@@ -222,7 +222,7 @@ public final class LockedQueues implements Participant {
   }
 
   /** Returns the announced message of a delivery, or throws STALE_LEASE if it was deleted. */
-  QueueMessage requireDelivered(MessageKey key) {
+  public QueueMessage requireDelivered(MessageKey key) {
     return message(key)
         .orElseThrow(
             () ->

@@ -65,7 +65,7 @@ public class QueueCommands {
       throw item.refusal();
     }
     QueuePolicy policy = store.read(item.queue()).orElseThrow(NotFoundException::new).policy();
-    item.terms().orKey(defaultKey, policy).require(policy, clock.instant());
+    item.terms().forQueue(policy, defaultKey).require(policy, clock.instant());
   }
 
   /**
@@ -171,7 +171,8 @@ public class QueueCommands {
             clear.length,
             message.orderingKey(),
             message.notBefore(),
-            message.expiresAt());
+            message.expiresAt(),
+            message.origin());
     return new EnqueueCommand.Item(queue, terms, body, key, null);
   }
 

@@ -62,9 +62,9 @@ final class QueueReceives {
    *
    * @throws io.restante.keys.MissingKeyException if this node lacks the key of the first message
    */
-  LeaseBatch.Page receive(String holder, ReceiveRequest request) {
+  LeaseBatch.Page receive(ReceiveCommand command) {
     queue.requireRunning();
-    Duration length = queue.policy().requireLease(request.lease());
+    Duration length = queue.policy().requireLease(command.request().lease());
     if (bodies.room() == 0) {
       return LeaseBatch.Page.POSTPONED;
     }
@@ -81,7 +81,7 @@ final class QueueReceives {
       counters.readAll();
       begun = true;
     }
-    return new LeaseBatch(queue, ready, bodies, holder, request, length).run();
+    return new LeaseBatch(queue, ready, bodies, command, length).run();
   }
 
   /** Returns true if a receive has begun to lease messages. */

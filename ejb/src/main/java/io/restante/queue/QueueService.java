@@ -137,7 +137,7 @@ public class QueueService {
   private CompletionStage<List<Delivery>> repeatAfterArrival(
       Poll poll, Arrivals.Waiter waiter, ReceiveCommand.Received received) {
     return waiter
-        .await(received.arrivals(), pause(poll.left(), received))
+        .await(received.arrivals(), received.pause(clock.instant(), poll.left()))
         .thenComposeAsync(nothing -> poll(poll), executor)
         .exceptionallyCompose(LongPolls::unavailableIfStopping);
   }
@@ -147,18 +147,6 @@ public class QueueService {
     if (answer == null || !answer.outcome().leased().isEmpty()) {
       waiter.leave();
     }
-  }
-
-  /**
-   * Returns how long to wait for new messages: until the next transition is due, or until the time
-   * is over.
-   */
-  private Duration pause(Duration left, ReceiveCommand.Received received) {
-    if (received.nextDue() == null) {
-      return left;
-    }
-    Duration untilDue = Duration.between(clock.instant(), received.nextDue()).plusMillis(1);
-    return untilDue.compareTo(left) < 0 ? untilDue : left;
   }
 
   private List<Delivery> deliveries(ReceiveCommand command, ReceiveCommand.Received received) {

@@ -1,5 +1,6 @@
 package io.restante.queue;
 
+import io.restante.access.Caller;
 import io.restante.command.Command;
 import io.restante.command.UnitOfWork;
 import io.restante.error.ErrorCode;
@@ -9,6 +10,7 @@ import io.restante.pipeline.RequestSize;
 import io.restante.queue.message.Leased;
 import io.restante.queue.store.MessageBodies;
 import io.restante.resource.ResourceId;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -19,22 +21,29 @@ import java.util.function.BooleanSupplier;
  * A command that leases messages of one queue. A repeated request gets the same deliveries again.
  *
  * @param waits whether the caller waits if there are no messages
+ * @param forwards whether the caller is the forward of the queue
  * @param present returns false if the client has disconnected. Then no message is leased
  */
-record ReceiveCommand(
+public record ReceiveCommand(
     QueueEntry queue,
     String principalId,
     ReceiveRequest request,
     boolean waits,
+    boolean forwards,
     BooleanSupplier present)
     implements Command<ReceiveCommand.Received> {
 
   ReceiveCommand(QueueEntry queue, String principalId, ReceiveRequest request, boolean waits) {
-    this(queue, principalId, request, waits, () -> true);
+    this(queue, principalId, request, waits, false, () -> true);
+  }
+
+  /** Returns the receive of a forward. The caller checks the grant. */
+  public static ReceiveCommand ofForward(QueueEntry queue, Caller runsAs, ReceiveRequest request) {
+    return new ReceiveCommand(queue, runsAs.principalId(), request, true, true, () -> true);
   }
 
   ReceiveCommand forClient(BooleanSupplier isPresent) {
-    return new ReceiveCommand(queue, principalId, request, waits, isPresent);
+    return new ReceiveCommand(queue, principalId, request, waits, forwards, isPresent);
   }
 
   /**
@@ -46,8 +55,17 @@ record ReceiveCommand(
    * @param postponed whether the receive got nothing only because other receives of the transaction
    *     have used up the memory for bodies. The caller must repeat it
    */
-  record Received(List<Leased> leased, Instant nextDue, long arrivals, boolean postponed) {
+  public record Received(List<Leased> leased, Instant nextDue, long arrivals, boolean postponed) {
     private static final Received POSTPONED = new Received(List.of(), null, 0, true);
+
+    /**
+     * Returns how long to wait for new messages: until the next transition is due, or for the
+     * longest time.
+     */
+    public Duration pause(Instant now, Duration longest) {
+      Duration untilDue = nextDue == null ? longest : Duration.between(now, nextDue).plusMillis(1);
+      return untilDue.compareTo(longest) < 0 ? untilDue : longest;
+    }
   }
 
   @Override
@@ -94,7 +112,7 @@ record ReceiveCommand(
     LeaseBatch.Page page =
         earlier.isPresent()
             ? locked.receives().repeat(deliveries(earlier.get()))
-            : queues.decide(() -> locked.receives().receive(principalId, request));
+            : queues.decide(() -> locked.receives().receive(this));
     if (page.postponed()) {
       return Received.POSTPONED;
     }

@@ -6,6 +6,7 @@ import io.restante.error.RestanteException;
 import io.restante.idempotency.StoredReplay;
 import io.restante.pipeline.Decision;
 import io.restante.pipeline.RequestSize;
+import io.restante.queue.message.QueueMessage;
 import io.restante.resource.ResourceId;
 import java.util.Collection;
 import java.util.List;
@@ -83,11 +84,11 @@ record SettleCommand(
     if (item.refusal() != null) {
       throw item.refusal();
     }
-    return locked.settle(
-        queues.requireDelivered(item.token().message()),
-        item.token().fence(),
-        settlement,
-        item.delivery().lease(),
-        item.delivery().reason());
+    QueueMessage message = queues.requireDelivered(item.token().message());
+    DeliverySettlement delivery = item.delivery();
+    long fence = item.token().fence();
+    return settlement == Settlement.NACK && delivery.isFinal()
+        ? locked.nackFinal(message, fence, delivery.reason())
+        : locked.settle(message, fence, settlement, delivery.lease(), delivery.reason());
   }
 }

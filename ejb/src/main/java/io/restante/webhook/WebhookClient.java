@@ -1,34 +1,24 @@
 package io.restante.webhook;
 
+import io.restante.http.BoundedHttp;
+import io.restante.http.HttpFailure;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Future;
-import javax.net.ssl.SSLException;
-import org.apache.hc.client5.http.ConnectTimeoutException;
 import org.apache.hc.client5.http.DnsResolver;
-import org.apache.hc.client5.http.HttpHostConnectException;
 import org.apache.hc.client5.http.classic.methods.HttpPost;
-import org.apache.hc.client5.http.config.ConnectionConfig;
-import org.apache.hc.client5.http.config.RequestConfig;
 import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
-import org.apache.hc.client5.http.impl.classic.HttpClients;
-import org.apache.hc.client5.http.impl.io.ManagedHttpClientConnectionFactory;
 import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
 import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.apache.hc.core5.http.ContentType;
 import org.apache.hc.core5.http.HttpEntity;
 import org.apache.hc.core5.http.HttpHost;
-import org.apache.hc.core5.http.MessageConstraintException;
-import org.apache.hc.core5.http.config.Http1Config;
 import org.apache.hc.core5.http.io.entity.StringEntity;
 import org.apache.hc.core5.net.URIAuthority;
-import org.apache.hc.core5.util.TimeValue;
-import org.apache.hc.core5.util.Timeout;
 
 /**
  * Sends the HTTP requests of webhook calls. It connects only to addresses that were checked before.
@@ -36,26 +26,12 @@ import org.apache.hc.core5.util.Timeout;
  * address. It resolves no names, follows no redirects and uses no proxy.
  */
 final class WebhookClient implements Closeable {
-  /** The time limit for a connection to one address. */
-  private static final Timeout CONNECT = Timeout.ofSeconds(5);
 
   /** The time limit for the whole call. */
   private static final Duration LIMIT = Duration.ofSeconds(10);
 
-  private static final TimeValue OLDEST_CONNECTION = TimeValue.ofMinutes(1);
-  private static final TimeValue UNUSED_CONNECTION = TimeValue.ofSeconds(5);
-  private static final int CONNECTIONS = 256;
   private static final int MOST_ADDRESSES = 2;
   private static final int MOST_BYTES = 4 << 10;
-
-  /**
-   * The head of an answer may have up to 64 lines of 4 KiB, which is 64 MiB for all connections. If
-   * it is longer, the call fails.
-   */
-  private static final Http1Config ANSWERS =
-      Http1Config.custom().setMaxHeaderCount(64).setMaxLineLength(4 << 10).build();
-
-  private static final String CONNECT_FAILED = "CONNECT_FAILED";
 
   private final Alarm alarm;
   private final CloseableHttpClient http;
@@ -66,38 +42,9 @@ final class WebhookClient implements Closeable {
   WebhookClient(Alarm alarm) {
     this.alarm = alarm;
     this.http =
-        HttpClients.custom()
-            .setConnectionManager(
-                PoolingHttpClientConnectionManagerBuilder.create()
-                    .setDnsResolver(new NoResolver())
-                    .setConnectionFactory(
-                        ManagedHttpClientConnectionFactory.builder().http1Config(ANSWERS).build())
-                    .setMaxConnTotal(CONNECTIONS)
-                    .setMaxConnPerRoute(CONNECTIONS)
-                    .setDefaultConnectionConfig(
-                        ConnectionConfig.custom()
-                            .setConnectTimeout(CONNECT)
-                            .setSocketTimeout(Timeout.of(LIMIT))
-                            .setTimeToLive(OLDEST_CONNECTION)
-                            .setValidateAfterInactivity(TimeValue.ofMilliseconds(0))
-                            .build())
-                    .build())
-            .setDefaultRequestConfig(
-                RequestConfig.custom()
-                    .setConnectionRequestTimeout(Timeout.of(LIMIT))
-                    .setResponseTimeout(Timeout.of(LIMIT))
-                    .setDefaultKeepAlive(
-                        UNUSED_CONNECTION.getDuration(), UNUSED_CONNECTION.getTimeUnit())
-                    .setProtocolUpgradeEnabled(false)
-                    .build())
-            .setUserAgent("Restante")
-            .disableRedirectHandling()
-            .disableAutomaticRetries()
-            .disableCookieManagement()
-            .disableAuthCaching()
-            .disableContentCompression()
-            .disableConnectionState()
-            .build();
+        BoundedHttp.client(
+            PoolingHttpClientConnectionManagerBuilder.create().setDnsResolver(new NoResolver()),
+            LIMIT);
   }
 
   /** Runs a task after a delay, unless it is cancelled. */
@@ -122,7 +69,7 @@ final class WebhookClient implements Closeable {
     for (InetAddress address : addresses.subList(0, Math.min(MOST_ADDRESSES, addresses.size()))) {
       HttpPost request = request(target, body, timestamp, eventId);
       outcome = send(target(target.url(), address), request);
-      if (!CONNECT_FAILED.equals(outcome.code())) {
+      if (!HttpFailure.CONNECT_FAILED.name().equals(outcome.code())) {
         return outcome;
       }
     }
@@ -135,15 +82,8 @@ final class WebhookClient implements Closeable {
       ClassicHttpResponse response = http.executeOpen(target, request, null);
       discard(response, request);
       return WebhookOutcome.ofStatus(response.getCode());
-    } catch (ConnectTimeoutException | HttpHostConnectException e) {
-      return WebhookOutcome.unreachable(CONNECT_FAILED);
-    } catch (SSLException e) {
-      return WebhookOutcome.unreachable("TLS_FAILED");
-    } catch (MessageConstraintException e) {
-      return WebhookOutcome.unreachable("ANSWER_TOO_LARGE");
     } catch (IOException e) {
-      boolean late = e instanceof SocketTimeoutException || request.isAborted();
-      return WebhookOutcome.unreachable(late ? "TIMEOUT" : "CONNECTION_FAILED");
+      return WebhookOutcome.unreachable(HttpFailure.of(e, request.isAborted()).name());
     } finally {
       limit.cancel(false);
     }

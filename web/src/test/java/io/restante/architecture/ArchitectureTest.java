@@ -88,7 +88,8 @@ class ArchitectureTest {
           .consideringAllDependencies()
           .layer("platform")
           .definedBy(
-              packages("config", "database", "error", "identifier", "keys", "metrics", "time"))
+              packages(
+                  "config", "database", "error", "http", "identifier", "keys", "metrics", "time"))
           .layer("engine")
           .definedBy(
               packages(
@@ -110,7 +111,16 @@ class ArchitectureTest {
           .definedBy(packages("mailbox", "queue", "record", "retention", "topic"))
           .layer("edges")
           .definedBy(
-              packages("atomic", "due", "health", "inbox", "node", "saga", "schedule", "webhook"))
+              packages(
+                  "atomic",
+                  "due",
+                  "health",
+                  "inbox",
+                  "node",
+                  "saga",
+                  "schedule",
+                  "transfer",
+                  "webhook"))
           .layer("web")
           .definedBy(packages("web"))
           .whereLayer("web")

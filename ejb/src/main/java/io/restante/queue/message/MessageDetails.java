@@ -30,4 +30,25 @@ public record MessageDetails(
     String holder,
     String reason,
     Instant finishedAt,
-    LeaseObstacle obstacle) {}
+    LeaseObstacle obstacle) {
+  static MessageDetails of(QueueMessage message, LeaseObstacle obstacle) {
+    MessageStatus status = message.status();
+    MessageState state = status.state();
+    return new MessageDetails(
+        message.messageId(),
+        state,
+        status.version(),
+        status.generation(),
+        status.attempts(),
+        message.bytes(),
+        message.orderingKey(),
+        message.enqueuedAt(),
+        state == MessageState.SCHEDULED ? status.time() : null,
+        message.expiresAt(),
+        state == MessageState.LEASED ? status.time() : null,
+        state == MessageState.LEASED ? status.holder() : null,
+        status.reason(),
+        state.isTerminal() ? status.time() : null,
+        obstacle);
+  }
+}

@@ -15,6 +15,7 @@ import java.time.Instant;
  * @param place the place among the ready messages, or among the dead letters
  * @param keyPlace the place among the messages with the same ordering key. Null without a key
  * @param reason why the last attempt failed, or null
+ * @param forwardFence the number of the first lease of a forward in this generation, or null
  */
 public record MessageStatus(
     MessageState state,
@@ -26,18 +27,29 @@ public record MessageStatus(
     Instant time,
     long place,
     Long keyPlace,
-    String reason) {
+    String reason,
+    Long forwardFence) {
   static final String NO_HOLDER = "00000000-0000-0000-0000-000000000000";
 
   /** Returns the status of a new message. */
   static MessageStatus first(MessageState state, Instant time, long place, Long keyPlace) {
-    return new MessageStatus(state, 1, 1, 0, 0, NO_HOLDER, time, place, keyPlace, null);
+    return new MessageStatus(state, 1, 1, 0, 0, NO_HOLDER, time, place, keyPlace, null, null);
   }
 
   /** Returns the next version, with another state. */
   MessageStatus become(MessageState next, Instant when) {
     return new MessageStatus(
-        next, version + 1, generation, attempts, fence, holder, when, place, keyPlace, reason);
+        next,
+        version + 1,
+        generation,
+        attempts,
+        fence,
+        holder,
+        when,
+        place,
+        keyPlace,
+        reason,
+        forwardFence);
   }
 
   MessageStatus leased(String consumer, long leaseFence, Instant until) {
@@ -51,7 +63,8 @@ public record MessageStatus(
         until,
         place,
         keyPlace,
-        reason);
+        reason,
+        forwardFence);
   }
 
   /** Returns the status of a message that is sent again, without attempts. */
@@ -66,21 +79,57 @@ public record MessageStatus(
         when,
         newPlace,
         keyPlace == null ? null : (Long) newPlace,
+        null,
         null);
   }
 
   MessageStatus withAttempts(int number) {
     return new MessageStatus(
-        state, version, generation, number, fence, holder, time, place, keyPlace, reason);
+        state,
+        version,
+        generation,
+        number,
+        fence,
+        holder,
+        time,
+        place,
+        keyPlace,
+        reason,
+        forwardFence);
   }
 
   MessageStatus withPlace(long newPlace) {
     return new MessageStatus(
-        state, version, generation, attempts, fence, holder, time, newPlace, keyPlace, reason);
+        state,
+        version,
+        generation,
+        attempts,
+        fence,
+        holder,
+        time,
+        newPlace,
+        keyPlace,
+        reason,
+        forwardFence);
   }
 
   MessageStatus withReason(String why) {
     return new MessageStatus(
-        state, version, generation, attempts, fence, holder, time, place, keyPlace, why);
+        state,
+        version,
+        generation,
+        attempts,
+        fence,
+        holder,
+        time,
+        place,
+        keyPlace,
+        why,
+        forwardFence);
+  }
+
+  MessageStatus withForwardFence(long first) {
+    return new MessageStatus(
+        state, version, generation, attempts, fence, holder, time, place, keyPlace, reason, first);
   }
 }

@@ -2,6 +2,7 @@ package io.restante.queue.message;
 
 import io.restante.error.ValidationFailedException;
 import io.restante.keys.KeyedDigest;
+import io.restante.queue.MessageOrigin;
 import io.restante.queue.QueueOrdering;
 import io.restante.queue.QueuePolicy;
 import java.time.Instant;
@@ -14,6 +15,7 @@ import java.time.Instant;
  * @param orderingKey null if the queue has no ordering keys
  * @param notBefore the message is not leased before this time; null for at once
  * @param expiresAt the message is not leased from this time on; null for never
+ * @param origin null unless the message was forwarded
  */
 public record MessageTerms(
     String messageId,
@@ -21,7 +23,8 @@ public record MessageTerms(
     int bytes,
     String orderingKey,
     Instant notBefore,
-    Instant expiresAt) {
+    Instant expiresAt,
+    MessageOrigin origin) {
   /**
    * Requires that the queue can deliver the message.
    *
@@ -47,10 +50,20 @@ public record MessageTerms(
     }
   }
 
-  /** Returns the terms with this ordering key, if they have none and the queue needs one. */
-  public MessageTerms orKey(String defaultKey, QueuePolicy policy) {
-    return orderingKey == null && policy.ordering() == QueueOrdering.STRICT_PER_KEY
-        ? new MessageTerms(messageId, digest, bytes, defaultKey, notBefore, expiresAt)
-        : this;
+  /**
+   * Returns the terms with the ordering key for a queue. A forwarded message loses its key if the
+   * queue has no order.
+   *
+   * @param defaultKey the key if the message has none and the queue needs one, or null
+   */
+  public MessageTerms forQueue(QueuePolicy policy, String defaultKey) {
+    if (policy.ordering() == QueueOrdering.STRICT_PER_KEY) {
+      return orderingKey == null ? withKey(defaultKey) : this;
+    }
+    return origin == null ? this : withKey(null);
+  }
+
+  private MessageTerms withKey(String key) {
+    return new MessageTerms(messageId, digest, bytes, key, notBefore, expiresAt, origin);
   }
 }

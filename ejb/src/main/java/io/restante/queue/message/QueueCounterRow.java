@@ -194,6 +194,10 @@ public class QueueCounterRow {
     return storedMessages == 0;
   }
 
+  public long nextFence() {
+    return nextFence;
+  }
+
   public long storedBytes() {
     return storedBytes;
   }

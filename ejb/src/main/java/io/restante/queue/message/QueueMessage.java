@@ -20,6 +20,7 @@ import java.util.random.RandomGenerator;
  * at its deadline.
  *
  * @param contentHash a keyed hash, by which a repeated message is recognized
+ * @param hops how often the message was forwarded on its way to this queue
  * @param finishedBy the digest of the atomic command that acknowledged the message. Otherwise empty
  *     or zeros
  */
@@ -31,6 +32,7 @@ public record QueueMessage(
     Instant enqueuedAt,
     String orderingKey,
     Instant expiresAt,
+    int hops,
     MessageStatus status,
     byte[] finishedBy) {
   /**
@@ -60,6 +62,7 @@ public record QueueMessage(
         now,
         terms.orderingKey(),
         terms.expiresAt(),
+        terms.origin() == null ? 0 : terms.origin().hops(),
         MessageStatus.first(
             waits ? MessageState.SCHEDULED : MessageState.READY,
             waits ? terms.notBefore() : now,
@@ -168,6 +171,11 @@ public record QueueMessage(
     return with(status.leased(holder, counters.takeFence(), endOfLease(length, now)));
   }
 
+  /** Marks the lease as that of a forward. From now on, a target may have the message. */
+  public QueueMessage forwarded() {
+    return status.forwardFence() == null ? with(status.withForwardFence(fence())) : this;
+  }
+
   /** Parks a message whose body is damaged, so that the queue can deliver the others. */
   public QueueMessage parkDamaged(QueuePolicy policy, QueueCounterRow counters, Instant now) {
     require(state() == MessageState.READY, "The message is not ready.");
@@ -186,8 +194,7 @@ public record QueueMessage(
   }
 
   public QueueMessage withFinishedBy(byte[] digest) {
-    return new QueueMessage(
-        key, messageId, contentHash, bytes, enqueuedAt, orderingKey, expiresAt, status, digest);
+    return with(status, digest);
   }
 
   /**
@@ -206,6 +213,14 @@ public record QueueMessage(
     return attempts() >= policy.maxAttempts()
         ? failed.park(policy, counters, now)
         : failed.retryLater(policy, random, now);
+  }
+
+  /** Ends a failed attempt, and parks the message even if it has attempts left. */
+  public QueueMessage nackFinal(
+      long fence, String reason, QueuePolicy policy, QueueCounterRow counters, Instant now) {
+    requireLeased(fence, now);
+    counters.endLease(bytes);
+    return with(status.withReason(reason)).park(policy, counters, now);
   }
 
   /** Sets the end of the lease to {@code length} from now. The token stays valid. */
@@ -296,23 +311,7 @@ public record QueueMessage(
   }
 
   public MessageDetails details(LeaseObstacle obstacle) {
-    MessageState state = state();
-    return new MessageDetails(
-        messageId,
-        state,
-        status.version(),
-        status.generation(),
-        status.attempts(),
-        bytes,
-        orderingKey,
-        enqueuedAt,
-        state == MessageState.SCHEDULED ? status.time() : null,
-        expiresAt,
-        state == MessageState.LEASED ? status.time() : null,
-        state == MessageState.LEASED ? status.holder() : null,
-        status.reason(),
-        state.isTerminal() ? status.time() : null,
-        obstacle);
+    return MessageDetails.of(this, obstacle);
   }
 
   private void requireVersion(MessageVersion expected) {
@@ -380,8 +379,12 @@ public record QueueMessage(
   }
 
   private QueueMessage with(MessageStatus next) {
+    return with(next, finishedBy);
+  }
+
+  private QueueMessage with(MessageStatus next, byte[] digest) {
     return new QueueMessage(
-        key, messageId, contentHash, bytes, enqueuedAt, orderingKey, expiresAt, next, finishedBy);
+        key, messageId, contentHash, bytes, enqueuedAt, orderingKey, expiresAt, hops, next, digest);
   }
 
   private static Instant endOfLease(Duration length, Instant now) {

@@ -44,6 +44,7 @@ public class JpaMessageStore {
           "enqueued_at",
           "ordering_key",
           "expires_at",
+          "hops",
           "state",
           "state_version",
           "generation",
@@ -55,7 +56,8 @@ public class JpaMessageStore {
           "key_place",
           "reason");
 
-  private static final String COLUMNS = Sql.columns("m", COLUMN_NAMES) + ", m.finished_by";
+  private static final String COLUMNS =
+      Sql.columns("m", COLUMN_NAMES) + ", m.forward_fence, m.finished_by";
 
   private static final String KEYS =
       """
@@ -144,13 +146,15 @@ public class JpaMessageStore {
             place BIGINT PATH '$[9]',
             key_place BIGINT PATH '$[10]',
             reason VARCHAR(128) CHARACTER SET ascii COLLATE ascii_nopad_bin PATH '$[11]',
-            finished_by VARCHAR(32) CHARACTER SET ascii PATH '$[12]')) k
+            finished_by VARCHAR(32) CHARACTER SET ascii PATH '$[12]',
+            forward_fence BIGINT PATH '$[13]')) k
             STRAIGHT_JOIN queue_message m FORCE INDEX (PRIMARY)
               ON m.queue_id = k.queue_id AND m.sequence = k.sequence
             SET m.state = k.state, m.state_version = k.state_version, m.generation = k.generation,
               m.attempts = k.attempts, m.fence = k.fence, m.holder = k.holder,
               m.state_time = k.state_time, m.place = k.place, m.key_place = k.key_place,
-              m.reason = k.reason, m.finished_by = UNHEX(k.finished_by)
+              m.reason = k.reason, m.finished_by = UNHEX(k.finished_by),
+              m.forward_fence = k.forward_fence
           """);
 
   private static final Sql DELETE_BODIES =
@@ -276,6 +280,7 @@ public class JpaMessageStore {
         row.instant(),
         row.text(),
         row.instant(),
+        row.integer(),
         new MessageStatus(
             MessageState.ofCode(row.integer()),
             row.number(),
@@ -286,7 +291,8 @@ public class JpaMessageStore {
             row.instant(),
             row.number(),
             row.numberOrNull(),
-            row.text()),
+            row.text(),
+            row.numberOrNull()),
         row.bytes());
   }
 
@@ -300,16 +306,17 @@ public class JpaMessageStore {
     row.setObject(6, BulkInsert.utc(message.enqueuedAt()));
     row.setString(7, message.orderingKey());
     row.setObject(8, BulkInsert.utc(message.expiresAt()));
-    row.setInt(9, status.state().code());
-    row.setLong(10, status.version());
-    row.setInt(11, status.generation());
-    row.setInt(12, status.attempts());
-    row.setLong(13, status.fence());
-    row.setString(14, status.holder());
-    row.setObject(15, BulkInsert.utc(status.time()));
-    row.setLong(16, status.place());
-    row.setObject(17, status.keyPlace());
-    row.setString(18, status.reason());
+    row.setInt(9, message.hops());
+    row.setInt(10, status.state().code());
+    row.setLong(11, status.version());
+    row.setInt(12, status.generation());
+    row.setInt(13, status.attempts());
+    row.setLong(14, status.fence());
+    row.setString(15, status.holder());
+    row.setObject(16, BulkInsert.utc(status.time()));
+    row.setLong(17, status.place());
+    row.setObject(18, status.keyPlace());
+    row.setString(19, status.reason());
   }
 
   private static void write(QueueMessage message, JsonGenerator json) {
@@ -325,8 +332,7 @@ public class JpaMessageStore {
         .write(status.holder());
     JsonList.write(json, status.time()).write(status.place());
     JsonList.write(json, status.keyPlace());
-    JsonList.write(json, status.reason())
-        .write(HexFormat.of().formatHex(message.finishedBy()))
-        .writeEnd();
+    JsonList.write(json, status.reason()).write(HexFormat.of().formatHex(message.finishedBy()));
+    JsonList.write(json, status.forwardFence()).writeEnd();
   }
 }

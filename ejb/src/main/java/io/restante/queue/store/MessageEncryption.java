@@ -33,11 +33,17 @@ public class MessageEncryption {
 
   /**
    * Returns the hash of a message. It covers everything but the times, which a retry may compute
-   * again.
+   * again. Of a forwarded message, it covers the origin instead of the content.
    *
    * @param body the headers and the payload, as {@link MessageBody#bytes}
    */
   public KeyedDigest digest(long queueId, String producer, OutgoingMessage message, byte[] body) {
+    if (message.origin() != null) {
+      return keys.shortDigest(
+          Keys.purpose(
+              "origin " + queueId + ' ', message.messageId(), producer, message.origin().id()),
+          new byte[0]);
+    }
     String key = message.orderingKey() == null ? "" : message.orderingKey();
     return keys.shortDigest(
         Keys.purpose("message " + queueId + ' ', message.messageId(), producer, key), body);

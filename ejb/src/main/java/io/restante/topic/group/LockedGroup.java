@@ -189,7 +189,7 @@ public final class LockedGroup {
         }
         yield MessageState.ACKED;
       }
-      case NACK -> fail(event, how.reason());
+      case NACK -> fail(event, how.reason(), how.isFinal());
       case RENEW -> {
         Instant until = now.plus(settings.requireLease(how.lease()));
         change(event.renew(until));
@@ -207,8 +207,8 @@ public final class LockedGroup {
   }
 
   /** Ends a failed attempt: schedules the next one, or parks the event after the last one. */
-  private MessageState fail(UnfinishedEvent event, String reason) {
-    if (event.attempts() >= settings.maxAttempts()) {
+  private MessageState fail(UnfinishedEvent event, String reason, boolean isFinal) {
+    if (isFinal || event.attempts() >= settings.maxAttempts()) {
       park(event, reason == null ? EXHAUSTED : reason);
       return MessageState.DEAD_LETTERED;
     }
@@ -235,7 +235,7 @@ public final class LockedGroup {
     boolean expired = event.state() == UnfinishedEvent.State.LEASED;
     boolean delayed = settings.retry().jitter() == RetryJitter.FULL;
     if (expired && (delayed || event.attempts() >= settings.maxAttempts())) {
-      fail(event, null);
+      fail(event, null, false);
       return false;
     }
     return true;

@@ -39,7 +39,7 @@ class PurgeBatchTest {
 
   private List<QueueMessage> messages(int number, Instant sentAt) {
     return IntStream.range(0, number)
-        .mapToObj(i -> new MessageTerms("m" + i, KeyedDigest.NONE, 1, null, null, null))
+        .mapToObj(i -> new MessageTerms("m" + i, KeyedDigest.NONE, 1, null, null, null, null))
         .map(terms -> QueueMessage.send(terms, QueuePolicy.DEFAULT, counters, sentAt))
         .toList();
   }

@@ -138,7 +138,8 @@ class QueueMessageProperties {
               1 + random.nextInt(50),
               null,
               notBefore,
-              expiresAt);
+              expiresAt,
+              null);
       boolean full = counters.counters().storedMessages() >= policy.maxStoredMessages();
       try {
         messages.add(new ChangingMessage(terms, policy, counters, now));

@@ -377,7 +377,7 @@ class QueueMessageTest {
 
   private ChangingMessage enqueue(Instant notBefore, Instant expiresAt) {
     return new ChangingMessage(
-        new MessageTerms("m", KeyedDigest.NONE, 100, null, notBefore, expiresAt),
+        new MessageTerms("m", KeyedDigest.NONE, 100, null, notBefore, expiresAt, null),
         policy,
         counters,
         now);

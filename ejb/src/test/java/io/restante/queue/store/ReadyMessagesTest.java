@@ -175,7 +175,7 @@ class ReadyMessagesTest {
   private void store(int messages, int bytes) {
     for (int i = 0; i < messages; i++) {
       MessageTerms terms =
-          new MessageTerms("m" + stored.size(), KeyedDigest.NONE, bytes, null, null, null);
+          new MessageTerms("m" + stored.size(), KeyedDigest.NONE, bytes, null, null, null, null);
       stored.add(QueueMessage.send(terms, Policies.ofLargeMessages(), counters, Instant.EPOCH));
     }
   }

@@ -1,6 +1,7 @@
 package io.restante.web.queue;
 
 import io.restante.error.ValidationFailedException;
+import io.restante.queue.MessageOrigin;
 import io.restante.queue.OutgoingMessage;
 import io.restante.queue.QueueAddress;
 import io.restante.web.json.RawJson;
@@ -13,6 +14,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
  *
  * @param queue only in a batch. Otherwise the path names the queue
  * @param payload any JSON value
+ * @param origin only for forwards
  */
 public record EnqueueRequest(
     String queue,
@@ -21,7 +23,15 @@ public record EnqueueRequest(
     Map<String, String> headers,
     String orderingKey,
     Instant notBefore,
-    Instant expiresAt) {
+    Instant expiresAt,
+    ForwardOrigin origin) {
+  /** The identity of a message in its source queue, and how often it was forwarded. */
+  public record ForwardOrigin(String id, Integer hops) {
+    MessageOrigin toOrigin() {
+      return new MessageOrigin(id, hops == null ? 0 : hops);
+    }
+  }
+
   /** Refuses a queue in the body. It could only contradict the path. */
   static void requireNoQueue(EnqueueRequest request) {
     if (request.queue() != null) {
@@ -37,6 +47,7 @@ public record EnqueueRequest(
         headers,
         orderingKey,
         notBefore,
-        expiresAt);
+        expiresAt,
+        origin == null ? null : origin.toOrigin());
   }
 }

@@ -1,5 +1,6 @@
 package io.restante.web.queue;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.restante.error.ValidationFailedException;
 import io.restante.pipeline.Decision;
 import io.restante.queue.DeliverySettlement;
@@ -16,8 +17,10 @@ public record SettleRequest(List<Item> items) {
    *
    * @param leaseSeconds only for a renewal: how long the lease lasts from now
    * @param reason only for a nack: why the attempt failed
+   * @param isFinal only for a nack: true parks the message at once
    */
-  public record Item(String token, Integer leaseSeconds, String reason) {
+  public record Item(
+      String token, Integer leaseSeconds, String reason, @JsonProperty("final") Boolean isFinal) {
     public DeliverySettlement toDelivery(Settlement settlement) {
       if (leaseSeconds != null && settlement != Settlement.RENEW) {
         throw new ValidationFailedException(
@@ -26,16 +29,21 @@ public record SettleRequest(List<Item> items) {
       if (reason != null && settlement != Settlement.NACK) {
         throw new ValidationFailedException("reason", "must be absent unless an attempt failed");
       }
+      if (isFinal != null && settlement != Settlement.NACK) {
+        throw new ValidationFailedException("final", "must be absent unless an attempt failed");
+      }
       return new DeliverySettlement(
           token,
           leaseSeconds == null ? ReceiveRequest.DEFAULT_LEASE : Duration.ofSeconds(leaseSeconds),
-          reason);
+          reason,
+          Boolean.TRUE.equals(isFinal));
     }
   }
 
   /** Returns a request that acknowledges deliveries. */
   static SettleRequest ofTokens(List<String> tokens) {
-    return new SettleRequest(tokens.stream().map(token -> new Item(token, null, null)).toList());
+    return new SettleRequest(
+        tokens.stream().map(token -> new Item(token, null, null, null)).toList());
   }
 
   List<Decision<DeliverySettlement>> toDeliveries(Settlement settlement) {

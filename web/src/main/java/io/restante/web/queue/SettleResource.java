@@ -61,7 +61,7 @@ public class SettleResource {
       summary = "Report up to 100 deliveries as failed",
       description =
           "Their messages are delivered again after a delay. A message without attempts left"
-              + " becomes a dead letter.")
+              + " becomes a dead letter, and so does one whose item has `final: true`.")
   @APIResponse(
       responseCode = "200",
       description = "The result for each delivery, in the order of the request",

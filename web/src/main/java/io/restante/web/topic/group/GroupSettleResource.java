@@ -1,5 +1,6 @@
 package io.restante.web.topic.group;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.restante.error.ValidationFailedException;
 import io.restante.idempotency.Answer;
 import io.restante.idempotency.Replay;
@@ -55,9 +56,14 @@ public class GroupSettleResource {
    *
    * @param leaseSeconds only to renew a page: how long the leases last from now
    * @param reason only for the nack of a page: why the attempts failed
+   * @param isFinal only for the nack of a page: true parks the events at once
    */
   public record SettleEvents(
-      List<SettleRequest.Item> items, String pageToken, Integer leaseSeconds, String reason) {}
+      List<SettleRequest.Item> items,
+      String pageToken,
+      Integer leaseSeconds,
+      String reason,
+      @JsonProperty("final") Boolean isFinal) {}
 
   /** The number of deliveries of a page that the caller still held. */
   public record SettledPage(int settled) {}
@@ -149,11 +155,9 @@ public class GroupSettleResource {
     if (request.pageToken() != null) {
       return settlePage(settlement, group, request, facts);
     }
-    if (request.leaseSeconds() != null || request.reason() != null) {
-      throw new ValidationFailedException(
-          request.reason() == null ? "leaseSeconds" : "reason",
-          "must be in the items, unless pageToken is present");
-    }
+    requireInItems("leaseSeconds", request.leaseSeconds());
+    requireInItems("reason", request.reason());
+    requireInItems("final", request.isFinal());
     return acknowledgements.settle(
         facts,
         settlement,
@@ -168,7 +172,8 @@ public class GroupSettleResource {
       throw new ValidationFailedException("items", "must be absent if pageToken is present");
     }
     DeliverySettlement page =
-        new SettleRequest.Item(request.pageToken(), request.leaseSeconds(), request.reason())
+        new SettleRequest.Item(
+                request.pageToken(), request.leaseSeconds(), request.reason(), request.isFinal())
             .toDelivery(settlement);
     Answer.Renderer<Integer> renderer = settled -> Responses.json(200, new SettledPage(settled));
     return groups
@@ -179,5 +184,12 @@ public class GroupSettleResource {
             page,
             idempotency.key(facts, request).map(key -> new Replay<>(key, renderer)))
         .thenApply(answer -> Responses.of(answer, renderer::render));
+  }
+
+  private static void requireInItems(String field, Object value) {
+    if (value != null) {
+      throw new ValidationFailedException(
+          field, "must be in the items, unless pageToken is present");
+    }
   }
 }

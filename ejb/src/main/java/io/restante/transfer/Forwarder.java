@@ -1,0 +1,83 @@
+package io.restante.transfer;
+
+import io.restante.database.FailureLog;
+import io.restante.error.RestanteException;
+import io.restante.notification.Arrivals;
+import io.restante.queue.ReceiveCommand.Received;
+import io.restante.resource.ResourceKind;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * Runs the batches of one forward on this node, in up to four loops. If the queue is empty, the
+ * last loop waits for new messages, without a thread. If the forward backs off, all loops end, and
+ * {@link Forwarders} starts the next one.
+ */
+final class Forwarder {
+  private static final int MOST_LOOPS = 4;
+  private static final Duration LONGEST_WAIT = Duration.ofSeconds(20);
+
+  private final long queueId;
+  private final ForwardBatches batches;
+  private final Arrivals arrivals;
+  private final Clock clock;
+  private final AtomicInteger loops = new AtomicInteger();
+  private volatile Executor threads;
+
+  Forwarder(long queueId, ForwardBatches batches, Arrivals arrivals, Clock clock) {
+    this.queueId = queueId;
+    this.batches = batches;
+    this.arrivals = arrivals;
+    this.clock = clock;
+  }
+
+  /** Starts a loop unless there is one. From now on, the batches run on these threads. */
+  void runOn(Executor ofTarget) {
+    threads = ofTarget;
+    addLoop(1);
+  }
+
+  private void addLoop(int most) {
+    if (loops.getAndUpdate(running -> running < most ? running + 1 : running) < most) {
+      submit();
+    }
+  }
+
+  /** Puts the next batch behind those of other forwards, so that they take turns. */
+  private void submit() {
+    threads.execute(this::runBatch);
+  }
+
+  private void runBatch() {
+    Arrivals.Waiter waiter = arrivals.listen(ResourceKind.QUEUE.resource(queueId));
+    Received received = tryBatch().orElse(null);
+    if (received == null) {
+      loops.decrementAndGet();
+    } else if (received.postponed() || !received.leased().isEmpty()) {
+      submit();
+    } else if (loops.getAndUpdate(running -> Math.max(1, running - 1)) == 1) {
+      waiter
+          .await(received.arrivals(), received.pause(clock.instant(), LONGEST_WAIT))
+          .thenRun(this::submit);
+      return;
+    }
+    waiter.leave();
+  }
+
+  private Optional<Received> tryBatch() {
+    try {
+      return batches.run(queueId, () -> addLoop(MOST_LOOPS));
+    } catch (RuntimeException | Error failure) {
+      Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+      // A refusal, such as that of a paused queue, shows in the state of the queue or the node.
+      if (!(cause instanceof RestanteException)) {
+        FailureLog.failed("A batch of a forward", cause);
+      }
+      return Optional.empty();
+    }
+  }
+}

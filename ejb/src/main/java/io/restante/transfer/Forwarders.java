@@ -1,0 +1,129 @@
+package io.restante.transfer;
+
+import io.micrometer.core.instrument.Tags;
+import io.restante.job.MaintenanceTask;
+import io.restante.metrics.Meters;
+import io.restante.notification.Arrivals;
+import jakarta.annotation.PostConstruct;
+import jakarta.annotation.PreDestroy;
+import jakarta.annotation.Resource;
+import jakarta.ejb.DependsOn;
+import jakarta.ejb.Singleton;
+import jakarta.ejb.Startup;
+import jakarta.ejb.TransactionManagement;
+import jakarta.ejb.TransactionManagementType;
+import jakarta.enterprise.concurrent.ManagedThreadFactory;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Produces;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+
+/**
+ * Keeps a {@link Forwarder} running for each forward, on every node. There is no leader: the leases
+ * distribute the messages.
+ */
+@Singleton
+@Startup
+@DependsOn("CommandWorkers")
+@TransactionManagement(TransactionManagementType.BEAN)
+public class Forwarders {
+  /**
+   * The threads for each installation. They are separate, so that a silent peer delays no other
+   * one.
+   */
+  private static final int THREADS = 16;
+
+  private static final int STOP_SECONDS = 2;
+
+  private final Map<Long, Forwarder> forwarders = new HashMap<>();
+  private final Map<Optional<String>, ExecutorService> threadsByPeer = new HashMap<>();
+  private final AtomicLong failing = new AtomicLong();
+
+  @Inject private JpaForwardStore store;
+  @Inject private ForwardBatches batches;
+  @Inject private Peers peers;
+  @Inject private Arrivals arrivals;
+  @Inject private Meters meters;
+  @Inject private Clock clock;
+  @Resource private ManagedThreadFactory threadFactory;
+
+  /** Reads the settings, so that a wrong one stops the deployment. */
+  @PostConstruct
+  void start() {
+    peers.config();
+    meters
+        .registry()
+        .gauge("restante_transfer_failing", Tags.empty(), failing, AtomicLong::doubleValue);
+  }
+
+  /**
+   * Starts the forwards that are new, or whose back-off has ended. Does not wait for their batches.
+   */
+  public void startDue() {
+    List<Forward> all = store.all();
+    Set<String> changedPeers = peers.takeChanged();
+    failing.set(all.stream().filter(Forward::isFailing).count());
+    forwarders.keySet().retainAll(all.stream().map(Forward::queueId).collect(Collectors.toSet()));
+    for (Forward forward : all) {
+      Optional<String> peer = Optional.ofNullable(forward.target().peer());
+      boolean retries = forward.isFailing() && peer.filter(changedPeers::contains).isPresent();
+      if (retries) {
+        store.retry(forward.queueId());
+      }
+      if (retries || forward.isDue(clock.instant())) {
+        forwarders
+            .computeIfAbsent(forward.queueId(), id -> new Forwarder(id, batches, arrivals, clock))
+            .runOn(threadsByPeer.computeIfAbsent(peer, name -> newThreads()));
+      }
+    }
+  }
+
+  /** Ends the calls to peers, and gives their batches time to release the messages. */
+  @PreDestroy
+  void stop() {
+    threadsByPeer.values().forEach(ExecutorService::shutdown);
+    peers.close();
+    try {
+      for (ExecutorService threads : threadsByPeer.values()) {
+        threads.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS);
+        threads.shutdownNow();
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Returns threads whose backlog needs no limit, because each forward adds at most four tasks. */
+  private ExecutorService newThreads() {
+    ThreadPoolExecutor threads =
+        new ThreadPoolExecutor(
+            THREADS,
+            THREADS,
+            1,
+            TimeUnit.MINUTES,
+            new LinkedBlockingQueue<>(),
+            threadFactory,
+            new ThreadPoolExecutor.DiscardPolicy());
+    threads.allowCoreThreadTimeOut(true);
+    return threads;
+  }
+
+  @ApplicationScoped
+  static class Tasks {
+    @Produces
+    MaintenanceTask startDue(Forwarders forwarders) {
+      return MaintenanceTask.at("*", "forward messages", forwarders::startDue);
+    }
+  }
+}

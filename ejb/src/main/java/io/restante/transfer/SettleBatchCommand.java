@@ -1,0 +1,70 @@
+package io.restante.transfer;
+
+import io.restante.command.Command;
+import io.restante.command.UnitOfWork;
+import io.restante.pipeline.Decision;
+import io.restante.pipeline.RequestSize;
+import io.restante.queue.LockedQueue;
+import io.restante.queue.LockedQueues;
+import io.restante.queue.MessageState;
+import io.restante.queue.QueueEntry;
+import io.restante.queue.Settlement;
+import io.restante.queue.message.QueueMessage;
+import io.restante.resource.ResourceId;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+
+/**
+ * A command that settles the messages of a batch in the source queue. It leaves out those whose
+ * lease has ended, and returns the outcomes of the others.
+ */
+record SettleBatchCommand(QueueEntry source, List<Item> items)
+    implements Command<List<SendResult.Outcome>> {
+  record Item(QueueMessage leased, SendResult result) {}
+
+  @Override
+  public Phase phase() {
+    return Phase.SETTLE;
+  }
+
+  @Override
+  public Collection<ResourceId> resources() {
+    return List.of(source.resource());
+  }
+
+  @Override
+  public RequestSize size() {
+    return new RequestSize(items.size(), 0);
+  }
+
+  @Override
+  public void announce(UnitOfWork work) {
+    LockedQueues queues = LockedQueues.of(work);
+    queues.expect(source);
+    queues.expectMessages(items.stream().map(item -> item.leased().key()).toList());
+  }
+
+  @Override
+  public List<SendResult.Outcome> execute(UnitOfWork work) {
+    LockedQueues queues = LockedQueues.of(work);
+    List<SendResult.Outcome> settled = new ArrayList<>();
+    for (Item item : items) {
+      if (Decision.from(() -> queues.decide(() -> settle(queues, item))).refusal() == null) {
+        settled.add(item.result().outcome());
+      }
+    }
+    return settled;
+  }
+
+  private MessageState settle(LockedQueues queues, Item item) {
+    LockedQueue queue = queues.queue(source);
+    QueueMessage message = queues.requireDelivered(item.leased().key());
+    long fence = item.leased().fence();
+    return switch (item.result().outcome()) {
+      case ACKED -> queue.settle(message, fence, Settlement.ACK, null, null);
+      case RELEASED -> queue.settle(message, fence, Settlement.RELEASE, null, null);
+      case PARKED -> queue.nackFinal(message, fence, item.result().code());
+    };
+  }
+}

@@ -1,0 +1,98 @@
+package io.restante.web.queue.administration;
+
+import io.restante.access.Authorization;
+import io.restante.access.Capability;
+import io.restante.queue.QueueAddress;
+import io.restante.resource.Change;
+import io.restante.transfer.ForwardAdministration;
+import io.restante.transfer.ForwardState;
+import io.restante.transfer.ForwardTarget;
+import io.restante.web.idempotency.Responses;
+import io.restante.web.idempotency.Writes;
+import io.restante.web.request.RequestFacts;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.PUT;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+
+/** Routes that set, show and delete the forward of a queue. */
+@Path("/v1/domains/{domain}/queues/{queue}/forward")
+@ApplicationScoped
+@Produces(MediaType.APPLICATION_JSON)
+@Tag(name = "Queues")
+public class ForwardResource {
+  @Inject private ForwardAdministration forwards;
+  @Inject private Writes writes;
+
+  @PUT
+  @Consumes(MediaType.APPLICATION_JSON)
+  @Operation(
+      summary = "Forward the messages of a queue to another queue",
+      description =
+          "Replaces the whole forward, and ends its back-off. The forward runs as the caller.")
+  @APIResponse(
+      responseCode = "200",
+      description = "Replaced",
+      content = @Content(schema = @Schema(implementation = ForwardState.class)))
+  @APIResponse(
+      responseCode = "201",
+      description = "Created",
+      content = @Content(schema = @Schema(implementation = ForwardState.class)))
+  public Response put(
+      @PathParam("domain") String domain,
+      @PathParam("queue") String queue,
+      ForwardTarget target,
+      @Context HttpServletRequest http) {
+    RequestFacts facts = RequestFacts.of(http);
+    QueueAddress source = new QueueAddress(domain, queue);
+    return writes.run(
+        facts,
+        target,
+        operator(source),
+        () -> {
+          Change<ForwardState> change = forwards.put(facts.caller(), source, target);
+          return Responses.json(change.created() ? 201 : 200, change.state());
+        });
+  }
+
+  @GET
+  @Operation(summary = "Show the forward of a queue")
+  public ForwardState get(
+      @PathParam("domain") String domain,
+      @PathParam("queue") String queue,
+      @Context HttpServletRequest http) {
+    return forwards.get(RequestFacts.of(http).caller(), new QueueAddress(domain, queue));
+  }
+
+  @DELETE
+  @Operation(
+      summary = "Delete the forward of a queue",
+      description = "The messages stay in the queue.")
+  @APIResponse(responseCode = "204", description = "Deleted")
+  public Response delete(
+      @PathParam("domain") String domain,
+      @PathParam("queue") String queue,
+      @Context HttpServletRequest http) {
+    RequestFacts facts = RequestFacts.of(http);
+    QueueAddress source = new QueueAddress(domain, queue);
+    return writes.run(facts, operator(source), () -> forwards.delete(facts.caller(), source));
+  }
+
+  private static Authorization operator(QueueAddress queue) {
+    return Authorization.on(queue.domain(), queue.resource(), Capability.TRANSFER_OPERATE);
+  }
+}
