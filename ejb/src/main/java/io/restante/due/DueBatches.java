@@ -2,11 +2,13 @@ package io.restante.due;
 
 import io.restante.command.Command;
 import io.restante.pipeline.RequestSize;
+import io.restante.resource.ResourceId;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,9 +37,20 @@ final class DueBatches {
   private final Runnable lookAgain;
   private final Deque<Batch> window = new ArrayDeque<>();
   private final Map<String, CompletableFuture<?>> slowTargets = new HashMap<>();
+
+  /**
+   * A saga that cancels has no single target. Its resources are known only after it was planned.
+   */
+  private final Map<ResourceId, CompletableFuture<?>> slowResources = new HashMap<>();
+
   private final Set<Long> running = ConcurrentHashMap.newKeySet();
 
-  private record Batch(String target, RequestSize size, long beganAt, CompletableFuture<?> done) {}
+  private record Batch(
+      String target,
+      Set<ResourceId> resources,
+      RequestSize size,
+      long beganAt,
+      CompletableFuture<?> done) {}
 
   DueBatches(
       DueWork work,
@@ -51,6 +64,7 @@ final class DueBatches {
   /** Starts the batches for a page of rows. Blocks while the window is full. */
   void run(List<DueRows.Due> page) throws InterruptedException {
     slowTargets.values().removeIf(CompletableFuture::isDone);
+    slowResources.values().removeIf(CompletableFuture::isDone);
     Map<String, List<DueRows.Due>> byTarget =
         page.stream()
             .filter(row -> !running.contains(row.position().id()))
@@ -82,7 +96,12 @@ final class DueBatches {
   private void start(String target, List<Long> ids) {
     RequestSize size = RequestSize.NONE;
     CompletableFuture<Boolean> stillDue = CompletableFuture.completedFuture(false);
+    Set<ResourceId> resources = new HashSet<>();
     for (Command<Boolean> command : work.plan(ids)) {
+      if (command.resources().stream().anyMatch(slowResources::containsKey)) {
+        continue;
+      }
+      resources.addAll(command.resources());
       size = size.plus(command.size());
       stillDue =
           stillDue.thenCombine(
@@ -97,7 +116,7 @@ final class DueBatches {
                 lookAgain.run();
               }
             });
-    window.add(new Batch(target, size, System.nanoTime(), done));
+    window.add(new Batch(target, resources, size, System.nanoTime(), done));
   }
 
   private void awaitRoom() throws InterruptedException {
@@ -109,6 +128,7 @@ final class DueBatches {
             .get(oldest.beganAt() + PATIENCE.toNanos() - System.nanoTime(), TimeUnit.NANOSECONDS);
       } catch (TimeoutException | ExecutionException slow) {
         slowTargets.put(oldest.target(), oldest.done().thenRun(lookAgain));
+        oldest.resources().forEach(resource -> slowResources.put(resource, oldest.done()));
       }
     }
   }
