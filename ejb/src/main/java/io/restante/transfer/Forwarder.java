@@ -26,7 +26,7 @@ final class Forwarder {
   private final Arrivals arrivals;
   private final Clock clock;
   private final AtomicInteger loops = new AtomicInteger();
-  private volatile Executor threads;
+  private volatile Executor threads; private volatile Arrivals.Waiter idle;
 
   Forwarder(long queueId, ForwardBatches batches, Arrivals arrivals, Clock clock) {
     this.queueId = queueId;
@@ -41,7 +41,10 @@ final class Forwarder {
     addLoop(1);
   }
 
-  private void addLoop(int most) {
+  /** Stops listening for the messages of a deleted forward. Running loops end at their next batch. */
+void stop() { if (idle != null) { idle.leave(); } threads = batch -> {}; }
+
+private void addLoop(int most) {
     if (loops.getAndUpdate(running -> running < most ? running + 1 : running) < most) {
       submit();
     }
@@ -60,7 +63,7 @@ final class Forwarder {
     } else if (received.postponed() || !received.leased().isEmpty()) {
       submit();
     } else if (loops.getAndUpdate(running -> Math.max(1, running - 1)) == 1) {
-      waiter
+      idle = waiter; waiter
           .await(received.arrivals(), received.pause(clock.instant(), LONGEST_WAIT))
           .thenRun(this::submit);
       return;

@@ -1,5 +1,6 @@
 package io.restante.transfer;
 
+import java.util.HashSet;
 import io.micrometer.core.instrument.Tags;
 import io.restante.job.MaintenanceTask;
 import io.restante.metrics.Meters;
@@ -74,7 +75,9 @@ public class Forwarders {
     List<Forward> all = store.all();
     Set<String> changedPeers = peers.takeChanged();
     failing.set(all.stream().filter(Forward::isFailing).count());
-    forwarders.keySet().retainAll(all.stream().map(Forward::queueId).collect(Collectors.toSet()));
+    Set<Long> deleted = new HashSet<>(forwarders.keySet());
+all.forEach(forward -> deleted.remove(forward.queueId()));
+deleted.forEach(id -> forwarders.remove(id).stop());
     for (Forward forward : all) {
       Optional<String> peer = Optional.ofNullable(forward.target().peer());
       boolean retries = forward.isFailing() && peer.filter(changedPeers::contains).isPresent();

@@ -1,5 +1,6 @@
 package io.restante.test.access;
 
+import org.junit.jupiter.api.AfterAll;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -57,6 +58,8 @@ class HostileRequestsIT {
 
   private final ServerLog log = ServerLog.fromNow();
   private final MailboxFixture fixture = MailboxFixture.newDomain();
+
+@AfterAll static void deleteForwards() { QueueCalls.deleteForwards(); }
 
   @Test
   void malformedRequestsAreRefusedWithoutAnInternalError() {

@@ -40,7 +40,7 @@ record GuidesIT(MailboxFixture domain) {
   private record Example(String commands, String response) {}
 
   @ParameterizedTest
-  @ValueSource(strings = {"topics.md", "commands.md", "schedules.md"})
+  @ValueSource(strings = {"topics.md", "commands.md", "schedules.md", "transfers.md"})
   void commandsOfTheGuideHaveTheResponsesThatItShows(String guide, @TempDir Path directory)
       throws Exception {
     List<Example> examples = examples(Path.of("../docs", guide));

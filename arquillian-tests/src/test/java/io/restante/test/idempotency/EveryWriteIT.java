@@ -1,5 +1,6 @@
 package io.restante.test.idempotency;
 
+import org.junit.jupiter.api.AfterAll;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.test.access.ApiDocument;
@@ -41,6 +42,8 @@ class EveryWriteIT {
   static Stream<Route> keyedWrites() {
     return writes().filter(route -> !route.template().endsWith("/receive"));
   }
+
+@AfterAll static void deleteForwards() { QueueCalls.deleteForwards(); }
 
   @ParameterizedTest
   @MethodSource("keyedWrites")

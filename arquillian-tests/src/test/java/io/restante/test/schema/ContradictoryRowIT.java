@@ -1,5 +1,6 @@
 package io.restante.test.schema;
 
+import io.restante.test.route.QueueCalls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
@@ -83,6 +84,7 @@ class ContradictoryRowIT {
       queue_message_state: state = 8; state = -1
       queue_message_counts: body_bytes = -1; generation = 0; attempts = -1
       queue_message_order: ordering_key = NULL; key_place = NULL
+      queue_forward_failing: failures = 0; failing_since = NULL; last_error = NULL; next_at = NULL
       queue_redrive_bounds: max_messages = 0; max_messages = -1; rate_per_second = 0
       queue_redrive_bounds: redriven = -1; redriven = max_messages + 1
       queue_redrive_end: next_at = NULL, finished_at = NULL
@@ -149,6 +151,8 @@ class ContradictoryRowIT {
         .flatMap(
             line -> Arrays.stream(line[1].split("; ")).map(change -> arguments(line[0], change)));
   }
+
+@AfterAll static void deleteForwards() { QueueCalls.deleteForwards(); }
 
   @ParameterizedTest(name = "{0}: {1}")
   @MethodSource("contradictions")

@@ -1,5 +1,7 @@
 package io.restante.test.schema;
 
+import org.junit.jupiter.api.AfterAll;
+import io.restante.test.route.QueueCalls;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.test.harness.TestServer;
@@ -51,6 +53,8 @@ class IdentifierColumnIT {
     connection.rollback();
     connection.close();
   }
+
+@AfterAll static void deleteForwards() { QueueCalls.deleteForwards(); }
 
   @Test
   void identifiersThatDifferOnlyInCaseOrATrailingSpaceAreDifferent() throws SQLException {

@@ -30,7 +30,7 @@ class TimersIT {
     "apply due transitions of messages, *",
     "delete old receipts, 4/10",
     "delete finished redrives, 4/10",
-    "redrive dead letters, *",
+    "redrive dead letters, *", "forward messages, *",
     "delete finished sagas, 41",
     "delete old occurrences and ended schedules, 43",
     "apply new time zone data, 47",
