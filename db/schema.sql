@@ -345,6 +345,26 @@ CREATE TABLE `queue_counter` (
   CONSTRAINT `queue_counter_sound` CHECK (`stored_messages` >= 0 and `stored_bytes` >= 0 and `in_flight_messages` >= 0 and `in_flight_bytes` >= 0 and `dead_letter_messages` >= 0 and `dead_letter_bytes` >= 0 and `next_sequence` >= 1 and `next_fence` >= 1)
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
 
+CREATE TABLE `queue_forward` (
+  `queue_id` bigint(20) NOT NULL,
+  `peer` varchar(128) CHARACTER SET ascii COLLATE ascii_nopad_bin DEFAULT NULL,
+  `domain` varchar(128) CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,
+  `queue` varchar(128) CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,
+  `prefix` varchar(128) CHARACTER SET ascii COLLATE ascii_nopad_bin DEFAULT NULL,
+  `since_fence` bigint(20) NOT NULL,
+  `runs_as` varchar(36) CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,
+  `revision` bigint(20) NOT NULL,
+  `created_at` datetime(3) NOT NULL,
+  `accepted_at` datetime(3) DEFAULT NULL,
+  `failing_since` datetime(3) DEFAULT NULL,
+  `failures` int(11) NOT NULL,
+  `last_error` varchar(128) CHARACTER SET ascii COLLATE ascii_nopad_bin DEFAULT NULL,
+  `next_at` datetime(3) DEFAULT NULL,
+  PRIMARY KEY (`queue_id`),
+  CONSTRAINT `queue_forward_queue` FOREIGN KEY (`queue_id`) REFERENCES `queue` (`id`) ON DELETE CASCADE,
+  CONSTRAINT `queue_forward_failing` CHECK (`failures` = 0 and `failing_since` is null and `last_error` is null and `next_at` is null or `failures` > 0 and `failing_since` is not null and `last_error` is not null and `next_at` is not null)
+) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
+
 CREATE TABLE `queue_message` (
   `queue_id` bigint(20) NOT NULL,
   `sequence` bigint(20) NOT NULL,
@@ -361,6 +381,8 @@ CREATE TABLE `queue_message` (
   `state_time` datetime(3) NOT NULL,
   `place` bigint(20) NOT NULL,
   `finished_by` binary(16) NOT NULL DEFAULT '\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0',
+  `hops` tinyint(4) NOT NULL DEFAULT 0,
+  `forward_fence` bigint(20) DEFAULT NULL,
   `ordering_key` varchar(128) CHARACTER SET ascii COLLATE ascii_nopad_bin DEFAULT NULL,
   `key_place` bigint(20) DEFAULT NULL,
   `expires_at` datetime(3) DEFAULT NULL,

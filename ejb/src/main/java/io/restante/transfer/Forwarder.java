@@ -26,7 +26,8 @@ final class Forwarder {
   private final Arrivals arrivals;
   private final Clock clock;
   private final AtomicInteger loops = new AtomicInteger();
-  private volatile Executor threads; private volatile Arrivals.Waiter idle;
+  private volatile Executor threads;
+  private volatile Arrivals.Waiter idle;
 
   Forwarder(long queueId, ForwardBatches batches, Arrivals arrivals, Clock clock) {
     this.queueId = queueId;
@@ -41,10 +42,17 @@ final class Forwarder {
     addLoop(1);
   }
 
-  /** Stops listening for the messages of a deleted forward. Running loops end at their next batch. */
-void stop() { if (idle != null) { idle.leave(); } threads = batch -> {}; }
+  /**
+   * Stops listening for the messages of a deleted forward. Running loops end at their next batch.
+   */
+  void stop() {
+    if (idle != null) {
+      idle.leave();
+    }
+    threads = batch -> {};
+  }
 
-private void addLoop(int most) {
+  private void addLoop(int most) {
     if (loops.getAndUpdate(running -> running < most ? running + 1 : running) < most) {
       submit();
     }
@@ -63,7 +71,8 @@ private void addLoop(int most) {
     } else if (received.postponed() || !received.leased().isEmpty()) {
       submit();
     } else if (loops.getAndUpdate(running -> Math.max(1, running - 1)) == 1) {
-      idle = waiter; waiter
+      idle = waiter;
+      waiter
           .await(received.arrivals(), received.pause(clock.instant(), LONGEST_WAIT))
           .thenRun(this::submit);
       return;

@@ -1,6 +1,5 @@
 package io.restante.transfer;
 
-import java.util.HashSet;
 import io.micrometer.core.instrument.Tags;
 import io.restante.job.MaintenanceTask;
 import io.restante.metrics.Meters;
@@ -19,6 +18,7 @@ import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
 import java.time.Clock;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,7 +28,6 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Collectors;
 
 /**
  * Keeps a {@link Forwarder} running for each forward, on every node. There is no leader: the leases
@@ -76,8 +75,8 @@ public class Forwarders {
     Set<String> changedPeers = peers.takeChanged();
     failing.set(all.stream().filter(Forward::isFailing).count());
     Set<Long> deleted = new HashSet<>(forwarders.keySet());
-all.forEach(forward -> deleted.remove(forward.queueId()));
-deleted.forEach(id -> forwarders.remove(id).stop());
+    all.forEach(forward -> deleted.remove(forward.queueId()));
+    deleted.forEach(id -> forwarders.remove(id).stop());
     for (Forward forward : all) {
       Optional<String> peer = Optional.ofNullable(forward.target().peer());
       boolean retries = forward.isFailing() && peer.filter(changedPeers::contains).isPresent();

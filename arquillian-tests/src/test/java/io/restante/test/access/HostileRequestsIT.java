@@ -1,6 +1,5 @@
 package io.restante.test.access;
 
-import org.junit.jupiter.api.AfterAll;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -33,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 
 /** Malformed and unusual requests to every route. None may cause an internal error. */
@@ -59,7 +59,10 @@ class HostileRequestsIT {
   private final ServerLog log = ServerLog.fromNow();
   private final MailboxFixture fixture = MailboxFixture.newDomain();
 
-@AfterAll static void deleteForwards() { QueueCalls.deleteForwards(); }
+  @AfterAll
+  static void deleteForwards() {
+    QueueCalls.deleteForwards();
+  }
 
   @Test
   void malformedRequestsAreRefusedWithoutAnInternalError() {

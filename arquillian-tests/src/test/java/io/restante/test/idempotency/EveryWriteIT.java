@@ -1,6 +1,5 @@
 package io.restante.test.idempotency;
 
-import org.junit.jupiter.api.AfterAll;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.test.access.ApiDocument;
@@ -20,6 +19,7 @@ import io.restante.test.route.TopicCalls;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -43,7 +43,10 @@ class EveryWriteIT {
     return writes().filter(route -> !route.template().endsWith("/receive"));
   }
 
-@AfterAll static void deleteForwards() { QueueCalls.deleteForwards(); }
+  @AfterAll
+  static void deleteForwards() {
+    QueueCalls.deleteForwards();
+  }
 
   @ParameterizedTest
   @MethodSource("keyedWrites")

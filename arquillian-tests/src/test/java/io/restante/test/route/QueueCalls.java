@@ -1,8 +1,8 @@
 package io.restante.test.route;
 
-import io.restante.test.request.Rows;
 import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.queue.RestQueue;
+import io.restante.test.request.Rows;
 import java.util.List;
 import java.util.Map;
 
@@ -15,7 +15,7 @@ public final class QueueCalls {
   private static final String INSPECT = "queue:inspect";
   private static final String REDRIVE = "deadletter:redrive";
   private static final String TRANSFER = "transfer:operate";
-private static final String TOKENS = "{\"items\":[{\"token\":\"none\"}]}";
+  private static final String TOKENS = "{\"items\":[{\"token\":\"none\"}]}";
   private static final String SEEN =
       "{\"expectedStateVersion\":{version},\"expectedGeneration\":1}";
 
@@ -50,7 +50,14 @@ private static final String TOKENS = "{\"items\":[{\"token\":\"none\"}]}";
           new Sample("POST", QUEUE + "/messages/{message}/redrive", REDRIVE, SEEN),
           new Sample("POST", QUEUE + "/messages/{message}/park", REDRIVE, SEEN),
           new Sample("POST", QUEUE + "/messages/{message}/cancel", "queue:cancel", SEEN),
-          new Sample("PUT", QUEUE + "/forward", TRANSFER, "{\"domain\":\"{domain}\",\"queue\":\"target\"}"), new Sample("GET", QUEUE + "/forward", TRANSFER, null), new Sample("DELETE", QUEUE + "/forward", TRANSFER, null), new Sample("GET", QUEUE + "/dead-letters", "deadletter:read", null),
+          new Sample(
+              "PUT",
+              QUEUE + "/forward",
+              TRANSFER,
+              "{\"domain\":\"{domain}\",\"queue\":\"target\"}"),
+          new Sample("GET", QUEUE + "/forward", TRANSFER, null),
+          new Sample("DELETE", QUEUE + "/forward", TRANSFER, null),
+          new Sample("GET", QUEUE + "/dead-letters", "deadletter:read", null),
           new Sample("POST", QUEUE + "/dead-letters/redrive", REDRIVE, "{\"max\":1}"),
           new Sample("GET", QUEUE + "/dead-letters/redrive/{job}", REDRIVE, null));
 
@@ -62,8 +69,10 @@ private static final String TOKENS = "{\"items\":[{\"token\":\"none\"}]}";
    */
   public static Map<String, String> queueFor(Route route, MailboxFixture fixture) {
     String act = route.template().substring(route.template().lastIndexOf('/') + 1);
-    if (act.equals("forward")) { return Map.of("queue", forwarded(fixture).name()); }
-if (!route.template().contains("{message}")) {
+    if (act.equals("forward")) {
+      return Map.of("queue", forwarded(fixture).name());
+    }
+    if (!route.template().contains("{message}")) {
       return Map.of("queue", RestQueue.in(fixture, Map.of()).name());
     }
     RestQueue queue = RestQueue.in(fixture, Map.of("maxAttempts", 1, "maxDeadLetterMessages", 1));
@@ -85,13 +94,18 @@ if (!route.template().contains("{message}")) {
         queue.inspect("mail").json().path("stateVersion").asText());
   }
 
-/** Deletes all forwards, so that their statements do not show in other tests. */
-public static void deleteForwards() { Rows.change("DELETE FROM queue_forward"); }
+  /** Deletes all forwards, so that their statements do not show in other tests. */
+  public static void deleteForwards() {
+    Rows.change("DELETE FROM queue_forward");
+  }
 
-private static RestQueue forwarded(MailboxFixture fixture) {
-RestQueue source = RestQueue.in(fixture, Map.of());
-fixture.admin().put("/domains/" + fixture.domain() + "/queues/target", Map.of());
-fixture.admin().put(source.path() + "/forward", Map.of("domain", fixture.domain(), "queue", "target")).expect(201);
-return source;
-}
+  private static RestQueue forwarded(MailboxFixture fixture) {
+    RestQueue source = RestQueue.in(fixture, Map.of());
+    fixture.admin().put("/domains/" + fixture.domain() + "/queues/target", Map.of());
+    fixture
+        .admin()
+        .put(source.path() + "/forward", Map.of("domain", fixture.domain(), "queue", "target"))
+        .expect(201);
+    return source;
+  }
 }

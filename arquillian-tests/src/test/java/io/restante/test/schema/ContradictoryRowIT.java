@@ -1,11 +1,11 @@
 package io.restante.test.schema;
 
-import io.restante.test.route.QueueCalls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.restante.test.harness.TestServer;
+import io.restante.test.route.QueueCalls;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Arrays;
@@ -152,7 +152,10 @@ class ContradictoryRowIT {
             line -> Arrays.stream(line[1].split("; ")).map(change -> arguments(line[0], change)));
   }
 
-@AfterAll static void deleteForwards() { QueueCalls.deleteForwards(); }
+  @AfterAll
+  static void deleteForwards() {
+    QueueCalls.deleteForwards();
+  }
 
   @ParameterizedTest(name = "{0}: {1}")
   @MethodSource("contradictions")

@@ -1,10 +1,9 @@
 package io.restante.test.schema;
 
-import org.junit.jupiter.api.AfterAll;
-import io.restante.test.route.QueueCalls;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.test.harness.TestServer;
+import io.restante.test.route.QueueCalls;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -12,6 +11,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -54,7 +54,10 @@ class IdentifierColumnIT {
     connection.close();
   }
 
-@AfterAll static void deleteForwards() { QueueCalls.deleteForwards(); }
+  @AfterAll
+  static void deleteForwards() {
+    QueueCalls.deleteForwards();
+  }
 
   @Test
   void identifiersThatDifferOnlyInCaseOrATrailingSpaceAreDifferent() throws SQLException {

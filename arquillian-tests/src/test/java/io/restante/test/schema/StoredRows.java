@@ -58,8 +58,11 @@ final class StoredRows {
             + " SELECT name, 'i1', 1, created_at - INTERVAL 1 HOUR FROM domain WHERE id = ?",
         domainId);
     // A forward that backs off, so that it leaves the messages alone.
-Rows.change("INSERT INTO queue_forward SELECT id, 'p', 'd', 'q', 'x', 1, 'r', 1, created_at, NULL," + " created_at, 1, 'TIMEOUT', '9000-01-01' FROM queue WHERE id = ?", queueId);
-// Other applications fill the inbox, in transactions of their own.
+    Rows.change(
+        "INSERT INTO queue_forward SELECT id, 'p', 'd', 'q', 'x', 1, 'r', 1, created_at, NULL,"
+            + " created_at, 1, 'TIMEOUT', '9000-01-01' FROM queue WHERE id = ?",
+        queueId);
+    // Other applications fill the inbox, in transactions of their own.
     Rows.change(
         "INSERT INTO inbox (domain, scope, message_id, message_type, message_version,"
             + " conversation_id, received_at, updated_at, completed_at, attempts)"
