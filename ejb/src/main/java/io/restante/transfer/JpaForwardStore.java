@@ -36,7 +36,7 @@ public class JpaForwardStore {
 
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
   public List<Forward> all() {
-    return entities.createQuery("from Forward", Forward.class).getResultList();
+    return entities.createQuery("select f from Forward f", Forward.class).getResultList();
   }
 
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
