@@ -48,7 +48,14 @@ record Peer(
   SSLContext tls() throws IOException, GeneralSecurityException {
     SSLContextBuilder tls = SSLContextBuilder.create();
     if (trust != null) {
-      tls.loadTrustMaterial(authorities(), null);
+      tls.loadTrustMaterial(
+          authorities(),
+          (chain, algorithm) -> {
+            // The JDK ignores the dates of a certificate that is itself in the file.
+            chain[0].checkValidity();
+            // False leaves the decision about trust to the JDK.
+            return false;
+          });
     }
     if (keystore != null) {
       tls.loadKeyMaterial(
