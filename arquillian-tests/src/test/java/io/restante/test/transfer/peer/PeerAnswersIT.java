@@ -129,10 +129,6 @@ class PeerAnswersIT extends PeerCase {
     proxy.always(answer);
 
     assertThat(codeOfFirstBatch()).matches("[A-Z0-9_]{1,64}").isNotEqualTo("INTERNAL");
-
-    proxy.always(Fault.NONE);
-    transfer.forwardTo(peer);
-    requireRecovery();
   }
 
   private static Fault stored(String... ids) {

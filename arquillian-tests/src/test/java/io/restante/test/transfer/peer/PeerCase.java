@@ -41,6 +41,7 @@ abstract class PeerCase {
     shown.add(failing.toString());
     shown.add(Metrics.all(TestServer.process()));
     assertThat(transfer.source().counter("storedMessages")).isEqualTo(2);
+    assertThat(transfer.source().counter("deadLetterMessages")).isZero();
     assertThat(transfer.target().counter("storedMessages")).isZero();
     return failing.path("code").asText();
   }

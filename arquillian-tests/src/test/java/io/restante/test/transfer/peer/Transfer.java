@@ -60,16 +60,11 @@ final class Transfer implements AutoCloseable {
         .expect(201);
   }
 
-  /**
-   * Sets up the forward or ends its back-off, as soon as the node has read the settings of the
-   * peer.
-   */
+  /** Sets up the forward, as soon as the node has read the settings of the peer. */
   void forwardTo(PeerSettings peer) {
     Map<String, String> forward =
         Map.of("peer", peer.name(), "domain", target.domain(), "queue", target.name());
-    await()
-        .untilAsserted(
-            () -> assertThat(source.caller().put(path(), forward).status()).isIn(200, 201));
+    await().untilAsserted(() -> source.caller().put(path(), forward).expect(201));
   }
 
   /** Returns the field {@code failing} of the forward, which may be a missing node. */
