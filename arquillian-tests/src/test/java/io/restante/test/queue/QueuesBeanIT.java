@@ -210,6 +210,16 @@ class QueuesBeanIT {
                 consumer(), queue, new ReceiveRequest(request.requestId(), 2, 1 << 20, LEASE)));
   }
 
+  @Test
+  void finalNackParksTheMessageAtItsFirstAttempt() {
+    enqueued();
+    DeliverySettlement last =
+        new DeliverySettlement(receive(1).get(0).token(), null, "UNKNOWN_ITEM", true);
+
+    assertThat(queues.settle(consumer(), queue, Settlement.NACK, last))
+        .isEqualTo(MessageState.DEAD_LETTERED);
+  }
+
   private static void assertRefused(ErrorCode code, Runnable call) {
     assertThatThrownBy(call::run)
         .isInstanceOfSatisfying(

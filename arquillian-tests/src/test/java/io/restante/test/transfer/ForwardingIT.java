@@ -1,0 +1,148 @@
+package io.restante.test.transfer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.restante.test.harness.TestServer;
+import io.restante.test.queue.QueueBooks;
+import io.restante.test.queue.RestQueue;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Messages that are forwarded to another domain, or parked because the target never accepts them.
+ */
+class ForwardingIT extends ForwardCase {
+
+  @Test
+  void storedAndNewMessagesArriveOnce() {
+    List<String> ids = ids("m", 500);
+    source.enqueueAll(ids.subList(0, 450));
+
+    forward(source.as(paris.principal(grants())), target).expect(201);
+    awaitEmpty(source);
+    source.enqueueAll(ids.subList(450, 500));
+    awaitEmpty(source);
+
+    assertThat(source.state("m0")).isEqualTo("ACKED");
+    assertThat(consume(target)).containsExactlyInAnyOrderElementsOf(ids);
+    eventually(() -> assertThat(readForward(source).json().has("lastAcceptedAt")).isTrue());
+    QueueBooks.requireRight(source);
+    QueueBooks.requireRight(target);
+  }
+
+  @Test
+  void messageKeepsPayloadHeadersExpiryAndOrderingKey() {
+    RestQueue from = RestQueue.in(paris, STRICT);
+    RestQueue to = RestQueue.in(berlin, STRICT);
+    Instant expiry = TestServer.now().plusSeconds(3_600).truncatedTo(ChronoUnit.SECONDS);
+    from.enqueue(
+            "m1",
+            Map.of(
+                "payload",
+                List.of("Küche", 1.5),
+                "headers",
+                Map.of("trace", "t1"),
+                "expiresAt",
+                expiry.toString(),
+                "orderingKey",
+                "a"))
+        .expect(201);
+
+    forward(from, to).expect(201);
+
+    JsonNode delivery =
+        to.receive(Map.of("waitSeconds", 25)).expect(200).json().at("/deliveries/0");
+    assertThat(delivery.path("payload")).hasToString("[\"Küche\",1.5]");
+    assertThat(delivery.path("headers")).hasToString("{\"trace\":\"t1\"}");
+    assertThat(to.inspect("m1").text("orderingKey")).isEqualTo("a");
+    assertThat(Instant.parse(to.inspect("m1").text("expiresAt"))).isEqualTo(expiry);
+  }
+
+  @Test
+  void backlogOfLargeMessagesIsSplitIntoBatches() {
+    List<String> ids = ids("m", 30);
+    ids.forEach(id -> source.enqueue(id, Map.of("payload", "x".repeat(200_000))).expect(201));
+
+    forward(source, target).expect(201);
+
+    awaitEmpty(source);
+    assertThat(consume(target)).containsExactlyInAnyOrderElementsOf(ids);
+  }
+
+  @Test
+  void messagesStayWhileTheQueueIsPausedAndAfterTheForwardIsDeleted() {
+    source.enqueue("m1").expect(201);
+    paris.admin().post(source.path() + "/pause", null).expect(200);
+    forward(source, target).expect(201);
+    awaitOtherForward();
+    assertThat(source.state("m1")).isEqualTo("READY");
+
+    paris.admin().post(source.path() + "/resume", null).expect(200);
+    awaitEmpty(source);
+    deleteForward(source).expect(204);
+    source.enqueue("m2").expect(201);
+    awaitOtherForward();
+
+    assertThat(consume(source)).containsExactly("m2");
+    assertThat(consume(target)).containsExactly("m1");
+  }
+
+  @Test
+  void refusedMessageIsParkedAtOnceAndTheOthersContinue() {
+    source.put(Map.of("maxAttempts", 20)).expect(200);
+    target.enqueue("known").expect(201);
+    source.enqueueAll(List.of("known", "m1"));
+
+    forward(source, target).expect(201);
+
+    awaitParked(source, "known", "CONFLICT");
+    eventually(() -> assertThat(readForward(source).json().has("lastAcceptedAt")).isTrue());
+    assertThat(failing(source)).isEmpty();
+    assertThat(consume(target)).containsExactly("known", "m1");
+  }
+
+  @Test
+  void twoSourcesWithTheSameIdsNeedAPrefix() {
+    RestQueue second = RestQueue.in(paris, Map.of());
+    forward(source, target).expect(201);
+    forward(second, target).expect(201);
+    source.enqueue("m1").expect(201);
+    awaitEmpty(source);
+    second.enqueue("m1").expect(201);
+    awaitParked(second, "m1", "CONFLICT");
+
+    forward(second, target, Map.of("prefix", "second.")).expect(200);
+    second.act("redrive", "m1").expect(200);
+
+    awaitEmpty(second);
+    assertThat(consume(target)).containsExactly("m1", "second.m1");
+  }
+
+  @Test
+  void circleEndsAtTheFirstQueueThatKnowsTheId() {
+    RestQueue third = sendInCircle(Map.of());
+
+    awaitParked(third, "m1", "CONFLICT");
+  }
+
+  @Test
+  void circleWithPrefixesEndsAfterEightHops() {
+    RestQueue third = sendInCircle(Map.of("prefix", "x"));
+
+    awaitParked(third, "x".repeat(8) + "m1", "TOO_MANY_HOPS");
+    source.inspect("x".repeat(9) + "m1").expect(404);
+  }
+
+  private RestQueue sendInCircle(Map<String, ?> fields) {
+    RestQueue third = RestQueue.in(berlin, Map.of());
+    forward(source, target, fields).expect(201);
+    forward(target, third, fields).expect(201);
+    forward(third, source, fields).expect(201);
+    source.enqueue("m1").expect(201);
+    return third;
+  }
+}

@@ -1,0 +1,99 @@
+package io.restante.test.transfer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.restante.test.harness.StoppedClock;
+import io.restante.test.harness.TestServer;
+import io.restante.test.queue.RestQueue;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Messages that a target could store twice. The clock is stopped, so that no trial runs during a
+ * change.
+ */
+class InDoubtIT extends ForwardCase {
+
+  private static final Duration DOUBT_AFTER = Duration.ofDays(25);
+
+  private final Instant start = TestServer.now().truncatedTo(ChronoUnit.SECONDS).plusSeconds(1);
+
+  @BeforeEach
+  void leaveOneTriedAndOneUntriedMessage() {
+    StoppedClock.at(start);
+    forward(source, target).expect(201);
+    deleteQueue(target);
+    source.enqueue("tried").expect(201);
+    awaitFailing(source, "NOT_FOUND");
+    source.enqueue("untried").expect(201);
+    // The lease of another consumer causes no doubt.
+    RestQueue.deliveries(source.receive(Map.of("maxMessages", 2)))
+        .forEach(delivery -> source.result("release", delivery));
+    target.put(Map.of()).expect(201);
+  }
+
+  @AfterEach
+  void releaseClock() {
+    StoppedClock.release();
+    TestServer.resetClock();
+  }
+
+  @Test
+  void oldMessageIsInDoubt() {
+    StoppedClock.at(start.plus(DOUBT_AFTER).plusSeconds(1));
+
+    requireParkedUntilRedriven(target, "");
+  }
+
+  @Test
+  void youngerMessageIsSentAlsoAfterAPutOfTheSameTarget() {
+    paris.admin().post(source.path() + "/pause", null).expect(200);
+    StoppedClock.at(start.plus(DOUBT_AFTER).minusSeconds(1));
+    forward(source, target).expect(200);
+    paris.admin().post(source.path() + "/resume", null).expect(200);
+
+    awaitEmpty(source);
+    assertThat(consume(target)).containsExactlyInAnyOrder("tried", "untried");
+  }
+
+  @Test
+  void changedTargetCausesDoubt() {
+    RestQueue other = RestQueue.in(berlin, Map.of());
+
+    forward(source, other).expect(200);
+
+    requireParkedUntilRedriven(other, "");
+    assertThat(consume(target)).isEmpty();
+  }
+
+  @Test
+  void changedPrefixCausesDoubt() {
+    forward(source, target, Map.of("prefix", "paris.")).expect(200);
+
+    requireParkedUntilRedriven(target, "paris.");
+  }
+
+  @Test
+  void newForwardAfterADeleteCausesDoubt() {
+    deleteForward(source).expect(204);
+    forward(source, target).expect(201);
+
+    requireParkedUntilRedriven(target, "");
+  }
+
+  private void requireParkedUntilRedriven(RestQueue to, String prefix) {
+    awaitParked(source, "tried", "IN_DOUBT");
+    awaitState(source, "untried", "ACKED");
+    assertThat(consume(to)).containsExactly(prefix + "untried");
+
+    source.act("redrive", "tried").expect(200);
+
+    awaitEmpty(source);
+    assertThat(consume(to)).containsExactly(prefix + "tried");
+  }
+}
