@@ -7,6 +7,7 @@ import io.restante.bench.queue.QueuePeers;
 import io.restante.bench.schedule.ScheduleBench;
 import io.restante.bench.topic.TopicBench;
 import io.restante.bench.topic.TopicGrowth;
+import io.restante.bench.transfer.TransferBench;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -55,6 +56,8 @@ public final class Bench {
         new CommandBench(form, servers, figures).run();
       } else if (form.isForSchedules()) {
         new ScheduleBench(form, servers, figures).run();
+      } else if (form.isForTransfers()) {
+        new TransferBench(form, servers, figures).run();
       } else if (form.isForTopicGrowth()) {
         new TopicGrowth(form, servers, figures).run();
       } else {

@@ -80,6 +80,11 @@ public record BenchForm(
     return name.equals("schedules");
   }
 
+  /** Returns true if forwards are measured. */
+  boolean isForTransfers() {
+    return name.equals("transfers");
+  }
+
   /** Returns true if topics in demanding states are compared with plain ones. */
   boolean isForTopicGrowth() {
     return name.equals("topic-growth");
@@ -121,7 +126,8 @@ public record BenchForm(
   /** Returns true if the results are written to the performance guide. */
   boolean isForTheRecord() {
     return !trial
-        && List.of("quick", "full", "queues", "topics", "commands", "schedules").contains(name);
+        && List.of("quick", "full", "queues", "topics", "commands", "schedules", "transfers")
+            .contains(name);
   }
 
   /** Returns true if an earlier build is compared with the current one. */
@@ -214,6 +220,9 @@ public record BenchForm(
       case "schedules" ->
           new BenchForm(
               "schedules", 2, Duration.ofSeconds(4), Duration.ofSeconds(30), 64, 0, 100_000);
+      case "transfers" ->
+          new BenchForm(
+              "transfers", 10, Duration.ofSeconds(2), Duration.ofSeconds(80), 4, 0, 10_000);
       case "topic-growth" ->
           new BenchForm(
               "topic-growth",
@@ -252,8 +261,8 @@ public record BenchForm(
       default ->
           throw new IllegalArgumentException(
               "bench.form is quick, full, builds, growth, webhooks, queues, topics, topic-growth,"
-                  + " commands, schedules, profile, profile-batch, profile-queues-enqueue or"
-                  + " profile-queues-receive");
+                  + " commands, schedules, transfers, profile, profile-batch,"
+                  + " profile-queues-enqueue or profile-queues-receive");
     };
   }
 }

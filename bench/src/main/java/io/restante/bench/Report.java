@@ -40,7 +40,11 @@ final class Report {
   void writeDocument(Path document) throws IOException {
     String text = Files.exists(document) ? Files.readString(document) : "# Performance\n\n";
     String section =
-        form.isForQueues() || form.isForTopics() || form.isForCommands() || form.isForSchedules()
+        form.isForQueues()
+                || form.isForTopics()
+                || form.isForCommands()
+                || form.isForSchedules()
+                || form.isForTransfers()
             ? "measured " + form.name()
             : "measured";
     String begin = "<!-- " + section + ": begin -->";

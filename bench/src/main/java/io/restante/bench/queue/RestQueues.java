@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 
 /** The queues of Restante, used over REST with a token. */
 public final class RestQueues implements QueueSystem {
-  private static final String DOMAIN = "/restante/v1/domains/main";
+  private static final String DOMAINS = "/restante/v1/domains/";
   private static final String JSON = "application/json";
   private static final String BLOCKED = "blocked";
   private static final int MAKERS = 16;
@@ -40,10 +40,28 @@ public final class RestQueues implements QueueSystem {
 
   private final URI server;
   private final String token;
+  private final String domain;
 
   public RestQueues(URI server, String token) {
+    this(server, token, "main");
+  }
+
+  private RestQueues(URI server, String token, String domain) {
     this.server = server;
     this.token = token;
+    this.domain = domain;
+  }
+
+  /** Creates another domain, and returns its queues. */
+  public RestQueues inNewDomain(String name) {
+    try (HttpConnection connection = connect()) {
+      connection.expect(201, "PUT", DOMAINS + name, JSON, Texts.ascii("{}"));
+    }
+    return new RestQueues(server, token, name);
+  }
+
+  public HttpConnection connect() {
+    return new HttpConnection(server, token);
   }
 
   /** Creates a queue without ordering keys. */
@@ -63,7 +81,7 @@ public final class RestQueues implements QueueSystem {
   }
 
   private Client maker(String prefix, int count, AtomicInteger next) {
-    HttpConnection connection = new HttpConnection(server, token);
+    HttpConnection connection = connect();
     return new Client() {
       @Override
       public int work() {
@@ -83,12 +101,12 @@ public final class RestQueues implements QueueSystem {
   }
 
   private void make(String queue, String ordering) {
-    try (HttpConnection connection = new HttpConnection(server, token)) {
+    try (HttpConnection connection = connect()) {
       make(connection, queue, ordering);
     }
   }
 
-  private static void make(HttpConnection connection, String queue, String ordering) {
+  private void make(HttpConnection connection, String queue, String ordering) {
     connection.expect(
         201,
         "PUT",
@@ -145,7 +163,7 @@ public final class RestQueues implements QueueSystem {
    */
   public QueueSession openAny(String prefix, int queues, int seed) {
     Random random = new Random(seed);
-    HttpConnection connection = new HttpConnection(server, token);
+    HttpConnection connection = connect();
     return new QueueSession() {
       private Session session;
 
@@ -225,8 +243,8 @@ public final class RestQueues implements QueueSystem {
     return ",\"orderingKey\":\"" + key + "\"";
   }
 
-  private static String path(String queue) {
-    return DOMAIN + "/queues/" + queue;
+  public String path(String queue) {
+    return DOMAINS + domain + "/queues/" + queue;
   }
 
   /** Returns the JSON fields of a message with a new id. */
@@ -239,20 +257,22 @@ public final class RestQueues implements QueueSystem {
     static final int BATCH = 100;
 
     private final HttpConnection connection;
+    private final String path;
     private final String messages;
     private final String receive;
     private final String acknowledge;
     private final Supplier<String> more;
 
     Session(String queue, Supplier<String> more) {
-      this(new HttpConnection(server, token), queue, more);
+      this(connect(), queue, more);
     }
 
     Session(HttpConnection connection, String queue, Supplier<String> more) {
       this.connection = connection;
-      this.messages = path(queue) + "/messages";
-      this.receive = path(queue) + "/receive";
-      this.acknowledge = path(queue) + "/deliveries/ack";
+      this.path = path(queue);
+      this.messages = path + "/messages";
+      this.receive = path + "/receive";
+      this.acknowledge = path + "/deliveries/ack";
       this.more = more;
     }
 
@@ -272,7 +292,11 @@ public final class RestQueues implements QueueSystem {
         items.append(message()).append('}');
       }
       connection.expect(
-          200, "POST", DOMAIN + "/messages", JSON, Texts.ascii(items.append("]}").toString()));
+          200,
+          "POST",
+          DOMAINS + domain + "/messages",
+          JSON,
+          Texts.ascii(items.append("]}").toString()));
       for (JsonNode item : answer().path("items")) {
         if (item.path("status").asInt() != 201) {
           throw new IllegalStateException("An item was refused: " + item);
@@ -340,6 +364,12 @@ public final class RestQueues implements QueueSystem {
       if (acknowledged != count) {
         throw new IllegalStateException("Not all messages were acknowledged: " + answer());
       }
+    }
+
+    /** Returns the number of messages that are not finished. */
+    public long stored() {
+      connection.expect(200, "GET", path, null, new byte[0]);
+      return answer().required("storedMessages").asLong();
     }
 
     private JsonNode answer() {
