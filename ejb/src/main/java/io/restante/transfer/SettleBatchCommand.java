@@ -2,6 +2,7 @@ package io.restante.transfer;
 
 import io.restante.command.Command;
 import io.restante.command.UnitOfWork;
+import io.restante.error.ErrorCode;
 import io.restante.pipeline.Decision;
 import io.restante.pipeline.RequestSize;
 import io.restante.queue.LockedQueue;
@@ -11,6 +12,7 @@ import io.restante.queue.QueueEntry;
 import io.restante.queue.Settlement;
 import io.restante.queue.message.QueueMessage;
 import io.restante.resource.ResourceId;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -21,7 +23,17 @@ import java.util.List;
  */
 record SettleBatchCommand(QueueEntry source, List<Item> items)
     implements Command<List<SendResult.Outcome>> {
-  record Item(QueueMessage leased, SendResult result) {}
+  record Item(QueueMessage leased, SendResult result) {
+    /**
+     * Lets a message expire that the target has refused as expired. As a dead letter, it could not
+     * be redriven.
+     */
+    SendResult.Outcome outcomeAt(Instant now) {
+      return ErrorCode.VALIDATION_FAILED.name().equals(result.code()) && leased.isExpired(now)
+          ? SendResult.Outcome.RELEASED
+          : result.outcome();
+    }
+  }
 
   @Override
   public Phase phase() {
@@ -50,18 +62,20 @@ record SettleBatchCommand(QueueEntry source, List<Item> items)
     LockedQueues queues = LockedQueues.of(work);
     List<SendResult.Outcome> settled = new ArrayList<>();
     for (Item item : items) {
-      if (Decision.from(() -> queues.decide(() -> settle(queues, item))).refusal() == null) {
-        settled.add(item.result().outcome());
+      SendResult.Outcome outcome = item.outcomeAt(work.now());
+      if (Decision.from(() -> queues.decide(() -> settle(queues, item, outcome))).refusal()
+          == null) {
+        settled.add(outcome);
       }
     }
     return settled;
   }
 
-  private MessageState settle(LockedQueues queues, Item item) {
+  private MessageState settle(LockedQueues queues, Item item, SendResult.Outcome outcome) {
     LockedQueue queue = queues.queue(source);
     QueueMessage message = queues.requireDelivered(item.leased().key());
     long fence = item.leased().fence();
-    return switch (item.result().outcome()) {
+    return switch (outcome) {
       case ACKED -> queue.settle(message, fence, Settlement.ACK, null, null);
       case RELEASED -> queue.settle(message, fence, Settlement.RELEASE, null, null);
       case PARKED -> queue.nackFinal(message, fence, item.result().code());

@@ -96,7 +96,9 @@ public final class QueueCalls {
 
   /** Deletes all forwards, so that their statements do not show in other tests. */
   public static void deleteForwards() {
-    Rows.change("DELETE FROM queue_forward");
+    if (Rows.count("SELECT COUNT(*) FROM queue_forward") > 0) {
+      Rows.change("DELETE FROM queue_forward");
+    }
   }
 
   private static RestQueue forwarded(MailboxFixture fixture) {

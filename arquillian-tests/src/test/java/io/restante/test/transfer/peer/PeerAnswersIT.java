@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.restante.test.harness.StoppedClock;
 import io.restante.test.harness.TestServer;
 import io.restante.test.proxy.Fault;
 import io.restante.test.proxy.FaultProxy;
@@ -92,6 +93,25 @@ class PeerAnswersIT extends PeerCase {
 
       assertThat(codeOfFirstBatch()).isEqualTo("HTTP_" + status);
       assertThat(other.requests()).isZero();
+    }
+  }
+
+  @Test
+  void messageThatExpiresOnItsWayIsNotParked() {
+    Instant expiresAt = TestServer.now().plusSeconds(20);
+    transfer.source().enqueue("late", Map.of("expiresAt", expiresAt.toString())).expect(201);
+    proxy.always(
+        request -> {
+          StoppedClock.at(expiresAt.plusSeconds(1));
+          Fault.NONE.apply(request);
+        });
+    try {
+      transfer.forwardTo(peer);
+
+      assertThat(transfer.awaitFailing().path("code").asText()).isEqualTo("VALIDATION_FAILED");
+      assertThat(transfer.source().state("late")).isIn("READY", "EXPIRED");
+    } finally {
+      StoppedClock.release();
     }
   }
 
