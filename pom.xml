@@ -18,6 +18,7 @@
 
   <modules>
     <module>api</module>
+    <module>client</module>
     <module>client/inbox-guard</module>
     <module>db</module>
     <module>ejb</module>
@@ -98,6 +99,11 @@
       <dependency>
         <groupId>io.restante</groupId>
         <artifactId>restante-inbox-guard</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.restante</groupId>
+        <artifactId>restante-client</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -480,6 +486,35 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
           <version>3.4.2</version>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-source-plugin</artifactId>
+          <version>3.4.0</version>
+          <executions>
+            <execution>
+              <goals>
+                <goal>jar-no-fork</goal>
+              </goals>
+            </execution>
+          </executions>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-javadoc-plugin</artifactId>
+          <version>3.12.0</version>
+          <configuration>
+            <skip>${skip.checks}</skip>
+            <quiet>true</quiet>
+            <doclint>all,-missing</doclint>
+          </configuration>
+          <executions>
+            <execution>
+              <goals>
+                <goal>jar</goal>
+              </goals>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>

@@ -41,6 +41,11 @@
       <artifactId>restante-api</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.restante</groupId>
+      <artifactId>restante-client</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- Test applications pack this library with themselves, as real ones do. -->
     <dependency>
       <groupId>io.restante</groupId>

@@ -11,6 +11,9 @@ public final class Identifiers {
   /** The greatest length of an identifier, in characters. */
   public static final int MAX_LENGTH = 128;
 
+  /** The domain that every installation has. */
+  public static final String MAIN_DOMAIN = "main";
+
   private static final String RULE = "must be 1 to %d characters of A-Z a-z 0-9 and . _ - : @ + ~";
 
   private Identifiers() {}

@@ -18,4 +18,9 @@ public record MailboxAddress(String domain, String mailbox) {
   public String resource() {
     return "mailboxes/" + mailbox;
   }
+
+  /** Returns the address of a mailbox in the domain {@code main}. */
+  public static MailboxAddress of(String mailbox) {
+    return new MailboxAddress(Identifiers.MAIN_DOMAIN, mailbox);
+  }
 }

@@ -34,4 +34,9 @@ public record DeliverySettlement(String token, Duration lease, String reason, bo
   public DeliverySettlement(String token, Duration lease, String reason) {
     this(token, lease, reason, false);
   }
+
+  /** Returns a settlement without a lease and a reason. */
+  public static DeliverySettlement of(String token) {
+    return new DeliverySettlement(token, null, null);
+  }
 }

@@ -64,4 +64,33 @@ public record OutgoingMessage(
       Instant expiresAt) {
     this(queue, messageId, payload, headers, orderingKey, notBefore, expiresAt, null);
   }
+
+  /** Returns a message with only an id and a JSON payload. */
+  public static OutgoingMessage of(QueueAddress queue, String messageId, String payload) {
+    return new OutgoingMessage(queue, messageId, payload, null, null, null, null);
+  }
+
+  /** Returns this message with other headers. */
+  public OutgoingMessage withHeaders(Map<String, String> headers) {
+    return new OutgoingMessage(
+        queue, messageId, payload, headers, orderingKey, notBefore, expiresAt, origin);
+  }
+
+  /** Returns this message with an ordering key. */
+  public OutgoingMessage withOrderingKey(String orderingKey) {
+    return new OutgoingMessage(
+        queue, messageId, payload, headers, orderingKey, notBefore, expiresAt, origin);
+  }
+
+  /** Returns this message with a time before which it is not delivered. */
+  public OutgoingMessage withNotBefore(Instant notBefore) {
+    return new OutgoingMessage(
+        queue, messageId, payload, headers, orderingKey, notBefore, expiresAt, origin);
+  }
+
+  /** Returns this message with a time at which it expires. */
+  public OutgoingMessage withExpiresAt(Instant expiresAt) {
+    return new OutgoingMessage(
+        queue, messageId, payload, headers, orderingKey, notBefore, expiresAt, origin);
+  }
 }

@@ -18,4 +18,9 @@ public record QueueAddress(String domain, String queue) {
   public String resource() {
     return "queues/" + queue;
   }
+
+  /** Returns the address of a queue in the domain {@code main}. */
+  public static QueueAddress of(String queue) {
+    return new QueueAddress(Identifiers.MAIN_DOMAIN, queue);
+  }
 }

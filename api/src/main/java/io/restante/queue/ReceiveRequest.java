@@ -62,4 +62,9 @@ public record ReceiveRequest(String requestId, int maxMessages, int maxBytes, Du
       throw new IllegalStateException(e);
     }
   }
+
+  /** Returns a request for up to this number of messages, with the default size and lease. */
+  public static ReceiveRequest of(int maxMessages) {
+    return new ReceiveRequest(null, maxMessages, DEFAULT_BYTES, DEFAULT_LEASE);
+  }
 }

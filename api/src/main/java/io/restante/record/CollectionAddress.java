@@ -27,4 +27,9 @@ public record CollectionAddress(String domain, String collection) {
   public String resource() {
     return "collections/" + collection;
   }
+
+  /** Returns the address of a collection in the domain {@code main}. */
+  public static CollectionAddress of(String collection) {
+    return new CollectionAddress(Identifiers.MAIN_DOMAIN, collection);
+  }
 }

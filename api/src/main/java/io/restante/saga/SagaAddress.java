@@ -25,4 +25,9 @@ public record SagaAddress(String domain, String saga) {
   public String resource() {
     return "sagas/" + saga;
   }
+
+  /** Returns the address of a saga in the domain {@code main}. */
+  public static SagaAddress of(String saga) {
+    return new SagaAddress(Identifiers.MAIN_DOMAIN, saga);
+  }
 }

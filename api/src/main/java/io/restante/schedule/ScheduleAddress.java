@@ -25,4 +25,9 @@ public record ScheduleAddress(String domain, String schedule) {
   public String resource() {
     return "schedules/" + schedule;
   }
+
+  /** Returns the address of a schedule in the domain {@code main}. */
+  public static ScheduleAddress of(String schedule) {
+    return new ScheduleAddress(Identifiers.MAIN_DOMAIN, schedule);
+  }
 }

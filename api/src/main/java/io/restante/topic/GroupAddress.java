@@ -34,4 +34,9 @@ public record GroupAddress(TopicAddress topic, String group) {
   public String resource() {
     return topic.resource() + "/groups/" + group;
   }
+
+  /** Returns the address of a group in the domain {@code main}. */
+  public static GroupAddress of(String topic, String group) {
+    return new GroupAddress(TopicAddress.of(topic), group);
+  }
 }

@@ -24,4 +24,9 @@ public record TopicAddress(String domain, String topic) {
   public String resource() {
     return "topics/" + topic;
   }
+
+  /** Returns the address of a topic in the domain {@code main}. */
+  public static TopicAddress of(String topic) {
+    return new TopicAddress(Identifiers.MAIN_DOMAIN, topic);
+  }
 }

@@ -1,0 +1,162 @@
+package io.restante.client;
+
+import io.restante.client.http.Endpoints;
+import io.restante.client.http.Transport;
+import io.restante.client.lifecycle.Started;
+import io.restante.client.monitor.ClientListener;
+import io.restante.client.monitor.Listeners;
+import io.restante.client.request.CommandRequests;
+import io.restante.client.request.GroupRequests;
+import io.restante.client.request.MailboxRequests;
+import io.restante.client.request.QueueRequests;
+import io.restante.client.request.TopicRequests;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * The client of a Restante installation. It is thread-safe, and an application needs only one.
+ *
+ * <p>A call repeats its request until it has an answer or its timeout has passed. The server
+ * recognizes a repeated request, so a lost answer has no second effect. A call that fails throws a
+ * {@link io.restante.client.error.RestanteClientException}.
+ */
+public final class RestanteClient implements AutoCloseable {
+  private final Transport transport;
+  private final Listeners listeners;
+  private final Started started;
+
+  private RestanteClient(Transport transport, Listeners listeners, Started started) {
+    this.transport = transport;
+    this.listeners = listeners;
+    this.started = started;
+  }
+
+  public static Builder builder() {
+    return new Builder();
+  }
+
+  public QueueRequests queues() {
+    return new QueueRequests(transport);
+  }
+
+  public TopicRequests topics() {
+    return new TopicRequests(transport);
+  }
+
+  public GroupRequests groups() {
+    return new GroupRequests(transport);
+  }
+
+  public MailboxRequests mailboxes() {
+    return new MailboxRequests(transport);
+  }
+
+  public CommandRequests commands() {
+    return new CommandRequests(transport);
+  }
+
+  /**
+   * Returns a view of this client for one call with a known key. The view is closed with the
+   * client.
+   */
+  public RestanteClient withIdempotencyKey(String key) {
+    return new RestanteClient(transport.withKey(key), listeners, started);
+  }
+
+  /** Returns the transport, for requests that have no method. */
+  public Transport transport() {
+    return transport;
+  }
+
+  /** Returns the listeners, to which adapters add their own. */
+  public Listeners listener() {
+    return listeners;
+  }
+
+  /** Closes everything that the client has started, and waits for it. */
+  @Override
+  public void close() {
+    started.closeAll();
+    transport.close();
+  }
+
+  /** The settings of a client. Endpoint and token are required. */
+  public static final class Builder {
+    private final List<ClientListener> listeners = new ArrayList<>();
+    private List<String> endpoints = List.of();
+    private Supplier<String> token;
+    private Duration timeout = Duration.ofSeconds(30);
+    private HttpClient.Builder http =
+        HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .connectTimeout(Duration.ofSeconds(5));
+
+    private Builder() {}
+
+    /**
+     * Sets the base URLs of the nodes, such as {@code https://host/restante/v1}. If one fails, the
+     * client uses the next.
+     */
+    public Builder endpoint(String... urls) {
+      endpoints = Stream.of(urls).map(Builder::requireUrl).toList();
+      return this;
+    }
+
+    /** Sets the source of the token. It is called for each request, so it must be fast. */
+    public Builder token(Supplier<String> supplier) {
+      token = supplier;
+      return this;
+    }
+
+    /**
+     * Sets the time for a whole call, with its retries. A long poll has its wait in addition.
+     * Default: 30 seconds.
+     */
+    public Builder timeout(Duration limit) {
+      if (limit.isNegative() || limit.isZero()) {
+        throw new IllegalArgumentException("timeout must be positive.");
+      }
+      timeout = limit;
+      return this;
+    }
+
+    /** Sets TLS, proxy and version of HTTP. Default: HTTP/1.1, with 5 seconds to connect. */
+    public Builder http(HttpClient.Builder settings) {
+      http = Objects.requireNonNull(settings);
+      return this;
+    }
+
+    /** Adds a listener. */
+    public Builder listener(ClientListener listener) {
+      listeners.add(listener);
+      return this;
+    }
+
+    /** Returns the client. It connects at its first call. */
+    public RestanteClient build() {
+      if (endpoints.isEmpty() || token == null) {
+        throw new IllegalStateException("Set endpoint and token before you build the client.");
+      }
+      Listeners all = new Listeners();
+      listeners.forEach(all::add);
+      return new RestanteClient(
+          new Transport(new Endpoints(endpoints, token, http.build()), timeout, all),
+          all,
+          new Started());
+    }
+
+    private static String requireUrl(String url) {
+      if (url == null || !url.matches("https?://[^\\s@?#]+") || URI.create(url).getHost() == null) {
+        throw new IllegalArgumentException(
+            "endpoint must be a URL such as https://host/restante/v1.");
+      }
+      return url.replaceFirst("/$", "");
+    }
+  }
+}

@@ -1,0 +1,141 @@
+package io.restante.client.http;
+
+import io.restante.client.error.RestanteClientException;
+import io.restante.client.error.TransientFailureException;
+import io.restante.client.error.UnknownOutcomeException;
+import io.restante.client.json.JsonObject;
+import io.restante.error.ErrorCode;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.http.HttpClient;
+import java.net.http.HttpConnectTimeoutException;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpTimeoutException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLHandshakeException;
+
+/**
+ * The nodes of an installation. Sends single attempts to one of them, and to the next one after
+ * that node has failed.
+ */
+public final class Endpoints {
+  private final List<String> urls;
+  private final Supplier<String> token;
+  private final HttpClient http;
+  private final AtomicInteger current = new AtomicInteger();
+
+  public Endpoints(List<String> urls, Supplier<String> token, HttpClient http) {
+    this.urls = List.copyOf(urls);
+    this.token = token;
+    this.http = http;
+  }
+
+  /** Makes one attempt, which ends at the deadline of {@link System#nanoTime}. */
+  Response send(Request request, String key, long deadline) throws InterruptedException {
+    int used = current.get();
+    HttpRequest attempt =
+        request
+            .toHttp(urls.get(used), key)
+            .header("Authorization", authorization())
+            .timeout(until(deadline))
+            .build();
+    try {
+      return read(exchange(attempt, key, deadline), key);
+    } catch (RestanteClientException failure) {
+      if (failure.code() == null || failure.code() == ErrorCode.UNAVAILABLE) {
+        current.compareAndSet(used, (used + 1) % urls.size());
+      }
+      throw failure;
+    }
+  }
+
+  static JsonObject problem(String code, String detail) {
+    return JsonObject.of("code", code).with("detail", detail).with("retryable", true);
+  }
+
+  private HttpResponse<String> exchange(HttpRequest attempt, String key, long deadline)
+      throws InterruptedException {
+    String node = attempt.uri().getAuthority();
+    try {
+      return http.send(attempt, head -> new BoundedBody(until(deadline)));
+    } catch (ConnectException | HttpConnectTimeoutException e) {
+      throw new TransientFailureException(
+          problem("CONNECT_FAILED", node + " accepts no connection."), e);
+    } catch (SSLHandshakeException e) {
+      throw new TransientFailureException(
+          problem(
+              "TLS_FAILED",
+              "The TLS handshake with " + node + " has failed. Check the certificates."),
+          e);
+    } catch (IOException e) {
+      boolean late = e instanceof HttpTimeoutException || System.nanoTime() - deadline >= 0;
+      throw new UnknownOutcomeException(
+          late
+              ? problem("TIMEOUT", node + " has not answered in time.")
+              : problem("CONNECTION_FAILED", "The connection to " + node + " is broken."),
+          key,
+          e);
+    }
+  }
+
+  private static Response read(HttpResponse<String> answer, String key) {
+    int status = answer.statusCode();
+    Optional<JsonObject> body =
+        status == 204 ? Optional.of(JsonObject.EMPTY) : parse(answer.body());
+    if (status / 100 == 2 && body.isPresent()) {
+      return new Response(status, answer.headers(), body.get());
+    }
+    Long retryAfter =
+        answer
+            .headers()
+            .firstValue("Retry-After")
+            .filter(seconds -> seconds.matches("[0-9]{1,9}"))
+            .map(Long::valueOf)
+            .orElse(null);
+    Optional<JsonObject> ofRestante =
+        body.filter(json -> json.has("code") && json.has("retryable"));
+    JsonObject problem =
+        ofRestante
+            .orElseGet(
+                () ->
+                    problem(
+                        "HTTP_" + status,
+                        "The answer is not one of Restante. Check the endpoint and its proxies."))
+            .with("retryAfterSeconds", retryAfter);
+    RestanteClientException failure = RestanteClientException.of(problem);
+    boolean mayBeDone =
+        ofRestante.isEmpty()
+            || failure.code() == ErrorCode.UNKNOWN_OUTCOME
+            || failure.code() == ErrorCode.INTERNAL
+            || failure.code() == ErrorCode.IDEMPOTENCY_IN_PROGRESS;
+    throw mayBeDone ? new UnknownOutcomeException(problem, key, null) : failure;
+  }
+
+  private static Optional<JsonObject> parse(String body) {
+    try {
+      return Optional.of(JsonObject.parse(body));
+    } catch (IllegalArgumentException malformed) {
+      return Optional.empty();
+    }
+  }
+
+  /** Checks the token here, because the JDK would quote it in its exception. */
+  private String authorization() {
+    String secret = Objects.requireNonNullElse(token.get(), "").strip();
+    if (secret.isEmpty() || !secret.chars().allMatch(c -> c > ' ' && c <= '~')) {
+      throw new IllegalStateException(
+          "The token of the Restante client is absent or malformed. Check its supplier.");
+    }
+    return "Bearer " + secret;
+  }
+
+  private static Duration until(long deadline) {
+    return Duration.ofNanos(Math.max(1, deadline - System.nanoTime()));
+  }
+}

@@ -1,0 +1,174 @@
+package io.restante.client.http;
+
+import io.restante.client.error.RequestRejectedException;
+import io.restante.client.error.RestanteClientException;
+import io.restante.client.error.TransientFailureException;
+import io.restante.client.error.UnknownOutcomeException;
+import io.restante.client.json.JsonObject;
+import io.restante.client.monitor.Listeners;
+import io.restante.error.ErrorCode;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Runs calls. A call repeats the same request with the same key, until it has an answer or its
+ * deadline has come.
+ */
+public final class Transport implements AutoCloseable {
+  private static final Backoff RETRIES =
+      new Backoff(Duration.ofMillis(100), Duration.ofSeconds(20));
+
+  private final Endpoints endpoints;
+  private final Duration timeout;
+  private final Listeners listeners;
+  private final RetryBudget budget;
+  private final AsyncCalls async;
+  private final Supplier<String> keys;
+
+  public Transport(Endpoints endpoints, Duration timeout, Listeners listeners) {
+    this.endpoints = endpoints;
+    this.timeout = timeout;
+    this.listeners = listeners;
+    this.budget = new RetryBudget();
+    this.async = new AsyncCalls();
+    this.keys = () -> UUID.randomUUID().toString();
+  }
+
+  private Transport(Transport shared, String key) {
+    this.endpoints = shared.endpoints;
+    this.timeout = shared.timeout;
+    this.listeners = shared.listeners;
+    this.budget = shared.budget;
+    this.async = shared.async;
+    this.keys = () -> key;
+  }
+
+  /** Returns a view whose calls all have this key. */
+  public Transport withKey(String key) {
+    return new Transport(this, Objects.requireNonNull(key));
+  }
+
+  /**
+   * Runs a call on this thread. An interrupt cancels the request.
+   *
+   * @throws RestanteClientException if the call fails
+   */
+  public Response send(Request request) {
+    return new Call(request).run();
+  }
+
+  /** Runs a call on this thread, and converts the body of its answer. */
+  public <T> T send(Request request, Function<JsonObject, T> reader) {
+    return reader.apply(send(request).body());
+  }
+
+  /**
+   * Runs a call on a thread of the client. If the returned future is cancelled, so is the request.
+   */
+  public <T> CompletableFuture<T> sendAsync(Request request, Function<JsonObject, T> reader) {
+    Call call = new Call(request);
+    return async.start(() -> reader.apply(call.run().body()));
+  }
+
+  /** Ends the asynchronous calls, and refuses new calls. */
+  @Override
+  public void close() {
+    async.close();
+  }
+
+  private final class Call {
+    private final Request request;
+    private final String key;
+    private final long began = System.nanoTime();
+    private final long deadline;
+    private int failures;
+    private boolean hadNewToken;
+    private boolean mayBeDone;
+
+    Call(Request request) {
+      if (async.isClosed()) {
+        throw new IllegalStateException("The Restante client is closed.");
+      }
+      this.request = request;
+      this.key = request.keyOr(keys.get());
+      this.deadline = began + request.limit(timeout).toNanos();
+    }
+
+    Response run() {
+      RestanteClientException failure;
+      try {
+        Response response = attempts();
+        budget.addSuccess();
+        report(null);
+        return response;
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        failure =
+            new UnknownOutcomeException(
+                Endpoints.problem("INTERRUPTED", "The call was interrupted."), key, e);
+      } catch (RestanteClientException last) {
+        failure = ofAllAttempts(last);
+      }
+      report(failure);
+      throw failure;
+    }
+
+    private Response attempts() throws InterruptedException {
+      while (true) {
+        try {
+          return endpoints.send(request, key, deadline);
+        } catch (RestanteClientException failure) {
+          mayBeDone |= failure instanceof UnknownOutcomeException && !request.isRead();
+          Duration delay = delayAfter(failure).orElseThrow(() -> failure);
+          listeners.report(listener -> listener.requestRetried(request.route(), failure));
+          TimeUnit.NANOSECONDS.sleep(delay.toNanos());
+        }
+      }
+    }
+
+    /** Returns nothing if the call ends with this failure. */
+    private Optional<Duration> delayAfter(RestanteClientException failure) {
+      if (failure.code() == ErrorCode.UNAUTHENTICATED && !hadNewToken) {
+        hadNewToken = true;
+        return Optional.of(Duration.ZERO);
+      }
+      if (failure instanceof RequestRejectedException || !request.retries() || async.isClosed()) {
+        return Optional.empty();
+      }
+      Duration delay = RETRIES.withJitter(++failures, failure);
+      return delay.toNanos() < deadline - System.nanoTime() && budget.takeRetry()
+          ? Optional.of(delay)
+          : Optional.empty();
+    }
+
+    /**
+     * The server checks token and grants before the key, so these refusals say nothing about an
+     * earlier attempt.
+     */
+    private RestanteClientException ofAllAttempts(RestanteClientException last) {
+      if (last instanceof UnknownOutcomeException) {
+        return mayBeDone ? last : new TransientFailureException(last.problem(), last.getCause());
+      }
+      boolean decides =
+          last instanceof RequestRejectedException
+              && last.code() != ErrorCode.UNAUTHENTICATED
+              && last.code() != ErrorCode.FORBIDDEN;
+      return mayBeDone && !decides
+          ? new UnknownOutcomeException(last.problem(), key, last.getCause())
+          : last;
+    }
+
+    private void report(RestanteClientException failure) {
+      listeners.report(
+          listener ->
+              listener.requestCompleted(
+                  request.route(), Duration.ofNanos(System.nanoTime() - began), failure));
+    }
+  }
+}

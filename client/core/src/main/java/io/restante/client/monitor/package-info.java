@@ -1,0 +1,2 @@
+/** The events of a client, for metrics and logs. */
+package io.restante.client.monitor;

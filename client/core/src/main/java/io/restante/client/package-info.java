@@ -1,0 +1,2 @@
+/** The Java client of Restante. Begin with {@link io.restante.client.RestanteClient}. */
+package io.restante.client;
