@@ -10,6 +10,16 @@ import io.restante.client.request.GroupRequests;
 import io.restante.client.request.MailboxRequests;
 import io.restante.client.request.QueueRequests;
 import io.restante.client.request.TopicRequests;
+import io.restante.client.worker.MailboxWorkerBuilder;
+import io.restante.client.worker.ReaderBuilder;
+import io.restante.client.worker.ReceivedEvent;
+import io.restante.client.worker.ReceivedMessage;
+import io.restante.client.worker.WorkerBuilder;
+import io.restante.client.worker.WorkerContext;
+import io.restante.mailbox.MailboxAddress;
+import io.restante.queue.QueueAddress;
+import io.restante.topic.GroupAddress;
+import io.restante.topic.TopicAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.time.Duration;
@@ -69,6 +79,26 @@ public final class RestanteClient implements AutoCloseable {
     return new RestanteClient(transport.withKey(key), listeners, started);
   }
 
+  /** Returns the builder of a worker that handles the messages of a queue. */
+  public WorkerBuilder<ReceivedMessage> worker(QueueAddress queue) {
+    return WorkerBuilder.of(context(queue.domain(), queue.resource()), queue);
+  }
+
+  /** Returns the builder of a worker that handles the events of a consumer group. */
+  public WorkerBuilder<ReceivedEvent> worker(GroupAddress group) {
+    return WorkerBuilder.of(context(group.domain(), group.resource()), group);
+  }
+
+  /** Returns the builder of a worker that handles the envelopes of a mailbox. */
+  public MailboxWorkerBuilder worker(MailboxAddress mailbox) {
+    return new MailboxWorkerBuilder(context(mailbox.domain(), mailbox.resource()), mailbox);
+  }
+
+  /** Returns the builder of a reader that follows a topic without a group. */
+  public ReaderBuilder reader(TopicAddress topic) {
+    return new ReaderBuilder(context(topic.domain(), topic.resource()), topic);
+  }
+
   /** Returns the transport, for requests that have no method. */
   public Transport transport() {
     return transport;
@@ -84,6 +114,10 @@ public final class RestanteClient implements AutoCloseable {
   public void close() {
     started.closeAll();
     transport.close();
+  }
+
+  private WorkerContext context(String domain, String resource) {
+    return new WorkerContext(transport, listeners, started, domain + '/' + resource);
   }
 
   /** The settings of a client. Endpoint and token are required. */

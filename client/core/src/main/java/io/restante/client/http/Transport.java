@@ -30,6 +30,7 @@ public final class Transport implements AutoCloseable {
   private final RetryBudget budget;
   private final AsyncCalls async;
   private final Supplier<String> keys;
+  private final boolean retries;
 
   public Transport(Endpoints endpoints, Duration timeout, Listeners listeners) {
     this.endpoints = endpoints;
@@ -38,20 +39,28 @@ public final class Transport implements AutoCloseable {
     this.budget = new RetryBudget();
     this.async = new AsyncCalls();
     this.keys = () -> UUID.randomUUID().toString();
+    this.retries = true;
   }
 
-  private Transport(Transport shared, String key) {
+  private Transport(Transport shared, Supplier<String> keys, boolean retries) {
     this.endpoints = shared.endpoints;
     this.timeout = shared.timeout;
     this.listeners = shared.listeners;
     this.budget = shared.budget;
     this.async = shared.async;
-    this.keys = () -> key;
+    this.keys = keys;
+    this.retries = retries;
   }
 
   /** Returns a view whose calls all have this key. */
   public Transport withKey(String key) {
-    return new Transport(this, Objects.requireNonNull(key));
+    Objects.requireNonNull(key);
+    return new Transport(this, () -> key, retries);
+  }
+
+  /** Returns a view whose calls make one attempt, for a caller that has its own retries. */
+  public Transport withoutRetries() {
+    return new Transport(this, keys, false);
   }
 
   /**
@@ -95,7 +104,7 @@ public final class Transport implements AutoCloseable {
       if (async.isClosed()) {
         throw new IllegalStateException("The Restante client is closed.");
       }
-      this.request = request;
+      this.request = retries ? request : request.withoutRetries();
       this.key = request.keyOr(keys.get());
       this.deadline = began + request.limit(timeout).toNanos();
     }

@@ -1,0 +1,5 @@
+/**
+ * The threads of workers: loops, handlers, and their interrupts. Applications do not use this
+ * package.
+ */
+package io.restante.client.concurrent;

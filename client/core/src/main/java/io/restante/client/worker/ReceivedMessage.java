@@ -1,0 +1,61 @@
+package io.restante.client.worker;
+
+import io.restante.queue.Delivery;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+
+/** A message of a queue, whose lease the worker renews while the handler runs. */
+public final class ReceivedMessage {
+  private final Delivery delivery;
+  private final BooleanSupplier leased;
+
+  /** Creates a message. An application needs this only to test its handlers. */
+  public ReceivedMessage(Delivery delivery, BooleanSupplier leased) {
+    this.delivery = delivery;
+    this.leased = leased;
+  }
+
+  public String messageId() {
+    return delivery.messageId();
+  }
+
+  /** Returns the JSON value that the producer sent, as text. */
+  public String payload() {
+    return delivery.payload();
+  }
+
+  public Map<String, String> headers() {
+    return delivery.headers();
+  }
+
+  /** Returns the ordering key, or null. */
+  public String orderingKey() {
+    return delivery.orderingKey();
+  }
+
+  /**
+   * Returns a number that rises with each lease. Another system can use it to refuse the write of
+   * an earlier holder.
+   */
+  public long fence() {
+    return delivery.fence();
+  }
+
+  /** Returns the number of this attempt, from 1 on. */
+  public int attempt() {
+    return delivery.attempt();
+  }
+
+  /** Returns 1, and one more for each redrive. */
+  public int generation() {
+    return delivery.generation();
+  }
+
+  /**
+   * Returns false if another worker may have the message. Then the result of the handler is
+   * ignored.
+   */
+  public boolean isLeased() {
+    return leased.getAsBoolean();
+  }
+}

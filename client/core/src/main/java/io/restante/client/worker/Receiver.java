@@ -1,0 +1,133 @@
+package io.restante.client.worker;
+
+import io.restante.client.concurrent.Deadline;
+import io.restante.client.error.RequestRejectedException;
+import io.restante.client.error.UnknownOutcomeException;
+import io.restante.client.http.Response;
+import io.restante.client.http.Transport;
+import io.restante.client.json.JsonObject;
+import io.restante.client.request.DeliveryRoutes;
+import io.restante.client.request.ItemResult;
+import io.restante.queue.ReceiveRequest;
+import io.restante.queue.Settlement;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+
+/**
+ * The receives of a {@link LeaseWorker}, used by its polling thread only.
+ *
+ * <p>If an answer is lost, the server may have leased messages, or may still do so. So the receiver
+ * keeps the request id until it has brought deliveries. The server leases only once for each id.
+ */
+final class Receiver {
+  /** With these codes, the server refuses to repeat the deliveries of a request id. */
+  private static final Set<String> ID_IS_USED =
+      Set.of("STALE_LEASE", "LEASE_EXPIRED", "CONFLICT", "STORAGE_DAMAGED");
+
+  private static final int MOST_BYTES = 4 << 20;
+
+  private final Transport transport;
+  private final DeliveryRoutes routes;
+  private final Duration leaseDuration;
+  private final Leases leases;
+  private ReceiveRequest unanswered;
+  private Deadline earliestEnd;
+
+  /** A delivery, with a time until which its lease is certain. */
+  record Leased(JsonObject delivery, Deadline end) {
+    String token() {
+      return delivery.text("token");
+    }
+  }
+
+  Receiver(Transport transport, WorkerBuilder.Settings<?> settings, Leases leases) {
+    this.transport = transport;
+    this.routes = settings.source().routes();
+    this.leaseDuration = settings.leaseDuration();
+    this.leases = leases;
+  }
+
+  /**
+   * Waits for free handlers, and receives messages for them. A receive with acknowledgements does
+   * not wait at the server, so that the worker can repeat a failed one in time.
+   */
+  List<Leased> receive(Duration wait) throws InterruptedException {
+    if (unanswered != null) {
+      return send(unanswered, wait, List.of());
+    }
+    ReceiveRequest request =
+        new ReceiveRequest(
+            UUID.randomUUID().toString(), leases.awaitRoom(), MOST_BYTES, leaseDuration);
+    earliestEnd = Deadline.in(leaseDuration);
+    List<Leases.Decision> acks = leases.take(Settlement.ACK);
+    return send(request, acks.isEmpty() ? wait : Duration.ZERO, acks);
+  }
+
+  /** Returns the deliveries of a receive that was cancelled while its answer was on the way. */
+  List<Leased> recoverUnanswered() {
+    return unanswered == null
+        ? List.of()
+        : deliveries(
+            transport.send(
+                routes
+                    .receive(unanswered, Duration.ZERO, List.of())
+                    .timeout(Worker.LAST_ANSWERS.dividedBy(2))));
+  }
+
+  private List<Leased> send(ReceiveRequest request, Duration wait, List<Leases.Decision> acks) {
+    leases.acksWaitForReceive(!acks.isEmpty());
+    List<String> tokens = acks.stream().map(ack -> ack.lease().token()).toList();
+    try {
+      Response answer = transport.send(routes.receive(request, wait, tokens).withoutRetries());
+      boolean acksFailed =
+          !acks.isEmpty()
+              && leases
+                  .answered(acks, answer.body().objects("acks", ItemResult::ofSettlement))
+                  .isPresent();
+      leases.acksWaitForReceive(!acksFailed);
+      return deliveries(answer);
+    } catch (RuntimeException failure) {
+      leases.acksWaitForReceive(false);
+      leases.repeat(acks);
+      if (failure instanceof UnknownOutcomeException) {
+        unanswered = request;
+      } else if (failure instanceof RequestRejectedException rejected
+          && ID_IS_USED.contains(rejected.codeName())) {
+        unanswered = null;
+      }
+      throw failure;
+    }
+  }
+
+  private List<Leased> deliveries(Response answer) {
+    Optional<Instant> date = answer.date();
+    List<Leased> deliveries =
+        answer
+            .body()
+            .objects(
+                "deliveries",
+                delivery ->
+                    new Leased(
+                        delivery,
+                        date.map(now -> end(now, delivery.instant("leaseUntil")))
+                            .orElse(earliestEnd)));
+    if (!deliveries.isEmpty()) {
+      unanswered = null;
+    }
+    return deliveries;
+  }
+
+  /**
+   * Deducts a second, because {@code Date} has no fractions. A proxy may have set it from a wrong
+   * clock, but a lease always begins between the request and its answer.
+   */
+  private Deadline end(Instant serverTime, Instant leaseUntil) {
+    Duration left = Duration.between(serverTime, leaseUntil).minusSeconds(1);
+    Deadline end = Deadline.in(left.compareTo(leaseDuration) < 0 ? left : leaseDuration);
+    return end.compareTo(earliestEnd) > 0 ? end : earliestEnd;
+  }
+}

@@ -1,0 +1,175 @@
+package io.restante.client.worker;
+
+import io.restante.client.json.JsonObject;
+import io.restante.client.request.AtomicCommand;
+import io.restante.client.request.DeliveryRoutes;
+import io.restante.client.request.ItemJson;
+import io.restante.queue.QueueAddress;
+import io.restante.queue.ReceiveRequest;
+import io.restante.topic.GroupAddress;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+
+/** The settings of a worker for a queue or a consumer group. A handler is required. */
+public final class WorkerBuilder<T> {
+  static final int DEFAULT_CONCURRENCY = 8;
+
+  /** The worker deducts a second from a new lease, so a shorter one could end on arrival. */
+  private static final Duration SHORTEST_LEASE = Duration.ofSeconds(2);
+
+  private final WorkerContext context;
+  private final Source<T> source;
+  private HandlerRun.Work<T> work;
+  private int concurrency = DEFAULT_CONCURRENCY;
+  private Duration leaseDuration = ReceiveRequest.DEFAULT_LEASE;
+  private Duration handlerTimeout = Duration.ofHours(1);
+  private Executor executor;
+  private Function<Throwable, String> nackReason = failure -> null;
+
+  /** The differences between a queue and a group. */
+  record Source<T>(
+      DeliveryRoutes routes,
+      BiFunction<JsonObject, BooleanSupplier, T> message,
+      BiFunction<AtomicCommand, String, AtomicCommand> acknowledging) {}
+
+  /** The settings at the start of a worker. */
+  record Settings<T>(
+      Source<T> source,
+      HandlerRun.Work<T> work,
+      int concurrency,
+      Duration leaseDuration,
+      Duration handlerTimeout,
+      Executor executor,
+      Function<Throwable, String> nackReason) {}
+
+  private WorkerBuilder(WorkerContext context, Source<T> source) {
+    this.context = context;
+    this.source = source;
+  }
+
+  /** Returns the builder of {@code client.worker(queue)}. */
+  public static WorkerBuilder<ReceivedMessage> of(WorkerContext context, QueueAddress queue) {
+    return new WorkerBuilder<>(
+        context,
+        new Source<>(
+            DeliveryRoutes.of(queue),
+            (json, leased) -> new ReceivedMessage(ItemJson.delivery(json), leased),
+            (command, token) -> command.acknowledge(queue, token)));
+  }
+
+  /** Returns the builder of {@code client.worker(group)}. */
+  public static WorkerBuilder<ReceivedEvent> of(WorkerContext context, GroupAddress group) {
+    return new WorkerBuilder<>(
+        context,
+        new Source<>(
+            DeliveryRoutes.of(group),
+            (json, leased) -> new ReceivedEvent(ItemJson.eventDelivery(json), leased),
+            (command, token) -> command.acknowledge(group, token)));
+  }
+
+  /**
+   * Sets the handler. If it returns, its message is acknowledged. If it throws, the message is
+   * nacked: see also {@link ReleaseException} and {@link DeadLetterException}.
+   */
+  public WorkerBuilder<T> handler(Handler<? super T> handler) {
+    Objects.requireNonNull(handler);
+    work =
+        message -> {
+          handler.handle(message);
+          return Optional.empty();
+        };
+    return this;
+  }
+
+  /**
+   * Sets a handler whose effects commit together with the acknowledgement. It replaces {@link
+   * #handler}.
+   */
+  public WorkerBuilder<T> commandHandler(CommandHandler<? super T> handler) {
+    Objects.requireNonNull(handler);
+    work = message -> Optional.of(handler.handle(message));
+    return this;
+  }
+
+  /** Sets the number of handlers that run at the same time. Default: 8. */
+  public WorkerBuilder<T> concurrency(int handlers) {
+    concurrency = requireConcurrency(handlers);
+    return this;
+  }
+
+  /**
+   * Sets the time after which the messages of a crashed worker are delivered again: whole seconds,
+   * from 2 to the {@code maxLeaseSeconds} of the queue or group. Default: 30 seconds.
+   */
+  public WorkerBuilder<T> leaseDuration(Duration duration) {
+    if (duration.compareTo(SHORTEST_LEASE) < 0 || duration.toNanosPart() != 0) {
+      throw new IllegalArgumentException("leaseDuration must be 2 or more whole seconds.");
+    }
+    leaseDuration = duration;
+    return this;
+  }
+
+  /**
+   * Sets the time after which a handler is interrupted, and its message is nacked with {@code
+   * TOO_SLOW}. Default: 1 hour.
+   */
+  public WorkerBuilder<T> handlerTimeout(Duration timeout) {
+    if (timeout.isNegative() || timeout.isZero()) {
+      throw new IllegalArgumentException("handlerTimeout must be positive.");
+    }
+    handlerTimeout = timeout;
+    return this;
+  }
+
+  /**
+   * Sets the executor of the handlers, which the worker never shuts down. Default: own platform
+   * threads.
+   */
+  public WorkerBuilder<T> executor(Executor threads) {
+    executor = Objects.requireNonNull(threads);
+    return this;
+  }
+
+  /**
+   * Sets the reason that administrators see for a failure. By default, or if the function returns
+   * null, it is the simple name of the exception.
+   */
+  public WorkerBuilder<T> nackReason(Function<Throwable, String> reason) {
+    nackReason = Objects.requireNonNull(reason);
+    return this;
+  }
+
+  /** Starts a worker, and does not wait for the server. */
+  public Worker start() {
+    return new LeaseWorker<>(
+            context,
+            new Settings<>(
+                source,
+                requireHandler(work),
+                concurrency,
+                leaseDuration,
+                handlerTimeout,
+                executor,
+                nackReason))
+        .start();
+  }
+
+  static int requireConcurrency(int handlers) {
+    if (handlers < 1) {
+      throw new IllegalArgumentException("concurrency must be 1 or more.");
+    }
+    return handlers;
+  }
+
+  static <H> H requireHandler(H handler) {
+    if (handler == null) {
+      throw new IllegalStateException("Set a handler before you start the worker.");
+    }
+    return handler;
+  }
+}

@@ -1,0 +1,40 @@
+package io.restante.client.worker;
+
+import io.restante.client.http.Transport;
+import io.restante.client.lifecycle.Started;
+import io.restante.client.monitor.HandlerOutcome;
+import io.restante.client.monitor.Listeners;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+
+/**
+ * The parts of a client that a worker uses. Applications do not need this type.
+ *
+ * @param resource the name in logs and for listeners, such as {@code main/queues/orders}
+ */
+public record WorkerContext(
+    Transport transport, Listeners listeners, Started started, String resource) {
+  private static final System.Logger LOG = System.getLogger(Worker.class.getName());
+
+  String threadName(String role) {
+    return "restante-" + role + ':' + resource;
+  }
+
+  void handled(HandlerOutcome outcome, long beganNanos) {
+    Duration duration = Duration.ofNanos(System.nanoTime() - beganNanos);
+    listeners.report(listener -> listener.messageHandled(resource, outcome, duration));
+  }
+
+  /** Logs only class and stack trace, because the message of an exception often quotes the body. */
+  void handlerFailed(Throwable failure) {
+    Throwable trace = new Throwable(failure.getClass().getName());
+    trace.setStackTrace(failure.getStackTrace());
+    LOG.log(Level.WARNING, "A handler of " + resource + " has failed.", trace);
+    listeners.report(listener -> listener.handlerFailed(resource, failure));
+  }
+
+  void leaseLost() {
+    LOG.log(Level.WARNING, "A lease of {0} is lost. Its message may be delivered again.", resource);
+    listeners.report(listener -> listener.leaseLost(resource));
+  }
+}
