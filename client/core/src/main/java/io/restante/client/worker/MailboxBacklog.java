@@ -23,9 +23,9 @@ import java.util.concurrent.TimeUnit;
  * only the sequences of further envelopes.
  */
 final class MailboxBacklog {
-  static final int MOST_ENVELOPES = 100_000;
+  private static final int MOST_ENVELOPES = 100_000;
   static final int MOST_BYTES = 32 << 20;
-  static final int MOST_DECISIONS = 1_000;
+  private static final int MOST_DECISIONS = 1_000;
 
   /** An estimate for the fields of an envelope beside its body. */
   private static final int ENVELOPE_BYTES = 512;

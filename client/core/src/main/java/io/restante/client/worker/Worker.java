@@ -49,8 +49,8 @@ public abstract class Worker implements AutoCloseable {
       return;
     }
     Deadline deadline = Deadline.in(timeout);
-    closedAt = Instant.now();
     polling.stop();
+    closedAt = Instant.now();
     boolean interrupted = isInterruptedIn(() -> awaitHandlers(deadline));
     interrupted |= isInterruptedIn(() -> finish(Deadline.in(LAST_ANSWERS)));
     context.started().remove(this);

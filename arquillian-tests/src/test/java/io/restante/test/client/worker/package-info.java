@@ -1,0 +1,2 @@
+/** Tests of the workers and readers of the Java client. */
+package io.restante.test.client.worker;
