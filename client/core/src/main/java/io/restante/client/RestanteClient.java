@@ -1,10 +1,12 @@
 package io.restante.client;
 
+import io.restante.client.database.Database;
 import io.restante.client.http.Endpoints;
 import io.restante.client.http.Transport;
 import io.restante.client.lifecycle.Started;
 import io.restante.client.monitor.ClientListener;
 import io.restante.client.monitor.Listeners;
+import io.restante.client.outbox.OutboxBuilder;
 import io.restante.client.request.CommandRequests;
 import io.restante.client.request.GroupRequests;
 import io.restante.client.request.MailboxRequests;
@@ -22,12 +24,14 @@ import io.restante.topic.GroupAddress;
 import io.restante.topic.TopicAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import javax.sql.DataSource;
 
 /**
  * The client of a Restante installation. It is thread-safe, and an application needs only one.
@@ -97,6 +101,21 @@ public final class RestanteClient implements AutoCloseable {
   /** Returns the builder of a reader that follows a topic without a group. */
   public ReaderBuilder reader(TopicAddress topic) {
     return new ReaderBuilder(context(topic.domain(), topic.resource()), topic);
+  }
+
+  /**
+   * Returns the builder of an outbox in MariaDB, PostgreSQL or SQLite. The data source should be a
+   * pool.
+   */
+  public OutboxBuilder outbox(DataSource database) {
+    return new OutboxBuilder(() -> Database.of(database), transport, listeners, started);
+  }
+
+  /**
+   * Returns the builder of an outbox in an SQLite file. It needs {@code org.xerial:sqlite-jdbc}.
+   */
+  public OutboxBuilder outbox(Path file) {
+    return new OutboxBuilder(() -> Database.of(file), transport, listeners, started);
   }
 
   /** Returns the transport, for requests that have no method. */

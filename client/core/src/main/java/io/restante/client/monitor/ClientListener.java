@@ -37,6 +37,16 @@ public interface ClientListener {
   default void leaseLost(String resource) {}
 
   /**
+   * Reports an item of an outbox that the server has refused for good.
+   *
+   * @param id the number with which the outbox retries or deletes the item
+   */
+  default void itemRejected(String resource, long id, RestanteClientException failure) {}
+
+  /** Reports the number of pending items of an outbox, at its start and every 10 seconds. */
+  default void itemsWaiting(long count) {}
+
+  /**
    * Reports each failure of an envelope from the tenth on. Returns a reason to discard it for good,
    * or nothing to keep it.
    */

@@ -1,0 +1,41 @@
+package io.restante.client.database;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+
+/** The supported databases, and the SQL in which they differ. */
+public enum Dialect {
+  MARIADB,
+  POSTGRESQL,
+  SQLITE;
+
+  public static Dialect of(Connection connection) throws SQLException {
+    String product = connection.getMetaData().getDatabaseProductName();
+    return switch (product) {
+      case "MariaDB" -> MARIADB;
+      case "PostgreSQL" -> POSTGRESQL;
+      case "SQLite" -> SQLITE;
+      default ->
+          throw new IllegalArgumentException(
+              product + " is not supported. Use MariaDB, PostgreSQL or SQLite.");
+    };
+  }
+
+  /** Returns an expression for the time of the database, in milliseconds since 1970. */
+  public String now() {
+    return switch (this) {
+      case MARIADB -> "(TIMESTAMPDIFF(MICROSECOND, '1970-01-01', UTC_TIMESTAMP(3)) DIV 1000)";
+      case POSTGRESQL -> "CAST(EXTRACT(EPOCH FROM statement_timestamp()) * 1000 AS BIGINT)";
+      case SQLITE -> "CAST((julianday('now') - 2440587.5) * 86400000 AS INTEGER)";
+    };
+  }
+
+  /**
+   * Returns an insert that changes nothing if the key exists, and leaves the transaction usable.
+   */
+  public String insertIfAbsent(String tableAndValues) {
+    return this == MARIADB
+        ? "INSERT IGNORE INTO " + tableAndValues
+        : "INSERT INTO " + tableAndValues + " ON CONFLICT DO NOTHING";
+  }
+}

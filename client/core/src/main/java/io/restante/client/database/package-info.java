@@ -1,0 +1,2 @@
+/** Transactions and migrations in the database of the application. Uses only JDBC. */
+package io.restante.client.database;

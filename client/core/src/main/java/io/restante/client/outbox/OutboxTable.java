@@ -1,0 +1,105 @@
+package io.restante.client.outbox;
+
+import io.restante.client.database.Database;
+import io.restante.client.database.Sql;
+import io.restante.mailbox.PendingEnvelope;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+
+/**
+ * The table {@code restante_outbox}, as the application uses it. {@link PendingRows} has the
+ * statements of the sender.
+ *
+ * <p>Each write locks one row by its id. On MariaDB, a write to a range would wait for the
+ * uncommitted rows of the application.
+ */
+record OutboxTable(Database database) {
+  /** Locks only the new row. */
+  static void insert(Sql sql, NewItem item) throws SQLException {
+    sql.update(
+        "INSERT INTO restante_outbox (target, item_id, bytes, acknowledge_to, item) VALUES (?, ?, ?, ?, ?)",
+        item.target().name(),
+        item.itemId(),
+        item.bytes(),
+        item.acknowledgeTo(),
+        item.json());
+  }
+
+  /** Stores all items or none. */
+  void insertAll(List<NewItem> items) {
+    database.transaction(
+        sql -> {
+          for (NewItem item : items) {
+            insert(sql, item);
+          }
+          return null;
+        });
+  }
+
+  long count(OutboxState state) {
+    return database.autoCommit(
+        sql -> sql.number("SELECT COUNT(*) FROM restante_outbox WHERE state = ?", state.name()));
+  }
+
+  List<OutboxItem> list(OutboxState state, long afterId, int limit) {
+    String page =
+        """
+        SELECT id, target, item_id, code, attempts FROM restante_outbox
+        WHERE state = ? AND id > ? ORDER BY id LIMIT ?""";
+    return database.autoCommit(
+        sql -> sql.list(page, OutboxTable::item, state.name(), afterId, limit));
+  }
+
+  boolean retry(long id) {
+    String reset =
+        """
+        UPDATE restante_outbox SET state = 'PENDING', code = NULL, attempts = 0, next_attempt = 0
+        WHERE id = ? AND state <> 'PENDING'""";
+    return database.autoCommit(sql -> sql.update(reset, id)) == 1;
+  }
+
+  boolean delete(long id) {
+    String delete = "DELETE FROM restante_outbox WHERE id = ? AND state <> 'PENDING'";
+    return database.autoCommit(sql -> sql.update(delete, id)) == 1;
+  }
+
+  /**
+   * Deletes the envelope that is acknowledged. After a crash, the {@code ACK} envelope comes again.
+   *
+   * <p>An {@code ACK} envelope can overtake the answer that names its acknowledger. It may then
+   * belong to any pending envelope with its id. A change of {@code early_acks} keeps such a row
+   * from becoming {@code SENT}, so the sender submits it again and learns whether it is finalized.
+   */
+  void acknowledge(Target mailbox, PendingEnvelope ack) {
+    String candidates =
+        """
+        SELECT id FROM restante_outbox
+        WHERE acknowledge_to = ? AND item_id = ? AND (acknowledger IS NULL OR acknowledger = ?)""";
+    String mark = "UPDATE restante_outbox SET early_acks = early_acks + 1 WHERE id = ?";
+    String delete = "DELETE FROM restante_outbox WHERE id = ? AND acknowledger = ?";
+    database.autoCommit(
+        sql -> {
+          for (long id :
+              sql.list(
+                  candidates,
+                  row -> row.getLong(1),
+                  mailbox.name(),
+                  ack.messageId(),
+                  ack.sender())) {
+            sql.update(mark + " AND state = 'PENDING'", id);
+            sql.update(delete, id, ack.sender());
+          }
+          return null;
+        });
+  }
+
+  private static OutboxItem item(ResultSet row) throws SQLException {
+    return new OutboxItem(
+        row.getLong("id"),
+        row.getString("target"),
+        row.getString("item_id"),
+        row.getString("code"),
+        row.getInt("attempts"));
+  }
+}
