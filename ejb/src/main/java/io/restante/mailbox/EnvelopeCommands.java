@@ -3,6 +3,7 @@ package io.restante.mailbox;
 import io.restante.access.AccessControl;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
+import io.restante.command.ItemOrder;
 import io.restante.command.ItemsCommand;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
@@ -62,6 +63,7 @@ public class EnvelopeCommands {
         submissions.stream()
             .map(submission -> item(caller, submission, targets, ackTargets))
             .toList(),
+        ItemOrder.NONE,
         replay);
   }
 

@@ -4,6 +4,7 @@ import io.restante.access.Caller;
 import io.restante.audit.AuditEntry;
 import io.restante.command.Command;
 import io.restante.command.CommandBus;
+import io.restante.command.ItemOrder;
 import io.restante.idempotency.Answer;
 import io.restante.idempotency.Replay;
 import io.restante.notification.LongPolls;
@@ -41,13 +42,16 @@ public class EnvelopeService {
   public CompletionStage<Answer<List<Decision<SubmitReceipt>>>> submit(
       Caller caller,
       List<Decision<Submission>> submissions,
+      ItemOrder order,
       Optional<Replay<List<Decision<SubmitReceipt>>>> replay) {
     SubmitCommand command =
-        commands.submit(
-            caller,
-            (String) MDC.get(AuditEntry.REQUEST_ID),
-            submissions,
-            replay.map(r -> r.on(resource(submissions), false)));
+        commands
+            .submit(
+                caller,
+                (String) MDC.get(AuditEntry.REQUEST_ID),
+                submissions,
+                replay.map(r -> r.on(resource(submissions), false)))
+            .inOrder(order);
     if (command.resources().isEmpty()) {
       return CompletableFuture.completedStage(Answer.fresh(command.refusals(), null));
     }

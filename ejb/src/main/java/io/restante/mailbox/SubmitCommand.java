@@ -1,6 +1,7 @@
 package io.restante.mailbox;
 
 import io.restante.audit.AuditEntry;
+import io.restante.command.ItemOrder;
 import io.restante.command.ItemsCommand;
 import io.restante.command.UnitOfWork;
 import io.restante.error.ErrorCode;
@@ -26,6 +27,7 @@ record SubmitCommand(
     String sender,
     String requestId,
     List<Item> items,
+    ItemOrder order,
     Optional<StoredReplay<List<Decision<SubmitReceipt>>>> replay)
     implements ItemsCommand<SubmitReceipt> {
   private static final int OVERHEAD = 512;
@@ -57,6 +59,10 @@ record SubmitCommand(
     }
   }
 
+  SubmitCommand inOrder(ItemOrder wanted) {
+    return new SubmitCommand(sender, requestId, items, wanted, replay);
+  }
+
   @Override
   public RequestSize size() {
     return new RequestSize(items.size(), items.stream().mapToLong(Item::bytes).sum());
@@ -80,14 +86,14 @@ record SubmitCommand(
 
   @Override
   public List<Decision<SubmitReceipt>> refusals() {
-    return items.stream().map(item -> Decision.<SubmitReceipt>refused(item.refusal())).toList();
+    return order.decide(items, item -> Decision.refused(item.refusal()));
   }
 
   @Override
   public List<Decision<SubmitReceipt>> execute(UnitOfWork work) {
     LockedMailboxes mailboxes = LockedMailboxes.of(work);
     List<Decision<SubmitReceipt>> outcome =
-        items.stream().map(item -> Decision.from(() -> decide(mailboxes, item))).toList();
+        order.decide(items, item -> Decision.from(() -> decide(mailboxes, item)));
     auditConflicts(outcome, work);
     return outcome;
   }

@@ -1,6 +1,7 @@
 package io.restante.queue;
 
 import io.restante.body.EncryptedBody;
+import io.restante.command.ItemOrder;
 import io.restante.command.ItemsCommand;
 import io.restante.command.UnitOfWork;
 import io.restante.error.ErrorCode;
@@ -28,6 +29,7 @@ import java.util.Set;
 record EnqueueCommand(
     List<Item> items,
     String defaultKey,
+    ItemOrder order,
     Optional<StoredReplay<List<Decision<EnqueueReceipt>>>> replay)
     implements ItemsCommand<EnqueueReceipt> {
   private static final int OVERHEAD = 512;
@@ -63,6 +65,10 @@ record EnqueueCommand(
   /** An ordering key of a queue. */
   record OrderingKey(QueueAddress queue, String key) {}
 
+  EnqueueCommand inOrder(ItemOrder wanted) {
+    return new EnqueueCommand(items, defaultKey, wanted, replay);
+  }
+
   @Override
   public Collection<ResourceId> resources() {
     return items.stream().filter(Item::isUndecided).map(item -> item.queue().resource()).toList();
@@ -86,14 +92,14 @@ record EnqueueCommand(
 
   @Override
   public List<Decision<EnqueueReceipt>> refusals() {
-    return items.stream().map(item -> Decision.<EnqueueReceipt>refused(item.refusal())).toList();
+    return order.decide(items, item -> Decision.refused(item.refusal()));
   }
 
   @Override
   public List<Decision<EnqueueReceipt>> execute(UnitOfWork work) {
     LockedQueues queues = LockedQueues.of(work);
     Set<OrderingKey> refused = new HashSet<>();
-    return items.stream().map(item -> decide(queues, item, refused)).toList();
+    return order.decide(items, item -> decide(queues, item, refused));
   }
 
   @Override

@@ -5,6 +5,7 @@ import io.restante.access.Caller;
 import io.restante.access.Capability;
 import io.restante.body.EncryptedBody;
 import io.restante.body.MessageBody;
+import io.restante.command.ItemOrder;
 import io.restante.command.ItemsCommand;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
@@ -52,7 +53,10 @@ public class QueueCommands {
   public ItemsCommand<EnqueueReceipt> enqueue(
       Caller caller, OutgoingMessage message, String defaultKey) {
     return new EnqueueCommand(
-        List.of(item(caller, Decision.of(message), new HashMap<>())), defaultKey, Optional.empty());
+        List.of(item(caller, Decision.of(message), new HashMap<>())),
+        defaultKey,
+        ItemOrder.NONE,
+        Optional.empty());
   }
 
   /**
@@ -88,7 +92,10 @@ public class QueueCommands {
     requireItems(messages);
     Map<QueueAddress, Decision<QueueEntry>> targets = new HashMap<>();
     return new EnqueueCommand(
-        messages.stream().map(message -> item(caller, message, targets)).toList(), null, replay);
+        messages.stream().map(message -> item(caller, message, targets)).toList(),
+        null,
+        ItemOrder.NONE,
+        replay);
   }
 
   ReceiveCommand receive(Caller caller, QueueAddress queue, ReceiveRequest request, boolean waits) {

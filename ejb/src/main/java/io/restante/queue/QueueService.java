@@ -2,6 +2,7 @@ package io.restante.queue;
 
 import io.restante.access.Caller;
 import io.restante.command.CommandBus;
+import io.restante.command.ItemOrder;
 import io.restante.idempotency.Answer;
 import io.restante.idempotency.Replay;
 import io.restante.notification.Arrivals;
@@ -40,9 +41,12 @@ public class QueueService {
   public CompletionStage<Answer<List<Decision<EnqueueReceipt>>>> enqueue(
       Caller caller,
       List<Decision<OutgoingMessage>> messages,
+      ItemOrder order,
       Optional<Replay<List<Decision<EnqueueReceipt>>>> replay) {
     EnqueueCommand command =
-        commands.enqueue(caller, messages, replay.map(r -> r.on(resource(messages), false)));
+        commands
+            .enqueue(caller, messages, replay.map(r -> r.on(resource(messages), false)))
+            .inOrder(order);
     return command.resources().isEmpty()
         ? CompletableFuture.completedStage(Answer.fresh(command.refusals(), null))
         : bus.run(command);

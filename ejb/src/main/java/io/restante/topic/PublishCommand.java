@@ -1,5 +1,6 @@
 package io.restante.topic;
 
+import io.restante.command.ItemOrder;
 import io.restante.command.ItemsCommand;
 import io.restante.command.UnitOfWork;
 import io.restante.error.ErrorCode;
@@ -25,7 +26,9 @@ import java.util.Set;
  * @param items for each event, what is stored, or why it was refused before the transaction
  */
 record PublishCommand(
-    List<Decision<EventDraft>> items, Optional<StoredReplay<List<Decision<PublishReceipt>>>> replay)
+    List<Decision<EventDraft>> items,
+    ItemOrder order,
+    Optional<StoredReplay<List<Decision<PublishReceipt>>>> replay)
     implements ItemsCommand<PublishReceipt> {
   private static final int OVERHEAD = 512;
 
@@ -48,20 +51,19 @@ record PublishCommand(
 
   @Override
   public List<Decision<PublishReceipt>> refusals() {
-    return items.stream().map(item -> Decision.<PublishReceipt>refused(item.refusal())).toList();
+    return order.decide(items, item -> Decision.refused(item.refusal()));
   }
 
   @Override
   public List<Decision<PublishReceipt>> execute(UnitOfWork work) {
     LockedTopics topics = LockedTopics.of(work);
     Set<EventId> refusedKeys = new HashSet<>();
-    return items.stream()
-        .map(
-            item ->
-                item.refusal() == null
-                    ? decide(topics, item.result(), refusedKeys)
-                    : Decision.<PublishReceipt>refused(item.refusal()))
-        .toList();
+    return order.decide(
+        items,
+        item ->
+            item.refusal() == null
+                ? decide(topics, item.result(), refusedKeys)
+                : Decision.refused(item.refusal()));
   }
 
   @Override

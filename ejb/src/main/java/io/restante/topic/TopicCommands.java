@@ -3,6 +3,7 @@ package io.restante.topic;
 import io.restante.access.AccessControl;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
+import io.restante.command.ItemOrder;
 import io.restante.command.ItemsCommand;
 import io.restante.error.NotFoundException;
 import io.restante.error.ValidationFailedException;
@@ -40,6 +41,14 @@ public class TopicCommands {
       Caller caller,
       List<Decision<OutgoingEvent>> events,
       Optional<StoredReplay<List<Decision<PublishReceipt>>>> replay) {
+    return publish(caller, events, ItemOrder.NONE, replay);
+  }
+
+  PublishCommand publish(
+      Caller caller,
+      List<Decision<OutgoingEvent>> events,
+      ItemOrder order,
+      Optional<StoredReplay<List<Decision<PublishReceipt>>>> replay) {
     if (events.isEmpty() || events.size() > MAX_ITEMS) {
       throw new ValidationFailedException("items", "must have 1 to " + MAX_ITEMS + " elements");
     }
@@ -52,6 +61,7 @@ public class TopicCommands {
                         ? draft(caller, event.result(), topics)
                         : Decision.<EventDraft>refused(event.refusal()))
             .toList(),
+        order,
         replay);
   }
 

@@ -2,6 +2,7 @@ package io.restante.topic;
 
 import io.restante.access.Caller;
 import io.restante.command.CommandBus;
+import io.restante.command.ItemOrder;
 import io.restante.command.ItemsCommand;
 import io.restante.idempotency.Answer;
 import io.restante.idempotency.Replay;
@@ -34,9 +35,10 @@ public class TopicService {
   public CompletionStage<Answer<List<Decision<PublishReceipt>>>> publish(
       Caller caller,
       List<Decision<OutgoingEvent>> events,
+      ItemOrder order,
       Optional<Replay<List<Decision<PublishReceipt>>>> replay) {
     ItemsCommand<PublishReceipt> command =
-        commands.publish(caller, events, replay.map(how -> how.on(resource(events), false)));
+        commands.publish(caller, events, order, replay.map(how -> how.on(resource(events), false)));
     return command.resources().isEmpty()
         ? CompletableFuture.completedStage(Answer.fresh(command.refusals(), null))
         : bus.run(command);

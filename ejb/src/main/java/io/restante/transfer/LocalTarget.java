@@ -1,6 +1,7 @@
 package io.restante.transfer;
 
 import io.restante.access.Caller;
+import io.restante.command.ItemOrder;
 import io.restante.database.FailureLog;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
@@ -26,7 +27,7 @@ class LocalTarget {
   /** Returns a result for each message, within the time limit. */
   List<SendResult> send(Caller runsAs, List<OutgoingMessage> messages, Duration limit) {
     return CompletableFuture.completedFuture(messages.stream().map(Decision::of).toList())
-        .thenCompose(items -> queues.enqueue(runsAs, items, Optional.empty()))
+        .thenCompose(items -> queues.enqueue(runsAs, items, ItemOrder.NONE, Optional.empty()))
         .thenApply(answer -> answer.outcome().stream().map(LocalTarget::ofItem).toList())
         .exceptionally(
             failure -> Collections.nCopies(messages.size(), ofRequest(failure.getCause())))

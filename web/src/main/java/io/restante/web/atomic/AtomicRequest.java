@@ -115,9 +115,13 @@ public record AtomicRequest(
         each(acks, ack -> ack.toAck(domain, hash)),
         each(records, record -> record.toChange(domain)),
         each(sagas, saga -> saga.toRequest(domain)),
-        events.isEmpty() ? List.of() : new PublishRequest.Batch(events).toEvents(domain),
-        messages.isEmpty() ? List.of() : new EnqueueBatchRequest(messages).toMessages(domain),
-        envelopes.isEmpty() ? List.of() : new SubmitBatchRequest(envelopes).toSubmissions(domain),
+        events.isEmpty() ? List.of() : new PublishRequest.Batch(events, false).toEvents(domain),
+        messages.isEmpty()
+            ? List.of()
+            : new EnqueueBatchRequest(messages, false).toMessages(domain),
+        envelopes.isEmpty()
+            ? List.of()
+            : new SubmitBatchRequest(envelopes, false).toSubmissions(domain),
         inbox == null ? Optional.empty() : Optional.of(Decision.from(() -> toInbox(domain))),
         keepRefusals);
   }

@@ -1,5 +1,6 @@
 package io.restante.web.mailbox;
 
+import io.restante.command.ItemOrder;
 import io.restante.identifier.Identifiers;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.Submission;
@@ -7,8 +8,12 @@ import io.restante.pipeline.Decision;
 import io.restante.web.request.Items;
 import java.util.List;
 
-/** The envelopes to submit, 1 to 100. Each is accepted or refused by itself. */
-public record SubmitBatchRequest(List<SubmitRequest> items) {
+/**
+ * The envelopes to submit, 1 to 100. Each is accepted or refused by itself.
+ *
+ * @param ordered if true, a refused item also refuses all later items of its mailbox
+ */
+public record SubmitBatchRequest(List<SubmitRequest> items, Boolean ordered) {
   /** Returns the submission of each item, or the reason why it is refused. */
   public List<Decision<Submission>> toSubmissions(String domain) {
     Identifiers.require("domain", domain);
@@ -17,6 +22,10 @@ public record SubmitBatchRequest(List<SubmitRequest> items) {
             item ->
                 Decision.from(() -> item.toSubmission(new MailboxAddress(domain, item.mailbox()))))
         .toList();
+  }
+
+  ItemOrder order() {
+    return ItemOrder.of(ordered, items, SubmitRequest::mailbox);
   }
 
   /** Returns the message id of an item, or null if it is malformed. */

@@ -74,6 +74,7 @@ public class SubmitBatchResource {
         .submit(
             facts.caller(),
             submissions,
+            request.order(),
             idempotency.key(facts, request).map(key -> new Replay<>(key, renderer)))
         .thenApply(answer -> Responses.of(answer, renderer::render));
   }

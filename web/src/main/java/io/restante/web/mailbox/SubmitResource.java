@@ -1,5 +1,6 @@
 package io.restante.web.mailbox;
 
+import io.restante.command.ItemOrder;
 import io.restante.idempotency.Answer;
 import io.restante.idempotency.Replay;
 import io.restante.mailbox.EnvelopeService;
@@ -81,6 +82,7 @@ public class SubmitResource {
         .submit(
             facts.caller(),
             List.of(Decision.of(submission)),
+            ItemOrder.NONE,
             idempotency.key(facts, request).map(key -> new Replay<>(key, renderer)))
         .thenApply(answer -> Responses.ofSingle(answer, renderer));
   }

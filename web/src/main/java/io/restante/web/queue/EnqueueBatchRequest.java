@@ -1,5 +1,6 @@
 package io.restante.web.queue;
 
+import io.restante.command.ItemOrder;
 import io.restante.identifier.Identifiers;
 import io.restante.pipeline.Decision;
 import io.restante.queue.OutgoingMessage;
@@ -8,8 +9,12 @@ import io.restante.web.request.Items;
 import java.util.Arrays;
 import java.util.List;
 
-/** The messages to send, 1 to 100. Each is stored or refused by itself. */
-public record EnqueueBatchRequest(List<EnqueueRequest> items) {
+/**
+ * The messages to send, 1 to 100. Each is stored or refused by itself.
+ *
+ * @param ordered if true, a refused item also refuses all later items of its queue
+ */
+public record EnqueueBatchRequest(List<EnqueueRequest> items, Boolean ordered) {
   /**
    * Returns the message of each item, or the reason why it is refused. If a message is refused,
    * later ones with its ordering key are refused, too.
@@ -20,6 +25,10 @@ public record EnqueueBatchRequest(List<EnqueueRequest> items) {
         Items.require(items),
         item -> item.orderingKey() == null ? null : Arrays.asList(item.queue(), item.orderingKey()),
         item -> item.toMessage(new QueueAddress(domain, item.queue())));
+  }
+
+  ItemOrder order() {
+    return ItemOrder.of(ordered, items, EnqueueRequest::queue);
   }
 
   /** Returns the message id of an item, or null if it is malformed. */

@@ -74,6 +74,7 @@ public class EnqueueBatchResource {
         .enqueue(
             facts.caller(),
             messages,
+            request.order(),
             idempotency.key(facts, request).map(key -> new Replay<>(key, renderer)))
         .thenApply(answer -> Responses.of(answer, renderer::render));
   }

@@ -1,5 +1,6 @@
 package io.restante.web.queue;
 
+import io.restante.command.ItemOrder;
 import io.restante.idempotency.Answer;
 import io.restante.idempotency.Replay;
 import io.restante.pipeline.Decision;
@@ -79,6 +80,7 @@ public class EnqueueResource {
         .enqueue(
             facts.caller(),
             List.of(Decision.of(message)),
+            ItemOrder.NONE,
             idempotency.key(facts, request).map(key -> new Replay<>(key, renderer)))
         .thenApply(answer -> Responses.ofSingle(answer, renderer));
   }

@@ -1,5 +1,6 @@
 package io.restante.web.topic;
 
+import io.restante.command.ItemOrder;
 import io.restante.idempotency.Answer;
 import io.restante.idempotency.Replay;
 import io.restante.idempotency.StoredAnswer;
@@ -44,10 +45,13 @@ class BatchPublisher {
     limits.takeMore(RateLimit.SUBMIT, facts.caller().principalId(), events.size() - 1);
     Answer.Renderer<List<Decision<PublishReceipt>>> renderer =
         outcome -> batch(outcome, eventId, facts);
+    ItemOrder order =
+        request instanceof PublishRequest.Batch batch ? batch.order() : ItemOrder.NONE;
     return topics
         .publish(
             facts.caller(),
             events,
+            order,
             idempotency.key(facts, request).map(key -> new Replay<>(key, renderer)))
         .thenApply(answer -> Responses.of(answer, renderer::render));
   }

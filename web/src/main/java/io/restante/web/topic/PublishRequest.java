@@ -1,5 +1,6 @@
 package io.restante.web.topic;
 
+import io.restante.command.ItemOrder;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Identifiers;
 import io.restante.pipeline.Decision;
@@ -56,8 +57,12 @@ public record PublishRequest(
         new OutgoingEvent.Expected(expectedKeyPosition, expectedGeneration));
   }
 
-  /** The events to publish, 1 to 100. Each is stored or refused by itself. */
-  public record Batch(List<PublishRequest> items) {
+  /**
+   * The events to publish, 1 to 100. Each is stored or refused by itself.
+   *
+   * @param ordered if true, a refused item also refuses all later items of its topic
+   */
+  public record Batch(List<PublishRequest> items, Boolean ordered) {
     /**
      * Returns the event of each item, or the reason why it is refused. If an event is refused,
      * later ones with its key are refused, too.
@@ -68,6 +73,10 @@ public record PublishRequest(
           Items.require(items),
           item -> item.key() == null ? null : Arrays.asList(item.topic(), item.key()),
           item -> item.toEvent(new TopicAddress(domain, item.topic())));
+    }
+
+    ItemOrder order() {
+      return ItemOrder.of(ordered, items, PublishRequest::topic);
     }
 
     /** Returns the event id of an item, or null if it is malformed. */

@@ -1,5 +1,6 @@
 package io.restante.web.topic;
 
+import io.restante.command.ItemOrder;
 import io.restante.idempotency.Answer;
 import io.restante.idempotency.Replay;
 import io.restante.pipeline.Decision;
@@ -168,6 +169,7 @@ public class PublishResource {
         .publish(
             facts.caller(),
             List.of(Decision.of(event)),
+            ItemOrder.NONE,
             idempotency.key(facts, request).map(key -> new Replay<>(key, renderer)))
         .thenApply(answer -> Responses.ofSingle(answer, renderer));
   }
