@@ -46,6 +46,16 @@
       <artifactId>restante-client</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.restante</groupId>
+      <artifactId>restante-sessions</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.restante</groupId>
+      <artifactId>restante-testkit</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- Test applications pack this library with themselves, as real ones do. -->
     <dependency>
       <groupId>io.restante</groupId>

@@ -15,6 +15,8 @@
 
   <modules>
     <module>core</module>
+    <module>sessions</module>
+    <module>testkit</module>
   </modules>
 
   <build>

@@ -1,8 +1,11 @@
 package io.restante.test.contract;
 
+import io.restante.test.harness.Soak;
 import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.mailbox.TestPrincipal;
+import io.restante.testkit.MailboxOrderingContract;
+import io.restante.testkit.MailboxUnderTest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -21,6 +24,11 @@ class HttpOrderingIT extends MailboxOrderingContract {
   @BeforeAll
   static void makeDomain() {
     mailboxes = new HttpMailboxes(MailboxFixture.newDomain());
+  }
+
+  @Override
+  protected int envelopesPerSender() {
+    return Soak.size(40, 200);
   }
 
   @Override

@@ -5,9 +5,10 @@ import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.Mailboxes;
 import io.restante.mailbox.Submission;
 import io.restante.test.harness.Soak;
-import io.restante.test.harness.Together;
 import io.restante.test.mailbox.InsideFixture;
 import io.restante.test.mailbox.InsideMailboxArchive;
+import io.restante.testkit.MailboxOrderingContract;
+import io.restante.testkit.MailboxUnderTest;
 import jakarta.ejb.EJB;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -39,8 +40,12 @@ class SessionBeanOrderingIT extends MailboxOrderingContract implements MailboxUn
         SENDERS,
         MailboxOrderingContract.class,
         MailboxUnderTest.class,
-        Soak.class,
-        Together.class);
+        Soak.class);
+  }
+
+  @Override
+  protected int envelopesPerSender() {
+    return Soak.size(40, 200);
   }
 
   @Override

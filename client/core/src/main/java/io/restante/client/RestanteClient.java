@@ -128,6 +128,11 @@ public final class RestanteClient implements AutoCloseable {
     return listeners;
   }
 
+  /** Returns the work that is closed with this client, to which other modules add their own. */
+  public Started started() {
+    return started;
+  }
+
   /** Closes everything that the client has started, and waits for it. */
   @Override
   public void close() {

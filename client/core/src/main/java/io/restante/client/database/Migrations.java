@@ -33,7 +33,17 @@ public record Migrations(Class<?> owner, List<String> scripts) {
 
   /** Fails unless the schema has exactly the version of the last script. */
   public void check(Database database) {
-    long version = database.autoCommit(Migrations::version);
+    requireLast(database.autoCommit(Migrations::version));
+  }
+
+  /** Migrates and checks an SQLite database, in the transaction of the caller. */
+  public void migrateAndCheck(Sql sql) throws SQLException {
+    createVersionTable(sql);
+    runMissingScripts(sql);
+    requireLast(version(sql));
+  }
+
+  private void requireLast(long version) {
     if (version != scripts.size()) {
       throw new IllegalStateException(
           "The Restante tables have version %d, but this client needs version %d. %s"

@@ -23,11 +23,20 @@ public final class SqliteFile {
    * Returns a connection that flushes each commit, and waits up to 30 seconds for another writer.
    * Only its owner can read a new file.
    */
-  public static synchronized Connection open(Path file) throws SQLException {
+  public static Connection open(Path file) throws SQLException {
+    return open(file, Duration.ofSeconds(30));
+  }
+
+  /** Returns the same kind of connection, with another wait for locks. */
+  public static synchronized Connection open(Path file, Duration lockWait) throws SQLException {
     createIfAbsent(file);
     placeLibraryBeside(file);
     return DriverManager.getConnection(
-        "jdbc:sqlite:" + file.toUri() + "?busy_timeout=30000&journal_mode=WAL&synchronous=FULL");
+        "jdbc:sqlite:"
+            + file.toUri()
+            + "?busy_timeout="
+            + lockWait.toMillis()
+            + "&journal_mode=WAL&synchronous=FULL");
   }
 
   /**

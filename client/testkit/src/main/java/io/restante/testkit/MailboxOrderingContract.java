@@ -1,18 +1,22 @@
-package io.restante.test.contract;
+package io.restante.testkit;
 
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.toList;
-import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.restante.test.contract.MailboxUnderTest.Received;
-import io.restante.test.harness.Soak;
-import io.restante.test.harness.Together;
+import io.restante.testkit.MailboxUnderTest.Received;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -25,32 +29,35 @@ import org.junit.jupiter.api.Test;
 public abstract class MailboxOrderingContract {
 
   private static final int PRODUCERS = 16;
-  private static final int EACH = Soak.size(50, 200);
-  private static final int EACH_WHILE_DRAINING = Soak.size(30, 60);
+  private static final int LIMIT_MINUTES = 10;
   private static final int ALL = 100;
 
   /** Returns the implementation, which is the same for all tests of a class. */
   protected abstract MailboxUnderTest mailboxes();
 
-  @Test
-  void drainOfAnEmptyMailboxReturnsNothing() {
-    assertThat(mailboxes().drain(mailboxes().newMailbox(), ALL)).isEmpty();
+  /** Returns how many envelopes each of the 16 concurrent senders submits to a mailbox. */
+  protected int envelopesPerSender() {
+    return 200;
   }
 
   @Test
-  void fiftyEnvelopesAreDrainedInTheOrderOfTheirSubmits() {
+  public void drainOfAnEmptyMailboxReturnsNothing() {
+    assertEquals(List.of(), mailboxes().drain(mailboxes().newMailbox(), ALL));
+  }
+
+  @Test
+  public void fiftyEnvelopesAreDrainedInTheOrderOfTheirSubmits() {
     String mailbox = mailboxes().newMailbox();
     submit(0, mailbox, 0, 50);
 
     List<Received> drained = mailboxes().drain(mailbox, ALL);
 
-    assertThat(drained).extracting(Received::messageId).isEqualTo(ids(0, 0, 50));
-    assertThat(drained).allSatisfy(MailboxOrderingContract::hasItsOwnBody);
-    assertThat(mailboxes().drain(mailbox, ALL)).isEmpty();
+    assertStreams(drained, 1, 50);
+    assertEquals(List.of(), mailboxes().drain(mailbox, ALL));
   }
 
   @Test
-  void severalDrainsWithSubmitsBetweenThemKeepTheOrder() {
+  public void severalDrainsWithSubmitsBetweenThemKeepTheOrder() {
     String mailbox = mailboxes().newMailbox();
     List<Received> drained = new ArrayList<>();
     for (int round = 0; round < 5; round++) {
@@ -60,11 +67,11 @@ public abstract class MailboxOrderingContract {
 
     drained.addAll(drainAll(mailbox, 7));
 
-    assertThat(drained).extracting(Received::messageId).isEqualTo(ids(0, 0, 50));
+    assertStreams(drained, 1, 50);
   }
 
   @Test
-  void envelopesOfInterleavedSendersKeepTheOrderOfEachSender() {
+  public void envelopesOfInterleavedSendersKeepTheOrderOfEachSender() {
     String mailbox = mailboxes().newMailbox();
     for (int i = 0; i < 20; i++) {
       for (int sender = 0; sender < 3; sender++) {
@@ -76,7 +83,7 @@ public abstract class MailboxOrderingContract {
   }
 
   @Test
-  void envelopesOfOneSenderKeepTheirOrderInEachOfTwoMailboxes() {
+  public void envelopesOfOneSenderKeepTheirOrderInEachOfTwoMailboxes() {
     String first = mailboxes().newMailbox();
     String second = mailboxes().newMailbox();
     for (int i = 0; i < 20; i++) {
@@ -89,25 +96,28 @@ public abstract class MailboxOrderingContract {
   }
 
   @Test
-  void concurrentSubmitsAreAllStoredInTheOrderOfEachSender() {
+  public void concurrentSubmitsAreAllStoredInTheOrderOfEachSender() throws Exception {
     String first = mailboxes().newMailbox();
     String second = mailboxes().newMailbox();
-    Together.call(
-        PRODUCERS,
-        sender -> {
-          for (int i = 0; i < EACH; i++) {
-            submit(sender, first, i, i + 1);
-            submit(sender, second, i, i + 1);
-          }
-          return sender;
-        });
+    together(
+        IntStream.range(0, PRODUCERS)
+            .<Callable<Integer>>mapToObj(
+                sender ->
+                    () -> {
+                      for (int i = 0; i < envelopesPerSender(); i++) {
+                        submit(sender, first, i, i + 1);
+                        submit(sender, second, i, i + 1);
+                      }
+                      return sender;
+                    })
+            .toList());
 
-    assertStreams(drainAll(first, ALL), PRODUCERS, EACH);
-    assertStreams(drainAll(second, ALL), PRODUCERS, EACH);
+    assertStreams(drainAll(first, ALL), PRODUCERS, envelopesPerSender());
+    assertStreams(drainAll(second, ALL), PRODUCERS, envelopesPerSender());
   }
 
   @Test
-  void drainsDuringConcurrentSubmitsReturnEachEnvelopeOnceAndInOrder() {
+  public void drainsDuringConcurrentSubmitsReturnEachEnvelopeOnceAndInOrder() throws Exception {
     String mailbox = mailboxes().newMailbox();
     AtomicInteger producing = new AtomicInteger(PRODUCERS);
     List<Callable<List<Received>>> works = new ArrayList<>();
@@ -115,14 +125,27 @@ public abstract class MailboxOrderingContract {
         .forEach(sender -> works.add(() -> produce(sender, mailbox, producing)));
     works.add(() -> drainWhile(mailbox, producing));
 
-    List<Received> drained = Together.call(works).get(PRODUCERS);
+    List<Received> drained = together(works).get(PRODUCERS);
 
-    assertStreams(drained, PRODUCERS, EACH_WHILE_DRAINING);
+    assertStreams(drained, PRODUCERS, envelopesPerSender());
+  }
+
+  private static <T> List<T> together(List<Callable<T>> tasks) throws Exception {
+    ExecutorService threads = Executors.newFixedThreadPool(tasks.size());
+    try {
+      List<T> results = new ArrayList<>();
+      for (Future<T> task : threads.invokeAll(tasks, LIMIT_MINUTES, TimeUnit.MINUTES)) {
+        results.add(task.get());
+      }
+      return results;
+    } finally {
+      threads.shutdownNow();
+    }
   }
 
   private List<Received> produce(int sender, String mailbox, AtomicInteger producing) {
     try {
-      submit(sender, mailbox, 0, EACH_WHILE_DRAINING);
+      submit(sender, mailbox, 0, envelopesPerSender());
       return List.of();
     } finally {
       producing.decrementAndGet();
@@ -148,7 +171,7 @@ public abstract class MailboxOrderingContract {
     List<Received> all = new ArrayList<>();
     List<Received> some = mailboxes().drain(mailbox, limit);
     while (!some.isEmpty()) {
-      assertThat(some).hasSizeLessThanOrEqualTo(limit);
+      assertTrue(some.size() <= limit, "A drain has returned more envelopes than its limit.");
       all.addAll(some);
       some = mailboxes().drain(mailbox, limit);
     }
@@ -160,15 +183,15 @@ public abstract class MailboxOrderingContract {
     Map<String, List<String>> streams =
         drained.stream()
             .collect(groupingBy(Received::sender, mapping(Received::messageId, toList())));
-    assertThat(streams).hasSize(senders);
+    assertEquals(senders, streams.size(), "number of senders");
     for (int sender = 0; sender < senders; sender++) {
-      assertThat(streams.get(mailboxes().sender(sender))).isEqualTo(ids(sender, 0, each));
+      assertEquals(ids(sender, 0, each), streams.get(mailboxes().sender(sender)));
     }
-    assertThat(drained).allSatisfy(MailboxOrderingContract::hasItsOwnBody);
+    drained.forEach(MailboxOrderingContract::hasItsOwnBody);
   }
 
   private static void hasItsOwnBody(Received envelope) {
-    assertThat(envelope.body()).isEqualTo(body(envelope.messageId()));
+    assertArrayEquals(body(envelope.messageId()), envelope.body());
   }
 
   private static List<String> ids(int sender, int from, int to) {

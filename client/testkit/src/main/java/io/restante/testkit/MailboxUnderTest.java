@@ -1,4 +1,4 @@
-package io.restante.test.contract;
+package io.restante.testkit;
 
 import java.util.List;
 

@@ -1,0 +1,41 @@
+package io.restante.test.client.example;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.restante.client.RestanteClient;
+import io.restante.client.session.SecureMessageClient;
+import io.restante.client.session.SessionProtocol;
+import io.restante.client.session.key.RotationPhase;
+import io.restante.client.session.key.StorageKeys;
+import io.restante.mailbox.DiscardReason;
+import java.nio.file.Path;
+import java.util.function.Consumer;
+
+/** The examples of client/sessions/README.md. */
+public record Chat(RestanteClient client, SessionProtocol protocol, Consumer<String> screen) {
+  public SecureMessageClient greet(String peer, Path home, char[] password) {
+    SecureMessageClient chat =
+        SecureMessageClient.builder(client)
+            .protocol(protocol)
+            .store(home.resolve("chat.db"), StorageKeys.pkcs12(home.resolve("chat.p12"), password))
+            .handler(
+                message -> {
+                  if (message.plaintext().length == 0) {
+                    message.discard(DiscardReason.UNSUPPORTED_CONTENT);
+                  } else {
+                    screen.accept(new String(message.plaintext(), UTF_8));
+                    message.commit();
+                  }
+                })
+            .start();
+    chat.send(peer, "hello".getBytes(UTF_8));
+    return chat;
+  }
+
+  public static void rotate(SecureMessageClient chat) {
+    RotationPhase phase = chat.rotateKeys();
+    while (phase != RotationPhase.STABLE) {
+      phase = chat.resumeRotation(256);
+    }
+  }
+}

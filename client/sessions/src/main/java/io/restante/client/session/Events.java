@@ -1,0 +1,28 @@
+package io.restante.client.session;
+
+import io.restante.client.error.RestanteClientException;
+import io.restante.client.session.store.StoreException;
+import java.util.function.Consumer;
+
+/** Calls the listener. If it fails, that is logged and changes nothing else. */
+record Events(SessionListener listener) {
+  private static final System.Logger LOG = System.getLogger(SecureMessageClient.class.getName());
+
+  void report(Consumer<SessionListener> event) {
+    try {
+      event.accept(listener);
+    } catch (RuntimeException failure) {
+      warn("The session listener has failed", failure);
+    }
+  }
+
+  /**
+   * Logs only the type of an exception of the application, because its text may have a plaintext.
+   */
+  static void warn(String problem, Throwable failure) {
+    boolean own = failure instanceof StoreException || failure instanceof RestanteClientException;
+    LOG.log(
+        System.Logger.Level.WARNING,
+        problem + ": " + (own ? failure.getMessage() : failure.getClass().getName()));
+  }
+}

@@ -1,0 +1,87 @@
+package io.restante.client.session;
+
+import io.restante.client.error.RequestRejectedException;
+import io.restante.client.error.UnknownOutcomeException;
+import io.restante.client.http.Backoff;
+import io.restante.client.session.Encryptor.Envelope;
+import io.restante.client.session.store.SentMessages;
+import io.restante.error.ErrorCode;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * The progress through the pending messages of one peer. A retry begins again at the first. The
+ * send lock guards it.
+ */
+final class Round {
+  /** The receiver clears this number without the send lock. */
+  private final AtomicInteger retriesWithoutAck = new AtomicInteger();
+
+  private long encryptedUpTo;
+  private Long completedNanos;
+  private Envelope failed;
+  private boolean mayBeStored;
+
+  long encryptedUpTo() {
+    return encryptedUpTo;
+  }
+
+  void encrypted(Envelope envelope) {
+    encryptedUpTo = envelope.sequence();
+  }
+
+  /** Keeps an envelope for the next attempt, which then uses up no further key. */
+  void submitFailed(Envelope envelope, RuntimeException failure) {
+    failed = envelope;
+    if (failure instanceof UnknownOutcomeException) {
+      mayBeStored = true;
+    } else if (failure instanceof RequestRejectedException rejection) {
+      // A refused token or grant says nothing about an earlier attempt.
+      mayBeStored &=
+          rejection.code() == ErrorCode.UNAUTHENTICATED || rejection.code() == ErrorCode.FORBIDDEN;
+    }
+  }
+
+  /**
+   * Returns the envelope that must precede all others. If its outcome is unknown, it is repeated
+   * even for an abandoned message: the first request could still arrive after a later envelope.
+   */
+  Optional<Envelope> toRepeat(SentMessages pending) {
+    return Optional.ofNullable(failed)
+        .filter(envelope -> mayBeStored || pending.exists(envelope.sequence()));
+  }
+
+  void submitted() {
+    failed = null;
+    mayBeStored = false;
+  }
+
+  void acknowledged() {
+    retriesWithoutAck.set(0);
+  }
+
+  /** Starts the wait for the next retry. Later messages do not prolong it. */
+  void complete(long nowNanos) {
+    if (completedNanos == null) {
+      completedNanos = nowNanos;
+    }
+  }
+
+  /** Begins a retry if it is due, and returns zero. Otherwise returns the remaining wait. */
+  Duration retryIfDue(Backoff intervals, long nowNanos) {
+    Duration remaining =
+        intervals.after(retriesWithoutAck.get() + 1).minusNanos(nowNanos - completedNanos);
+    if (remaining.compareTo(Duration.ZERO) > 0) {
+      return remaining;
+    }
+    retriesWithoutAck.incrementAndGet();
+    restart();
+    return Duration.ZERO;
+  }
+
+  void restart() {
+    encryptedUpTo = 0;
+    completedNanos = null;
+  }
+}

@@ -1,0 +1,45 @@
+package io.restante.client.session;
+
+import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.util.Objects;
+
+/**
+ * The cryptography of sessions, which the application provides. A session is opaque bytes.
+ *
+ * <p>{@code encrypt} and {@code decrypt} run one at a time, inside a transaction of the store. They
+ * must have no side effects, because the transaction may be rolled back. {@code prepare} can run at
+ * the same time as {@code decrypt}.
+ */
+public interface SessionProtocol {
+  /**
+   * @param session the session to store
+   * @param content the ciphertext or the plaintext. {@code decrypt} returns null for an initiation
+   *     that has lost a collision: the session is stored, and a retry of the peer brings the
+   *     message
+   */
+  record Result(byte[] session, byte[] content) {
+    public Result {
+      Objects.requireNonNull(session);
+    }
+  }
+
+  /**
+   * Returns a new session. May use the network, for example to fetch the keys of the peer. If the
+   * peer begins a session during the call, the result is not used.
+   *
+   * @param previous the session that was reset, or null
+   */
+  byte[] prepare(String peer, byte[] previous) throws IOException;
+
+  /** Encrypts a message. If it throws, the client retries later. */
+  Result encrypt(String peer, byte[] session, byte[] plaintext) throws GeneralSecurityException;
+
+  /**
+   * Decrypts a message. If it throws, the session stays, and the client continues with the next
+   * envelope.
+   *
+   * @param session null if the peer has none
+   */
+  Result decrypt(String peer, byte[] session, byte[] ciphertext) throws GeneralSecurityException;
+}
