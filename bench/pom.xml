@@ -20,6 +20,10 @@
   <dependencies>
     <dependency>
       <groupId>io.restante</groupId>
+      <artifactId>restante-client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.restante</groupId>
       <artifactId>restante-jms-config</artifactId>
     </dependency>
     <dependency>

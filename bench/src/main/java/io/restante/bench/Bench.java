@@ -1,6 +1,7 @@
 package io.restante.bench;
 
 import io.restante.bench.atomic.CommandBench;
+import io.restante.bench.client.ClientBench;
 import io.restante.bench.queue.ElasticMqSystem;
 import io.restante.bench.queue.QueueBench;
 import io.restante.bench.queue.QueuePeers;
@@ -58,6 +59,8 @@ public final class Bench {
         new ScheduleBench(form, servers, figures).run();
       } else if (form.isForTransfers()) {
         new TransferBench(form, servers, figures).run();
+      } else if (form.isForClient()) {
+        new ClientBench(form, servers, figures).run();
       } else if (form.isForTopicGrowth()) {
         new TopicGrowth(form, servers, figures).run();
       } else {

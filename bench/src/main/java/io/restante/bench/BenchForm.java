@@ -85,6 +85,11 @@ public record BenchForm(
     return name.equals("transfers");
   }
 
+  /** Returns true if the Java client is measured. */
+  boolean isForClient() {
+    return name.equals("client");
+  }
+
   /** Returns true if topics in demanding states are compared with plain ones. */
   boolean isForTopicGrowth() {
     return name.equals("topic-growth");
@@ -126,7 +131,7 @@ public record BenchForm(
   /** Returns true if the results are written to the performance guide. */
   boolean isForTheRecord() {
     return !trial
-        && List.of("quick", "full", "queues", "topics", "commands", "schedules", "transfers")
+        && List.of("quick", "full", "queues", "topics", "commands", "schedules", "transfers", "client")
             .contains(name);
   }
 
@@ -245,6 +250,8 @@ public record BenchForm(
       case "webhooks" ->
           new BenchForm(
               "webhooks", 1, Duration.ofSeconds(20), Duration.ofSeconds(60), 64, 1_000, 0);
+      case "client" ->
+          new BenchForm("client", 10, Duration.ofSeconds(1), Duration.ofSeconds(60), 64, 0, 5_000);
       case "builds" ->
           new BenchForm("builds", 10, Duration.ofSeconds(5), Duration.ofSeconds(90), 64, 64);
       case "growth" ->
@@ -261,7 +268,7 @@ public record BenchForm(
       default ->
           throw new IllegalArgumentException(
               "bench.form is quick, full, builds, growth, webhooks, queues, topics, topic-growth,"
-                  + " commands, schedules, transfers, profile, profile-batch,"
+                  + " commands, schedules, transfers, client, profile, profile-batch,"
                   + " profile-queues-enqueue or profile-queues-receive");
     };
   }

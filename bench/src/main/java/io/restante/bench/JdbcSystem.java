@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
+import org.mariadb.jdbc.MariaDbPoolDataSource;
 
 /**
  * The baseline for mailboxes: a plain JDBC program without a server. It uses the same tables and
@@ -25,6 +26,15 @@ public final class JdbcSystem {
     this.url = url + (url.contains("?") ? "&" : "?") + "useServerPrepStmts=true";
     this.user = user;
     this.password = password;
+  }
+
+  /** Returns a pool of connections, which the caller must close. */
+  public MariaDbPoolDataSource pool() throws SQLException {
+    MariaDbPoolDataSource pool = new MariaDbPoolDataSource();
+    pool.setUser(user);
+    pool.setPassword(password);
+    pool.setUrl(url);
+    return pool;
   }
 
   public Connection connect() throws SQLException {

@@ -45,6 +45,7 @@ final class Report {
                 || form.isForCommands()
                 || form.isForSchedules()
                 || form.isForTransfers()
+                || form.isForClient()
             ? "measured " + form.name()
             : "measured";
     String begin = "<!-- " + section + ": begin -->";

@@ -4,6 +4,7 @@ import io.restante.bench.atomic.RestCommands;
 import io.restante.bench.queue.RestQueues;
 import io.restante.bench.schedule.RestSchedules;
 import io.restante.bench.topic.RestTopics;
+import io.restante.client.RestanteClient;
 import io.restante.server.Distribution;
 import io.restante.server.EmbeddedMariaDb;
 import io.restante.server.Unlimited;
@@ -70,6 +71,13 @@ public final class Servers implements AutoCloseable {
 
   public RestSchedules schedules() {
     return new RestSchedules(server.rootUri(), TOKEN);
+  }
+
+  public RestanteClient client() {
+    return RestanteClient.builder()
+        .endpoint(server.rootUri().resolve("/restante/v1").toString())
+        .token(() -> TOKEN)
+        .build();
   }
 
   public RestTopics topics() {

@@ -1,0 +1,2 @@
+/** The benchmark of the Java client. */
+package io.restante.bench.client;
