@@ -122,7 +122,7 @@ final class Leases {
   synchronized List<Decision> awaitDecisions() throws InterruptedException {
     while (true) {
       for (Decision decision : unsent) {
-        if (needsOwnRequest(decision.settlement())) {
+        if (decision.repeated() || needsOwnRequest(decision.settlement())) {
           return take(decision.settlement());
         }
       }

@@ -83,12 +83,10 @@ final class Receiver {
     List<String> tokens = acks.stream().map(ack -> ack.lease().token()).toList();
     try {
       Response answer = transport.send(routes.receive(request, wait, tokens).withoutRetries());
-      boolean acksFailed =
-          !acks.isEmpty()
-              && leases
-                  .answered(acks, answer.body().objects("acks", ItemResult::ofSettlement))
-                  .isPresent();
-      leases.acksWaitForReceive(!acksFailed);
+      if (!acks.isEmpty()) {
+        leases.answered(acks, answer.body().objects("acks", ItemResult::ofSettlement));
+      }
+      leases.acksWaitForReceive(true);
       return deliveries(answer);
     } catch (RuntimeException failure) {
       leases.acksWaitForReceive(false);
