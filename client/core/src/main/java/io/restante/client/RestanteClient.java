@@ -7,10 +7,16 @@ import io.restante.client.lifecycle.Started;
 import io.restante.client.monitor.ClientListener;
 import io.restante.client.monitor.Listeners;
 import io.restante.client.outbox.OutboxBuilder;
+import io.restante.client.request.AdminRequests;
 import io.restante.client.request.CommandRequests;
 import io.restante.client.request.GroupRequests;
+import io.restante.client.request.InboxRequests;
 import io.restante.client.request.MailboxRequests;
+import io.restante.client.request.PrincipalRequests;
 import io.restante.client.request.QueueRequests;
+import io.restante.client.request.RecordRequests;
+import io.restante.client.request.SagaRequests;
+import io.restante.client.request.ScheduleRequests;
 import io.restante.client.request.TopicRequests;
 import io.restante.client.worker.MailboxWorkerBuilder;
 import io.restante.client.worker.ReaderBuilder;
@@ -73,6 +79,30 @@ public final class RestanteClient implements AutoCloseable {
 
   public CommandRequests commands() {
     return new CommandRequests(transport);
+  }
+
+  public RecordRequests records() {
+    return new RecordRequests(transport);
+  }
+
+  public ScheduleRequests schedules() {
+    return new ScheduleRequests(transport);
+  }
+
+  public SagaRequests sagas() {
+    return new SagaRequests(transport);
+  }
+
+  public InboxRequests inbox() {
+    return new InboxRequests(transport);
+  }
+
+  public PrincipalRequests principals() {
+    return new PrincipalRequests(transport);
+  }
+
+  public AdminRequests admin() {
+    return new AdminRequests(transport);
   }
 
   /**

@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class BoundedBody implements HttpResponse.BodySubscriber<String> {
   /** The largest page has bodies of 16 MiB, which are longer in JSON. */
-  private static final int MOST_BYTES = 64 << 20;
+  static final int MOST_BYTES = 64 << 20;
 
   private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
   private final CompletableFuture<String> body = new CompletableFuture<>();

@@ -36,8 +36,13 @@ public final class Endpoints {
     this.http = http;
   }
 
-  /** Makes one attempt, which ends at the deadline of {@link System#nanoTime}. */
-  Response send(Request request, String key, long deadline) throws InterruptedException {
+  /**
+   * Makes one attempt, which ends at the deadline of {@link System#nanoTime}.
+   *
+   * @param stream takes an answer with server-sent events; or null
+   */
+  Response send(Request request, String key, long deadline, EventStream stream)
+      throws InterruptedException {
     int used = current.get();
     HttpRequest attempt =
         request
@@ -46,7 +51,7 @@ public final class Endpoints {
             .timeout(until(deadline))
             .build();
     try {
-      return read(exchange(attempt, key, deadline), key);
+      return read(request, exchange(attempt, key, deadline, stream), key);
     } catch (RestanteClientException failure) {
       if (failure.code() == null || failure.code() == ErrorCode.UNAVAILABLE) {
         current.compareAndSet(used, (used + 1) % urls.size());
@@ -59,11 +64,17 @@ public final class Endpoints {
     return JsonObject.of("code", code).with("detail", detail).with("retryable", true);
   }
 
-  private HttpResponse<String> exchange(HttpRequest attempt, String key, long deadline)
+  private HttpResponse<String> exchange(
+      HttpRequest attempt, String key, long deadline, EventStream stream)
       throws InterruptedException {
     String node = attempt.uri().getAuthority();
     try {
-      return http.send(attempt, head -> new BoundedBody(until(deadline)));
+      return http.send(
+          attempt,
+          head ->
+              stream != null && EventStream.isAnnouncedBy(head)
+                  ? stream
+                  : new BoundedBody(until(deadline)));
     } catch (ConnectException | HttpConnectTimeoutException e) {
       throw new TransientFailureException(
           problem("CONNECT_FAILED", node + " accepts no connection."), e);
@@ -84,11 +95,11 @@ public final class Endpoints {
     }
   }
 
-  private static Response read(HttpResponse<String> answer, String key) {
+  private static Response read(Request request, HttpResponse<String> answer, String key) {
     int status = answer.statusCode();
     Optional<JsonObject> body =
         status == 204 ? Optional.of(JsonObject.EMPTY) : parse(answer.body());
-    if (status / 100 == 2 && body.isPresent()) {
+    if (request.isSuccess(status) && body.isPresent()) {
       return new Response(status, answer.headers(), body.get());
     }
     Long retryAfter =

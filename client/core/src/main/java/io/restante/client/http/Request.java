@@ -28,6 +28,7 @@ public final class Request {
   private Duration wait = Duration.ZERO;
   private Duration timeout;
   private boolean retries = true;
+  private int acceptedStatus;
 
   private enum KeyPlace {
     NONE,
@@ -79,6 +80,20 @@ public final class Request {
     return this;
   }
 
+  /** Requires a revision of the resource. With 0 it must not exist, and null requires nothing. */
+  public Request ifRevision(Long revision) {
+    if (revision == null) {
+      return this;
+    }
+    return revision == 0 ? header("If-None-Match", "*") : header("If-Match", "\"" + revision + '"');
+  }
+
+  /** Treats a JSON answer with this status as a success. */
+  public Request accepting(int status) {
+    acceptedStatus = status;
+    return this;
+  }
+
   public Request body(JsonObject json) {
     body = json;
     return this;
@@ -122,6 +137,10 @@ public final class Request {
     return method.equals("GET");
   }
 
+  boolean isSuccess(int status) {
+    return status / 100 == 2 || status == acceptedStatus;
+  }
+
   boolean retries() {
     return retries;
   }
@@ -136,7 +155,10 @@ public final class Request {
   }
 
   HttpRequest.Builder toHttp(String endpoint, String key) {
-    HttpRequest.Builder http = HttpRequest.newBuilder(URI.create(endpoint + path + query));
+    URI uri = URI.create(endpoint + path + query);
+    // Only a template may leave the base URL, never the name of a resource.
+    HttpRequest.Builder http =
+        HttpRequest.newBuilder(template.startsWith("/../") ? uri.normalize() : uri);
     headers.forEach(http::header);
     if (keyPlace == KeyPlace.HEADER) {
       http.header("Idempotency-Key", key);

@@ -14,6 +14,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -85,6 +86,38 @@ public final class Transport implements AutoCloseable {
     return async.start(() -> reader.apply(call.run().body()));
   }
 
+  /** Runs a read. Returns nothing if the answer is {@code NOT_FOUND}. */
+  public <T> Optional<T> find(Request request, Function<JsonObject, T> reader) {
+    try {
+      return Optional.of(send(request, reader));
+    } catch (RequestRejectedException rejected) {
+      if (rejected.code() == ErrorCode.NOT_FOUND) {
+        return Optional.empty();
+      }
+      throw rejected;
+    }
+  }
+
+  /**
+   * Passes the data of server-sent events to a handler on this thread, until the handler returns
+   * false or the stream ends. Returns the last id.
+   */
+  public Optional<String> stream(Request request, Predicate<JsonObject> handler) {
+    Call call = new Call(request);
+    try (EventStream stream = new EventStream(handler)) {
+      call.stream = stream;
+      call.run();
+      return stream.read(async::isClosed);
+    } catch (InterruptedException e) {
+      throw call.interrupted(e);
+    }
+  }
+
+  /** Returns the key for a call that derives several request ids from it. */
+  public String newKey() {
+    return keys.get();
+  }
+
   /** Ends the asynchronous calls, and refuses new calls. */
   @Override
   public void close() {
@@ -96,6 +129,7 @@ public final class Transport implements AutoCloseable {
     private final String key;
     private final long began = System.nanoTime();
     private final long deadline;
+    private EventStream stream;
     private int failures;
     private boolean hadNewToken;
     private boolean mayBeDone;
@@ -117,21 +151,33 @@ public final class Transport implements AutoCloseable {
         report(null);
         return response;
       } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        failure =
-            new UnknownOutcomeException(
-                Endpoints.problem("INTERRUPTED", "The call was interrupted."), key, e);
+        failure = interrupted(e);
       } catch (RestanteClientException last) {
         failure = ofAllAttempts(last);
+      } catch (RuntimeException ofSupplier) {
+        if (!mayBeDone) {
+          throw ofSupplier;
+        }
+        failure =
+            new UnknownOutcomeException(
+                Endpoints.problem("TOKEN_FAILED", "The supplier has no token for a retry."),
+                key,
+                ofSupplier);
       }
       report(failure);
       throw failure;
     }
 
+    UnknownOutcomeException interrupted(InterruptedException cause) {
+      Thread.currentThread().interrupt();
+      return new UnknownOutcomeException(
+          Endpoints.problem("INTERRUPTED", "The call was interrupted."), key, cause);
+    }
+
     private Response attempts() throws InterruptedException {
       while (true) {
         try {
-          return endpoints.send(request, key, deadline);
+          return endpoints.send(request, key, deadline, stream);
         } catch (RestanteClientException failure) {
           mayBeDone |= failure instanceof UnknownOutcomeException && !request.isRead();
           Duration delay = delayAfter(failure).orElseThrow(() -> failure);
@@ -150,10 +196,14 @@ public final class Transport implements AutoCloseable {
       if (failure instanceof RequestRejectedException || !request.retries() || async.isClosed()) {
         return Optional.empty();
       }
+      // The last attempt gets a tenth of the time. With less, it would end with an unknown outcome.
+      Duration longest = Duration.ofNanos(deadline - (deadline - began) / 10 - System.nanoTime());
+      if (longest.compareTo(failure.retryAfter().orElse(Duration.ZERO)) < 0
+          || !budget.takeRetry()) {
+        return Optional.empty();
+      }
       Duration delay = RETRIES.withJitter(++failures, failure);
-      return delay.toNanos() < deadline - System.nanoTime() && budget.takeRetry()
-          ? Optional.of(delay)
-          : Optional.empty();
+      return Optional.of(delay.compareTo(longest) < 0 ? delay : longest);
     }
 
     /**

@@ -76,6 +76,10 @@ public final class JsonObject {
     return read(name, Integer::valueOf);
   }
 
+  public Double decimal(String name) {
+    return read(name, Double::valueOf);
+  }
+
   public boolean flag(String name) {
     return "true".equals(json(name));
   }
@@ -95,6 +99,11 @@ public final class JsonObject {
 
   public JsonObject object(String name) {
     return read(name, JsonObject::parse);
+  }
+
+  /** Returns an object, converted. */
+  public <T> T object(String name, Function<JsonObject, T> reader) {
+    return read(name, reader.compose(JsonObject::parse));
   }
 
   public List<JsonObject> objects(String name) {

@@ -7,6 +7,8 @@ import io.restante.queue.OutgoingMessage;
 import io.restante.queue.QueueAddress;
 import io.restante.record.RecordAddress;
 import io.restante.record.WriteOptions;
+import io.restante.saga.SagaAddress;
+import io.restante.saga.SagaChange;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.OutgoingEvent;
 import java.util.List;
@@ -66,6 +68,26 @@ public final class AtomicCommand {
         json(record).with("delete", true).with("ifRevision", ifRevision));
   }
 
+  /** Begins a saga: see {@link SagaRequests#begin}. */
+  public AtomicCommand begin(SagaAddress saga, SagaChange change) {
+    return change(saga, 0, change);
+  }
+
+  /** Changes a saga: see {@link SagaRequests#change}. */
+  public AtomicCommand change(SagaAddress saga, long revision, SagaChange change) {
+    return addSaga(saga, revision, DueJson.json(change));
+  }
+
+  /** Completes a saga: see {@link SagaRequests#complete}. */
+  public AtomicCommand complete(SagaAddress saga, long revision, String data) {
+    return addSaga(saga, revision, DueJson.data(data).with("complete", true));
+  }
+
+  /** Cancels a saga: see {@link SagaRequests#cancel}. */
+  public AtomicCommand cancel(SagaAddress saga, long revision, String data) {
+    return addSaga(saga, revision, DueJson.data(data).with("cancel", true));
+  }
+
   public AtomicCommand acknowledge(QueueAddress queue, String token) {
     return add("acks", queue.domain(), JsonObject.of("queue", queue.queue()).with("token", token));
   }
@@ -115,6 +137,10 @@ public final class AtomicCommand {
 
   private List<JsonObject> itemsOf(String list) {
     return members.stream().filter(member -> member.list().equals(list)).map(Member::json).toList();
+  }
+
+  private AtomicCommand addSaga(SagaAddress saga, long revision, JsonObject json) {
+    return add("sagas", saga.domain(), json.with("saga", saga.saga()).with("ifRevision", revision));
   }
 
   private AtomicCommand add(String list, String domain, JsonObject json) {

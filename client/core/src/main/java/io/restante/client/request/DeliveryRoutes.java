@@ -14,28 +14,25 @@ import java.util.Locale;
 
 /** The requests that receive and settle. Queues and consumer groups have the same ones. */
 public final class DeliveryRoutes {
-  private final String template;
+  private final ResourcePath path;
   private final String limitField;
-  private final Object[] names;
 
-  private DeliveryRoutes(String template, String limitField, Object... names) {
-    this.template = template;
+  private DeliveryRoutes(ResourcePath path, String limitField) {
+    this.path = path;
     this.limitField = limitField;
-    this.names = names;
   }
 
   public static DeliveryRoutes of(QueueAddress queue) {
-    return new DeliveryRoutes(QueueRequests.QUEUE, "maxMessages", queue.domain(), queue.queue());
+    return new DeliveryRoutes(ResourcePath.path(queue), "maxMessages");
   }
 
   public static DeliveryRoutes of(GroupAddress group) {
-    return new DeliveryRoutes(
-        GroupRequests.GROUP, "maxEvents", group.domain(), group.topic().topic(), group.group());
+    return new DeliveryRoutes(ResourcePath.path(group), "maxEvents");
   }
 
   /** Returns a receive that first acknowledges the deliveries with these tokens. */
   public Request receive(ReceiveRequest request, Duration wait, List<String> acks) {
-    return Request.post(template + "/receive", names)
+    return path.post("/receive")
         .withRequestId()
         .waiting(wait)
         .body(
@@ -48,8 +45,7 @@ public final class DeliveryRoutes {
   }
 
   public Request settle(Settlement settlement, List<DeliverySettlement> deliveries) {
-    return Request.post(
-            template + "/deliveries/" + settlement.name().toLowerCase(Locale.ROOT), names)
+    return path.post("/deliveries/" + settlement.name().toLowerCase(Locale.ROOT))
         .body(
             JsonObject.of(
                 "items", deliveries.stream().map(delivery -> item(settlement, delivery)).toList()));

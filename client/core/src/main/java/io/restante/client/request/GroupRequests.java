@@ -1,22 +1,31 @@
 package io.restante.client.request;
 
+import static io.restante.client.request.ResourcePath.path;
+
 import io.restante.client.http.Transport;
+import io.restante.client.json.JsonObject;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.MessageState;
 import io.restante.queue.ReceiveRequest;
 import io.restante.queue.Settlement;
 import io.restante.topic.EventDelivery;
+import io.restante.topic.EventStatus;
 import io.restante.topic.GroupAddress;
+import io.restante.topic.GroupSettings;
+import io.restante.topic.GroupStart;
+import io.restante.topic.GroupState;
+import io.restante.topic.TopicAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /**
  * The requests for consumer groups of topics. Each method whose name ends in {@code Async} does the
  * same as its blocking form.
  */
 public final class GroupRequests {
-  static final String GROUP = TopicRequests.TOPIC + "/groups/{}";
 
   private final Transport transport;
 
@@ -67,5 +76,95 @@ public final class GroupRequests {
       GroupAddress group, Settlement settlement, List<DeliverySettlement> deliveries) {
     return transport.sendAsync(
         DeliveryRoutes.of(group).settle(settlement, deliveries), DeliveryRoutes::settled);
+  }
+
+  /** Creates a group with the default settings. If it exists, nothing changes. */
+  public GroupState put(GroupAddress group) {
+    return put(group, JsonObject.EMPTY);
+  }
+
+  /** Creates or changes a group, with all its settings. */
+  public GroupState put(GroupAddress group, GroupSettings settings) {
+    return put(group, SettingsJson.json(settings));
+  }
+
+  /** Creates a group that starts at a place in its topic. */
+  public GroupState put(GroupAddress group, GroupSettings settings, GroupStart start) {
+    return put(group, SettingsJson.json(settings).with("start", SettingsJson.place(start)));
+  }
+
+  /** Creates or changes a group. A setting that is absent keeps its value. */
+  public GroupState put(GroupAddress group, JsonObject settings) {
+    return transport.send(path(group).put(settings), StateJson::group);
+  }
+
+  /** Returns the settings and counters of a group. */
+  public Optional<GroupState> find(GroupAddress group) {
+    return transport.find(path(group).get(), StateJson::group);
+  }
+
+  /** Pauses a group, so that it delivers no events. */
+  public GroupState pause(GroupAddress group) {
+    return transport.send(path(group).post("/pause"), StateJson::group);
+  }
+
+  /** Resumes a paused group. */
+  public GroupState resume(GroupAddress group) {
+    return transport.send(path(group).post("/resume"), StateJson::group);
+  }
+
+  /**
+   * Lists the groups that the caller manages. Parameters: {@code prefix}, {@code state}, {@code
+   * sort}.
+   */
+  public Listing<GroupState> list(TopicAddress topic) {
+    return Listing.of(transport, path(topic).below("/groups"), "groups", StateJson::group);
+  }
+
+  /** Deletes a group with its dead letters. */
+  public void delete(GroupAddress group) {
+    transport.send(path(group).delete());
+  }
+
+  /** Moves a group to another place. Without {@code resume}, the group is paused afterwards. */
+  public GroupState seek(
+      GroupAddress group, GroupStart to, long expectedGeneration, boolean resume) {
+    return transport.send(
+        path(group)
+            .post("/seek")
+            .body(
+                JsonObject.of("to", SettingsJson.place(to))
+                    .with("expectedGeneration", expectedGeneration)
+                    .with("resume", resume)),
+        StateJson::group);
+  }
+
+  /**
+   * Delivers finished events again. Fields: {@code positions}; or {@code key}, {@code after},
+   * {@code through}.
+   */
+  public JsonObject replay(GroupAddress group, JsonObject selection) {
+    return transport.send(path(group).post("/replay").body(selection)).body();
+  }
+
+  /** Returns the state of an event in a group. */
+  public Optional<EventStatus> findEvent(GroupAddress group, long position) {
+    return transport.find(path(group).below("/events/{}", position).get(), StateJson::eventStatus);
+  }
+
+  /** Lists the dead letters of a group. */
+  public Listing<JsonObject> deadLetters(GroupAddress group) {
+    return Listing.of(
+        transport, path(group).below("/dead-letters"), "deadLetters", Function.identity());
+  }
+
+  /** Redrives dead letters. Fields: {@code positions}, {@code reason}, {@code max}. */
+  public JsonObject redrive(GroupAddress group, JsonObject selection) {
+    return transport.send(path(group).post("/dead-letters/redrive").body(selection)).body();
+  }
+
+  /** Discards dead letters. Fields: as for {@link #redrive}. */
+  public JsonObject discard(GroupAddress group, JsonObject selection) {
+    return transport.send(path(group).post("/dead-letters/discard").body(selection)).body();
   }
 }

@@ -1,5 +1,7 @@
 package io.restante.client.request;
 
+import static io.restante.client.request.ResourcePath.path;
+
 import io.restante.client.http.Request;
 import io.restante.client.http.Transport;
 import io.restante.client.json.JsonObject;
@@ -10,6 +12,8 @@ import io.restante.mailbox.DiscardStatus;
 import io.restante.mailbox.EnvelopeIdentity;
 import io.restante.mailbox.EnvelopePage;
 import io.restante.mailbox.MailboxAddress;
+import io.restante.mailbox.MailboxSettings;
+import io.restante.mailbox.MailboxState;
 import io.restante.mailbox.PendingEnvelope;
 import io.restante.mailbox.PullQuery;
 import io.restante.mailbox.Submission;
@@ -17,14 +21,16 @@ import io.restante.mailbox.SubmitReceipt;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 
 /**
  * The requests for mailboxes. Each method whose name ends in {@code Async} does the same as its
  * blocking form.
  */
 public final class MailboxRequests {
-  static final String MAILBOX = "/domains/{}/mailboxes/{}";
 
   private final Transport transport;
 
@@ -87,10 +93,112 @@ public final class MailboxRequests {
         discardRequest(mailbox, identity, reason), MailboxRequests::discarded);
   }
 
+  /**
+   * Receives and commits the oldest envelopes at once. If the caller then crashes, they are lost.
+   */
+  public List<PendingEnvelope> drain(MailboxAddress mailbox, int limit) {
+    return transport.send(
+        path(mailbox).post("/drain").query("limit", limit), MailboxRequests::drained);
+  }
+
+  public CompletableFuture<List<PendingEnvelope>> drainAsync(MailboxAddress mailbox, int limit) {
+    return transport.sendAsync(
+        path(mailbox).post("/drain").query("limit", limit), MailboxRequests::drained);
+  }
+
+  /** Counts the pending envelopes of a sender, or of all senders if it is null. */
+  public long count(MailboxAddress mailbox, String sender) {
+    return transport.send(
+        path(mailbox).below("/envelopes/count").get().query("sender", sender),
+        answer -> answer.number("count"));
+  }
+
+  /** Creates a mailbox with the default settings. If it exists, nothing changes. */
+  public MailboxState put(MailboxAddress mailbox) {
+    return put(mailbox, JsonObject.EMPTY);
+  }
+
+  /** Creates or changes a mailbox, with all its settings. */
+  public MailboxState put(MailboxAddress mailbox, MailboxSettings settings) {
+    return put(mailbox, SettingsJson.json(settings));
+  }
+
+  /** Creates or changes a mailbox. A setting that is absent keeps its value. */
+  public MailboxState put(MailboxAddress mailbox, JsonObject settings) {
+    return transport.send(path(mailbox).put(settings), StateJson::mailbox);
+  }
+
+  /** Returns the settings and counters of a mailbox. */
+  public Optional<MailboxState> find(MailboxAddress mailbox) {
+    return transport.find(path(mailbox).get(), StateJson::mailbox);
+  }
+
+  /**
+   * Lists the mailboxes that the caller may read. Parameters: {@code prefix}, {@code state}, {@code
+   * sort}.
+   */
+  public Listing<MailboxState> list(String domain) {
+    return Listing.of(
+        transport, path("/domains/{}/mailboxes", domain), "mailboxes", StateJson::mailbox);
+  }
+
+  /** Deletes a mailbox. If it has envelopes, this needs {@code force}. */
+  public void delete(MailboxAddress mailbox, boolean force) {
+    transport.send(path(mailbox).delete().query("force", force));
+  }
+
+  /** Registers the webhook of a mailbox. Only this answer has its {@code secret}. */
+  public JsonObject putWebhook(MailboxAddress mailbox, String url) {
+    return transport.send(path(mailbox).below("/webhook").put(JsonObject.of("url", url))).body();
+  }
+
+  /** Returns the webhook and the results of its last calls. */
+  public Optional<JsonObject> findWebhook(MailboxAddress mailbox) {
+    return transport.find(path(mailbox).below("/webhook").get(), Function.identity());
+  }
+
+  /** Removes the webhook of a mailbox. */
+  public void deleteWebhook(MailboxAddress mailbox) {
+    transport.send(path(mailbox).below("/webhook").delete());
+  }
+
+  /** Quarantines an envelope whose body cannot be decrypted. */
+  public JsonObject quarantine(MailboxAddress mailbox, long sequence) {
+    return transport
+        .send(path(mailbox).below("/envelopes/{}", sequence).post("/quarantine"))
+        .body();
+  }
+
+  /** Lists the quarantined envelopes, oldest first, without their bodies. */
+  public Listing<JsonObject> quarantined(MailboxAddress mailbox) {
+    return Listing.of(
+        transport, path(mailbox).below("/quarantine"), "envelopes", Function.identity());
+  }
+
+  /** Returns a quarantined envelope to its mailbox. */
+  public JsonObject releaseQuarantined(MailboxAddress mailbox, long sequence) {
+    return transport.send(path(mailbox).below("/quarantine/{}", sequence).post("/release")).body();
+  }
+
+  /** Deletes a quarantined envelope. */
+  public void deleteQuarantined(MailboxAddress mailbox, long sequence) {
+    transport.send(path(mailbox).below("/quarantine/{}", sequence).delete());
+  }
+
+  /**
+   * Calls a handler on this thread whenever the mailbox may have new envelopes, until the handler
+   * returns false or the stream ends.
+   */
+  public void watch(MailboxAddress mailbox, BooleanSupplier handler) {
+    transport.stream(path(mailbox).below("/events").get(), data -> handler.getAsBoolean());
+  }
+
+  private static List<PendingEnvelope> drained(JsonObject answer) {
+    return answer.objects("envelopes", ItemJson::envelope);
+  }
+
   private static Request single(Submission envelope) {
-    return Request.post(
-            MAILBOX + "/envelopes", envelope.mailbox().domain(), envelope.mailbox().mailbox())
-        .body(ItemJson.content(envelope));
+    return path(envelope.mailbox()).post("/envelopes").body(ItemJson.content(envelope));
   }
 
   private static Request batch(List<Submission> envelopes) {
@@ -101,7 +209,9 @@ public final class MailboxRequests {
   }
 
   private static Request pullRequest(PullQuery query, Duration wait) {
-    return Request.get(MAILBOX + "/envelopes", query.mailbox().domain(), query.mailbox().mailbox())
+    return path(query.mailbox())
+        .below("/envelopes")
+        .get()
         .query("after", query.after())
         .query("limit", query.limit())
         .query("sender", query.sender())
@@ -121,7 +231,8 @@ public final class MailboxRequests {
 
   private static Request acknowledgeRequest(
       MailboxAddress mailbox, List<EnvelopeIdentity> identities) {
-    return Request.post(MAILBOX + "/acknowledgements", mailbox.domain(), mailbox.mailbox())
+    return path(mailbox)
+        .post("/acknowledgements")
         .body(JsonObject.of("items", identities.stream().map(MailboxRequests::json).toList()));
   }
 
@@ -131,8 +242,7 @@ public final class MailboxRequests {
 
   private static Request discardRequest(
       MailboxAddress mailbox, EnvelopeIdentity identity, DiscardReason reason) {
-    return Request.post(MAILBOX + "/discards", mailbox.domain(), mailbox.mailbox())
-        .body(json(identity).with("reason", reason));
+    return path(mailbox).post("/discards").body(json(identity).with("reason", reason));
   }
 
   private static DiscardReceipt discarded(JsonObject json) {

@@ -1,5 +1,7 @@
 package io.restante.client.request;
 
+import static io.restante.client.request.ResourcePath.path;
+
 import io.restante.client.http.Request;
 import io.restante.client.http.Transport;
 import io.restante.client.json.JsonObject;
@@ -9,18 +11,24 @@ import io.restante.queue.EnqueueReceipt;
 import io.restante.queue.MessageState;
 import io.restante.queue.OutgoingMessage;
 import io.restante.queue.QueueAddress;
+import io.restante.queue.QueuePolicy;
+import io.restante.queue.QueueState;
 import io.restante.queue.ReceiveRequest;
 import io.restante.queue.Settlement;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /**
  * The requests for queues. Each method whose name ends in {@code Async} does the same as its
  * blocking form.
  */
 public final class QueueRequests {
-  static final String QUEUE = "/domains/{}/queues/{}";
 
   private final Transport transport;
 
@@ -64,6 +72,19 @@ public final class QueueRequests {
         answer -> answer.objects("deliveries", ItemJson::delivery));
   }
 
+  /** Receives from up to eight queues of one domain, without waiting. Each has its own result. */
+  public Map<QueueAddress, ItemResult<List<Delivery>>> receive(
+      Map<QueueAddress, ReceiveRequest> lanes) {
+    LaneReceive receive = new LaneReceive(lanes, transport.newKey());
+    return transport.send(receive.request(), receive::results);
+  }
+
+  public CompletableFuture<Map<QueueAddress, ItemResult<List<Delivery>>>> receiveAsync(
+      Map<QueueAddress, ReceiveRequest> lanes) {
+    LaneReceive receive = new LaneReceive(new LinkedHashMap<>(lanes), transport.newKey());
+    return transport.sendAsync(receive.request(), receive::results);
+  }
+
   /** Acknowledges, nacks, renews or releases a delivery. Returns its new state. */
   public MessageState settle(
       QueueAddress queue, Settlement settlement, DeliverySettlement delivery) {
@@ -92,9 +113,126 @@ public final class QueueRequests {
         DeliveryRoutes.of(queue).settle(settlement, deliveries), DeliveryRoutes::settled);
   }
 
+  /** Creates a queue with the default settings. If it exists, nothing changes. */
+  public QueueState put(QueueAddress queue) {
+    return put(queue, JsonObject.EMPTY);
+  }
+
+  /** Creates or changes a queue, with all its settings. */
+  public QueueState put(QueueAddress queue, QueuePolicy settings) {
+    return put(queue, SettingsJson.json(settings));
+  }
+
+  /** Creates or changes a queue. A setting that is absent keeps its value. */
+  public QueueState put(QueueAddress queue, JsonObject settings) {
+    return transport.send(path(queue).put(settings), StateJson::queue);
+  }
+
+  /** Returns the settings and counters of a queue. */
+  public Optional<QueueState> find(QueueAddress queue) {
+    return transport.find(path(queue).get(), StateJson::queue);
+  }
+
+  /**
+   * Lists the queues that the caller may read. Parameters: {@code prefix}, {@code state}, {@code
+   * sort}.
+   */
+  public Listing<QueueState> list(String domain) {
+    return Listing.of(transport, path("/domains/{}/queues", domain), "queues", StateJson::queue);
+  }
+
+  /** Deletes a queue. If it has messages, this needs {@code force}. */
+  public void delete(QueueAddress queue, boolean force) {
+    transport.send(path(queue).delete().query("force", force));
+  }
+
+  /** Pauses a queue, so that it delivers no messages. */
+  public QueueState pause(QueueAddress queue) {
+    return transport.send(path(queue).post("/pause"), StateJson::queue);
+  }
+
+  /** Resumes a paused queue. */
+  public QueueState resume(QueueAddress queue) {
+    return transport.send(path(queue).post("/resume"), StateJson::queue);
+  }
+
+  /** Lists the messages in the order in which they were sent. Parameter: {@code state}. */
+  public Listing<JsonObject> messages(QueueAddress queue) {
+    return Listing.of(transport, path(queue).below("/messages"), "messages", Function.identity());
+  }
+
+  /** Returns the state of a message, and why it is not delivered. */
+  public Optional<JsonObject> findMessage(QueueAddress queue, String messageId) {
+    return transport.find(message(queue, messageId).get(), Function.identity());
+  }
+
+  /** Cancels a message. Fields: {@code expectedStateVersion}, {@code expectedGeneration}. */
+  public JsonObject cancel(QueueAddress queue, String messageId, JsonObject fields) {
+    return transport.send(message(queue, messageId).post("/cancel").body(fields)).body();
+  }
+
+  /** Parks a message that waits for room among the dead letters. Fields: as for {@link #cancel}. */
+  public JsonObject park(QueueAddress queue, String messageId, JsonObject fields) {
+    return transport.send(message(queue, messageId).post("/park").body(fields)).body();
+  }
+
+  /** Redrives a dead letter. Fields: as for {@link #cancel}, and {@code notBefore}. */
+  public JsonObject redrive(QueueAddress queue, String messageId, JsonObject fields) {
+    return transport.send(message(queue, messageId).post("/redrive").body(fields)).body();
+  }
+
+  /**
+   * Cancels the ready and scheduled messages that were sent before a time; null means now. If the
+   * answer says {@code hasMore}, call again with its {@code before}.
+   */
+  public JsonObject purge(QueueAddress queue, Instant before) {
+    return transport.send(path(queue).post("/purge").body(JsonObject.of("before", before))).body();
+  }
+
+  /** Lists the dead letters in the order in which they were parked. */
+  public Listing<JsonObject> deadLetters(QueueAddress queue) {
+    return Listing.of(
+        transport, path(queue).below("/dead-letters"), "deadLetters", Function.identity());
+  }
+
+  /**
+   * Redrives dead letters in the background. Fields: {@code filter}, {@code max}, {@code
+   * ratePerSecond}, {@code dryRun}.
+   */
+  public JsonObject startRedrive(QueueAddress queue, JsonObject fields) {
+    return transport.send(path(queue).post("/dead-letters/redrive").body(fields)).body();
+  }
+
+  /** Returns the progress of a redrive. */
+  public Optional<JsonObject> findRedrive(QueueAddress queue, String jobId) {
+    return transport.find(
+        path(queue).below("/dead-letters/redrive/{}", jobId).get(), Function.identity());
+  }
+
+  /**
+   * Forwards the messages of a queue to another one. Fields: {@code peer}, {@code domain}, {@code
+   * queue}, {@code prefix}.
+   */
+  public JsonObject putForward(QueueAddress queue, JsonObject target) {
+    return transport.send(path(queue).below("/forward").put(target)).body();
+  }
+
+  /** Returns the target and the state of a forward. */
+  public Optional<JsonObject> findForward(QueueAddress queue) {
+    return transport.find(path(queue).below("/forward").get(), Function.identity());
+  }
+
+  /** Stops forwarding the messages of a queue. */
+  public void deleteForward(QueueAddress queue) {
+    transport.send(path(queue).below("/forward").delete());
+  }
+
+  private static ResourcePath message(QueueAddress queue, String messageId) {
+    return path(queue).below("/messages/{}", messageId);
+  }
+
   private static Request single(OutgoingMessage message) {
-    return Request.post(QUEUE + "/messages", message.queue().domain(), message.queue().queue())
-        .body(ItemJson.content(message));
+    return path(message.queue()).post("/messages").body(ItemJson.content(message));
   }
 
   private static Request batch(List<OutgoingMessage> messages) {

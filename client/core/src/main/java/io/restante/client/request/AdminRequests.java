@@ -1,0 +1,127 @@
+package io.restante.client.request;
+
+import static io.restante.client.request.ResourcePath.path;
+
+import io.restante.client.http.Request;
+import io.restante.client.http.Transport;
+import io.restante.client.json.JsonObject;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** The requests for the whole installation. All but the health checks are for administrators. */
+public final class AdminRequests {
+  private final Transport transport;
+
+  public AdminRequests(Transport transport) {
+    this.transport = transport;
+  }
+
+  /** Checks that the current node runs. Makes one attempt. */
+  public JsonObject live() {
+    return transport.send(Request.get("/../health/live").withoutRetries()).body();
+  }
+
+  /**
+   * Returns the {@code status} and the {@code checks} of the current node, also if it is {@code
+   * DOWN}. Makes one attempt.
+   */
+  public JsonObject ready() {
+    return transport.send(Request.get("/../health/ready").withoutRetries().accepting(503)).body();
+  }
+
+  /** Creates a domain. If it exists, nothing changes. */
+  public JsonObject putDomain(String domain) {
+    return transport.send(Request.put("/domains/{}", domain).body(JsonObject.EMPTY)).body();
+  }
+
+  /** Returns all domains. */
+  public List<JsonObject> domains() {
+    return transport.send(Request.get("/domains"), answer -> answer.objects("domains"));
+  }
+
+  /**
+   * Lists the audit, newest first. Parameters: {@code principal}, {@code action}, {@code domain},
+   * {@code resource}, {@code outcome}, {@code from}, {@code to}.
+   */
+  public Listing<JsonObject> audit() {
+    return Listing.of(transport, path("/admin/audit"), "records", Function.identity());
+  }
+
+  /**
+   * Checks the counters of resources. Fields: {@code domain}, a pattern such as {@code
+   * queuePattern}, {@code cursor}.
+   */
+  public JsonObject check(JsonObject selection) {
+    return transport.send(Request.post("/admin/check").body(selection)).body();
+  }
+
+  /**
+   * Repairs the counters of a resource. Fields: {@code domain}, and a name such as {@code queue}.
+   */
+  public JsonObject repair(JsonObject resource) {
+    return transport.send(Request.post("/admin/check/repair").body(resource)).body();
+  }
+
+  /** Returns the encryption keys and the tables that use them. */
+  public JsonObject encryption() {
+    return transport.send(Request.get("/admin/encryption")).body();
+  }
+
+  /** Counts the events of the server's outbox by type and state. */
+  public JsonObject outbox() {
+    return transport.send(Request.get("/admin/outbox")).body();
+  }
+
+  /** Retries an event of the server's outbox that has failed too often. */
+  public void retryOutboxEvent(long id) {
+    transport.send(Request.post("/admin/outbox/{}/retry", id));
+  }
+
+  /** Prunes the tombstones of this age or older. Returns their number. */
+  public long prune(Duration maxAge) {
+    return transport.send(
+        Request.post("/admin/prune").body(JsonObject.of("maxAgeSeconds", maxAge.toSeconds())),
+        answer -> answer.number("pruned"));
+  }
+
+  /** Prepares all resources for use after a restore or a failover. Field: {@code skip}. */
+  public JsonObject restored(JsonObject fields) {
+    return transport.send(Request.post("/admin/restored").body(fields)).body();
+  }
+
+  /**
+   * Previews a shorter lifetime for stored envelopes. The answer has an {@code id} and a {@code
+   * confirmationToken}.
+   */
+  public JsonObject previewRetentionChange(String domain, String mailboxPattern, Duration ttl) {
+    return transport
+        .send(
+            Request.post("/admin/retention-changes")
+                .body(
+                    JsonObject.of("domain", domain)
+                        .with("mailboxPattern", mailboxPattern)
+                        .with("ttlSeconds", ttl.toSeconds())))
+        .body();
+  }
+
+  /** Applies a retention change after its preview. */
+  public JsonObject applyRetentionChange(String id, String confirmationToken) {
+    return transport
+        .send(
+            Request.post("/admin/retention-changes/{}/apply", id)
+                .body(JsonObject.of("confirmationToken", confirmationToken)))
+        .body();
+  }
+
+  /** Returns a retention change and its progress. */
+  public Optional<JsonObject> findRetentionChange(String id) {
+    return transport.find(Request.get("/admin/retention-changes/{}", id), Function.identity());
+  }
+
+  /** Lists the retention changes, newest first. */
+  public Listing<JsonObject> retentionChanges() {
+    return Listing.of(transport, path("/admin/retention-changes"), "changes", Function.identity());
+  }
+}
