@@ -13,8 +13,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Each Java example of the docs is a part of a class in this package, so the build compiles it. If
- * this test fails, change the class and copy it to the page.
+ * Each Java example of the docs is a part of a class in this package, so the build compiles it. The
+ * examples of the clients are parts of their tests. If this test fails, change the class and copy
+ * it to the page.
  */
 class DocumentedExamplesIT {
 
@@ -28,6 +29,24 @@ class DocumentedExamplesIT {
     List<String> pages = read(ROOT, 1, ".md");
     pages.addAll(read(ROOT.resolve("docs"), 2, ".md"));
 
+    assertExamplesAreIn(pages, classes);
+  }
+
+  @Test
+  void examplesOfTheClientsArePartsOfTests() throws IOException {
+    List<String> classes = read(SHOP.resolveSibling("client"), Integer.MAX_VALUE, ".java");
+    try (Stream<Path> modules = Files.list(ROOT.resolve("client"))) {
+      for (Path tests :
+          modules.map(module -> module.resolve("src/test")).filter(Files::exists).toList()) {
+        classes.addAll(read(tests, Integer.MAX_VALUE, ".java"));
+      }
+    }
+
+    assertExamplesAreIn(read(ROOT.resolve("client"), 2, "README.md"), classes);
+  }
+
+  private static void assertExamplesAreIn(List<String> pages, List<String> classes) {
+    String code = lines(String.join("", classes));
     List<String> examples =
         pages.stream()
             .flatMap(page -> EXAMPLE.matcher(page).results())
@@ -35,12 +54,7 @@ class DocumentedExamplesIT {
             .toList();
 
     assertThat(examples).hasSizeGreaterThan(3);
-    assertThat(examples)
-        .allSatisfy(
-            example ->
-                assertThat(classes)
-                    .as("classes with this example")
-                    .anyMatch(code -> lines(code).contains(lines(example))));
+    assertThat(examples).allMatch(example -> code.contains(lines(example)), "part of a class");
   }
 
   private static List<String> read(Path directory, int depth, String suffix) throws IOException {

@@ -158,7 +158,7 @@ public final class GroupRequests {
         transport, path(group).below("/dead-letters"), "deadLetters", Function.identity());
   }
 
-  /** Redrives dead letters. Fields: {@code positions}, {@code reason}, {@code max}. */
+  /** Redrives dead letters. Fields: {@code positions}; or {@code max} and {@code reason}. */
   public JsonObject redrive(GroupAddress group, JsonObject selection) {
     return transport.send(path(group).post("/dead-letters/redrive").body(selection)).body();
   }

@@ -182,8 +182,8 @@ public final class QueueRequests {
   }
 
   /**
-   * Cancels the ready and scheduled messages that were sent before a time; null means now. If the
-   * answer says {@code hasMore}, call again with its {@code before}.
+   * Cancels the ready and scheduled messages that were sent before a time. If the answer says
+   * {@code hasMore}, call again.
    */
   public JsonObject purge(QueueAddress queue, Instant before) {
     return transport.send(path(queue).post("/purge").body(JsonObject.of("before", before))).body();

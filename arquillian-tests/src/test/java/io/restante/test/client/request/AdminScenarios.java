@@ -1,0 +1,93 @@
+package io.restante.test.client.request;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.restante.client.RestanteClient;
+import io.restante.client.json.JsonObject;
+import io.restante.client.request.AdminRequests;
+import io.restante.client.request.InboxRequests;
+import io.restante.client.request.PrincipalRequests;
+import io.restante.test.mailbox.MailboxFixture;
+import io.restante.test.outbox.DeadEvent;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.function.Executable;
+
+/** Calls each route of administrators, for {@link EveryRouteIT}. */
+record AdminScenarios(RestanteClient client, MailboxFixture fixture) {
+  Stream<Executable> all() {
+    return Stream.of(
+        this::principals, this::inspect, this::maintain, this::changeRetention, this::inbox);
+  }
+
+  private void principals() {
+    PrincipalRequests principals = client.principals();
+    String name = MailboxFixture.unique("client");
+    String id =
+        principals.create(JsonObject.of("name", name).with("kind", "DEVICE")).text("principalId");
+    assertThat(principals.list())
+        .extracting(each -> each.text("principalId"))
+        .contains(id, principals.whoami().text("principalId"));
+    List<JsonObject> grants =
+        List.of(
+            JsonObject.of("domain", fixture.domain())
+                .with("capability", "queue:enqueue")
+                .with("resource", "queues/*"));
+    principals.putGrants(id, 1, grants);
+    assertThat(principals.grants(id).objects("grants")).isEqualTo(grants);
+    assertThat(principals.putSubject(id, name).text("subject")).isEqualTo(name);
+    principals.deleteSubject(id);
+    principals.revokeToken(id, principals.issueToken(id, JsonObject.EMPTY).text("tokenId"));
+    assertThat(principals.tokens(id).get(0).instant("revokedAt")).isNotNull();
+    principals.disable(id);
+    assertThat(principals.find(id).orElseThrow().instant("disabledAt")).isNotNull();
+  }
+
+  private void inspect() {
+    AdminRequests admin = client.admin();
+    assertThat(admin.live().text("status")).isEqualTo("UP");
+    assertThat(admin.ready().objects("checks")).isNotEmpty();
+    assertThat(admin.domains()).contains(admin.putDomain(fixture.domain()));
+    assertThat(admin.audit().pageSize(1).page().items()).hasSize(1);
+    assertThat(admin.encryption().objects("keys")).isNotEmpty();
+    assertThat(admin.outbox().names()).contains("counts");
+  }
+
+  private void maintain() {
+    AdminRequests admin = client.admin();
+    JsonObject domain = JsonObject.of("domain", fixture.domain());
+    admin.repair(domain.with("mailbox", fixture.mailbox().name()));
+    assertThat(admin.check(domain).number("checked")).isPositive();
+    admin.retryOutboxEvent(DeadEvent.store());
+    assertThat(admin.prune(Duration.ofDays(365))).isNotNegative();
+    // A valid request would change every resource of the shared server.
+    assertThatThrownBy(() -> admin.restored(JsonObject.of("skip", -1)))
+        .hasMessageContainingAll("VALIDATION_FAILED", "skip");
+  }
+
+  private void changeRetention() {
+    AdminRequests admin = client.admin();
+    JsonObject preview =
+        admin.previewRetentionChange(fixture.domain(), "none.*", Duration.ofHours(1));
+    String id = preview.text("id");
+    admin.applyRetentionChange(id, preview.text("confirmationToken"));
+    assertThat(admin.findRetentionChange(id).orElseThrow().instant("appliedAt")).isNotNull();
+    assertThat(admin.retentionChanges()).extracting(change -> change.text("id")).contains(id);
+  }
+
+  private void inbox() {
+    InboxRequests inbox = client.inbox();
+    assertThat(inbox.find(fixture.domain(), "s", "m1")).isEmpty();
+    assertThat(inbox.open(fixture.domain(), "s").page().json().names()).contains("messages");
+    assertThat(inbox.dead(fixture.domain(), "s")).isEmpty();
+    assertThat(inbox.retryDead(fixture.domain(), "s", List.of("m1"))).isEmpty();
+    assertThat(inbox.purgeDead(fixture.domain(), "s", List.of("m1"))).isEmpty();
+    assertThat(
+            inbox
+                .purge(fixture.domain(), "s", JsonObject.of("completedMaxAgeSeconds", 604_800))
+                .number("completed"))
+        .isZero();
+  }
+}

@@ -1,0 +1,86 @@
+package io.restante.test.client.request;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.restante.client.RestanteClient;
+import io.restante.client.request.MailboxRequests;
+import io.restante.mailbox.AcknowledgeResult;
+import io.restante.mailbox.Acknowledgements;
+import io.restante.mailbox.DiscardReason;
+import io.restante.mailbox.EnvelopeIdentity;
+import io.restante.mailbox.MailboxAddress;
+import io.restante.mailbox.MailboxSettings;
+import io.restante.mailbox.MailboxState;
+import io.restante.mailbox.PendingEnvelope;
+import io.restante.mailbox.PullQuery;
+import io.restante.mailbox.Retention;
+import io.restante.mailbox.Submission;
+import io.restante.test.encryption.StoredBodies;
+import io.restante.test.mailbox.MailboxFixture;
+import io.restante.test.mailbox.RestMailbox;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.function.Executable;
+
+/** Calls each route of mailboxes, for {@link EveryRouteIT}. */
+record MailboxScenarios(RestanteClient client, MailboxFixture fixture) {
+  Stream<Executable> all() {
+    return Stream.of(this::manage, this::submitAndFinalize, this::quarantine);
+  }
+
+  private void manage() {
+    MailboxRequests mailboxes = client.mailboxes();
+    MailboxAddress mailbox = new MailboxAddress(fixture.domain(), "managed");
+    MailboxSettings settings =
+        new MailboxSettings(
+            Retention.TIMED, 7_200L, 10, 20_000, 3_000, Acknowledgements.FINALIZED, true);
+    MailboxState state = mailboxes.put(mailbox, settings);
+    assertThat(state.settings()).isEqualTo(settings);
+    assertThat(mailboxes.list(fixture.domain()).where("prefix", "managed")).containsExactly(state);
+    assertThat(mailboxes.putWebhook(mailbox, "http://127.0.0.1:9/").text("secret")).isNotEmpty();
+    assertThat(mailboxes.findWebhook(mailbox)).isPresent();
+    mailboxes.deleteWebhook(mailbox);
+    mailboxes.delete(mailbox, false);
+    assertThat(mailboxes.find(mailbox)).isEmpty();
+  }
+
+  private void submitAndFinalize() {
+    MailboxRequests mailboxes = client.mailboxes();
+    MailboxAddress mailbox = mailboxes.put(new MailboxAddress(fixture.domain(), "used")).address();
+    byte[] body = {0, -1};
+    mailboxes.submit(Submission.of(mailbox, "m1", body));
+    mailboxes.submit(
+        List.of(Submission.of(mailbox, "m2", body), Submission.of(mailbox, "m3", body)));
+    AtomicBoolean notified = new AtomicBoolean();
+    mailboxes.watch(mailbox, () -> notified.getAndSet(true));
+    assertThat(notified).isTrue();
+    PendingEnvelope first =
+        mailboxes.pull(new PullQuery(mailbox, 0, 1, null), Duration.ZERO).envelopes().get(0);
+    assertThat(first.body()).isEqualTo(body);
+    assertThat(mailboxes.count(mailbox, first.sender())).isEqualTo(3);
+    assertThat(mailboxes.acknowledge(mailbox, List.of(new EnvelopeIdentity(first.sender(), "m1"))))
+        .containsExactly(AcknowledgeResult.COMMITTED);
+    mailboxes.discard(mailbox, new EnvelopeIdentity(first.sender(), "m2"), DiscardReason.OTHER);
+    assertThat(mailboxes.drain(mailbox, 10))
+        .extracting(PendingEnvelope::messageId)
+        .containsExactly("m3");
+  }
+
+  private void quarantine() {
+    MailboxRequests mailboxes = client.mailboxes();
+    RestMailbox damaged = fixture.mailbox();
+    MailboxAddress mailbox = new MailboxAddress(fixture.domain(), damaged.name());
+    for (int sequence = 1; sequence <= 2; sequence++) {
+      damaged.submit("m" + sequence).expect(201);
+      StoredBodies.of(damaged).flip(sequence, 20);
+      mailboxes.quarantine(mailbox, sequence);
+    }
+    assertThat(mailboxes.quarantined(mailbox)).hasSize(2);
+    StoredBodies.of(damaged).flipQuarantined(1, 20);
+    mailboxes.releaseQuarantined(mailbox, 1);
+    mailboxes.deleteQuarantined(mailbox, 2);
+    assertThat(damaged.pendingIds()).containsExactly("m1");
+  }
+}
