@@ -25,6 +25,9 @@
     <module>web</module>
     <module>ear</module>
     <module>jms-config</module>
+    <!-- The adapters come after jms-config, so that ./mvnw -Prun starts Restante without building them. -->
+    <module>client/messaging</module>
+    <module>client/spring</module>
     <module>bench</module>
     <module>arquillian-tests</module>
   </modules>
@@ -46,6 +49,7 @@
     <version.resteasy>6.2.15.Final</version.resteasy>
     <version.microprofile.config>3.1</version.microprofile.config>
     <version.microprofile.openapi>4.1.1</version.microprofile.openapi>
+    <version.microprofile.messaging>3.0.1</version.microprofile.messaging>
     <version.micrometer>1.15.7</version.micrometer>
     <version.byteman>4.0.27</version.byteman>
     <version.wildfly.launcher>1.0.2.Final</version.wildfly.launcher>
@@ -142,6 +146,11 @@
       </dependency>
       <dependency>
         <groupId>io.restante</groupId>
+        <artifactId>restante-messaging</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.restante</groupId>
         <artifactId>restante-jms-config</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -170,6 +179,18 @@
         <artifactId>microprofile-openapi-api</artifactId>
         <version>${version.microprofile.openapi}</version>
         <scope>provided</scope>
+      </dependency>
+      <dependency>
+        <groupId>org.eclipse.microprofile.reactive.messaging</groupId>
+        <artifactId>microprofile-reactive-messaging-api</artifactId>
+        <version>${version.microprofile.messaging}</version>
+        <scope>provided</scope>
+        <exclusions>
+          <exclusion>
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>io.micrometer</groupId>
@@ -654,6 +675,9 @@
     <profile>
       <!-- ./mvnw -Psystem verify runs only StockServerIT and the tests with the tag "system". -->
       <id>system</id>
+      <modules>
+        <module>client/messaging/quarkus-shop</module>
+      </modules>
       <properties>
         <skipTests>true</skipTests>
       </properties>

@@ -62,6 +62,16 @@
       <artifactId>restante-inbox-guard</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.restante</groupId>
+      <artifactId>restante-messaging</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.eclipse.microprofile.reactive.messaging</groupId>
+      <artifactId>microprofile-reactive-messaging-api</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- Interfaces for tests that run inside the server, where the classes come from the EAR. -->
     <dependency>
       <groupId>io.restante</groupId>
@@ -281,6 +291,20 @@
     <profile>
       <id>system</id>
       <dependencies>
+        <!-- Lets Maven build the application first. ConnectorIT runs it as a process. -->
+        <dependency>
+          <groupId>io.restante</groupId>
+          <artifactId>restante-quarkus-shop</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
         <!-- Controls a browser for the tests of the console. It is only in this profile, because it has 200 MB. -->
         <dependency>
           <groupId>com.microsoft.playwright</groupId>

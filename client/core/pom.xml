@@ -17,6 +17,12 @@
       <groupId>io.restante</groupId>
       <artifactId>restante-api</artifactId>
     </dependency>
+    <!-- Only for applications that use ClientMetrics. -->
+    <dependency>
+      <groupId>io.micrometer</groupId>
+      <artifactId>micrometer-core</artifactId>
+      <scope>provided</scope>
+    </dependency>
     <!-- The jar has a relocated copy, so applications can use any version of Jackson, or none. -->
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>

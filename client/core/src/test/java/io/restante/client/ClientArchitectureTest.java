@@ -37,10 +37,12 @@ class ClientArchitectureTest {
   }
 
   @Test
-  void onlyThePackageJsonUsesALibrary() {
+  void onlyThePackageJsonAndTheMetricsUseALibrary() {
     classes()
         .that()
         .resideOutsideOfPackage("..json")
+        .and()
+        .doNotHaveSimpleName("ClientMetrics")
         .should()
         .onlyDependOnClassesThat()
         .resideInAnyPackage("io.restante..", "java..", "javax..")

@@ -1,0 +1,105 @@
+package io.restante.messaging;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.restante.client.RestanteClient;
+import io.restante.client.worker.Handler;
+import io.restante.client.worker.MailboxWorkerBuilder;
+import io.restante.client.worker.ReceivedEvent;
+import io.restante.client.worker.ReceivedMessage;
+import io.restante.client.worker.Worker;
+import io.restante.client.worker.WorkerBuilder;
+import io.restante.mailbox.EnvelopeKind;
+import io.restante.mailbox.PendingEnvelope;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import org.eclipse.microprofile.reactive.messaging.Message;
+import org.reactivestreams.Publisher;
+import org.reactivestreams.Subscriber;
+
+/** Runs one worker for each subscriber of a channel. */
+final class IncomingChannel implements Publisher<Message<?>> {
+  /** A cancelled stream never settles the messages in its buffers, so the wait is short. */
+  private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
+
+  private final ChannelSettings settings;
+  private final Payloads payloads;
+  private final Class<?> type;
+  private final Function<Handover, Worker> starter;
+  private final Map<Handover, Worker> workers = new ConcurrentHashMap<>();
+
+  IncomingChannel(ChannelSettings settings, RestanteClient client, Payloads payloads) {
+    this.settings = settings;
+    this.payloads = payloads;
+    this.type = settings.payloadType();
+    this.starter =
+        switch (settings.kind()) {
+          case QUEUE -> starter(client.worker(settings.queue()), ReceivedMessage::payload);
+          case TOPIC -> starter(client.worker(settings.group()), ReceivedEvent::payload);
+          case MAILBOX -> starter(client.worker(settings.mailbox()));
+        };
+  }
+
+  @Override
+  public void subscribe(Subscriber<? super Message<?>> subscriber) {
+    Handover handover = new Handover(subscriber, this::stopInBackground);
+    subscriber.onSubscribe(handover);
+    start(handover);
+  }
+
+  void close() {
+    workers.keySet().forEach(this::stop);
+  }
+
+  private synchronized void start(Handover handover) {
+    // If the subscriber cancels during the start, stop waits for this method.
+    if (handover.isOpen()) {
+      workers.put(handover, starter.apply(handover));
+    }
+  }
+
+  /** A handler's thread may cancel the stream, and must not wait for itself. */
+  private void stopInBackground(Handover handover) {
+    new Thread(() -> stop(handover), "restante-close:" + settings.name()).start();
+  }
+
+  private synchronized void stop(Handover handover) {
+    handover.close();
+    Worker worker = workers.get(handover);
+    if (worker != null) {
+      worker.close(CLOSE_TIMEOUT);
+      workers.remove(handover);
+    }
+  }
+
+  private <T> Function<Handover, Worker> starter(
+      WorkerBuilder<T> worker, Function<T, String> payload) {
+    settings.concurrency().ifPresent(worker::concurrency);
+    settings.duration("lease-duration").ifPresent(worker::leaseDuration);
+    settings.duration("handler-timeout").ifPresent(worker::handlerTimeout);
+    Function<T, byte[]> body = payload.andThen(text -> text.getBytes(UTF_8));
+    return handover -> worker.handler(handler(handover, body)).start();
+  }
+
+  private Function<Handover, Worker> starter(MailboxWorkerBuilder worker) {
+    settings.concurrency().ifPresent(worker::concurrency);
+    return handover -> {
+      Handler<PendingEnvelope> handler = handler(handover, PendingEnvelope::body);
+      return worker
+          .handler(
+              envelope -> {
+                // The body of an ACK envelope is no payload of the application.
+                if (envelope.kind() != EnvelopeKind.ACK || type == PendingEnvelope.class) {
+                  handler.handle(envelope);
+                }
+              })
+          .start();
+    };
+  }
+
+  private <T> Handler<T> handler(Handover handover, Function<T, byte[]> body) {
+    return received -> handover.deliver(payloads.read(received, body.apply(received), type));
+  }
+}

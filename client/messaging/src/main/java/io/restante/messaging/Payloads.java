@@ -1,0 +1,46 @@
+package io.restante.messaging;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import jakarta.enterprise.context.Dependent;
+import jakarta.enterprise.inject.Instance;
+import jakarta.inject.Inject;
+import jakarta.json.bind.Jsonb;
+import jakarta.json.bind.JsonbBuilder;
+
+/** Converts payloads with JSON-B. Strings and bytes pass unchanged. */
+@Dependent
+class Payloads {
+  @Inject Instance<Jsonb> applicationMapper;
+  private Jsonb mapper;
+
+  /** Returns the received message itself if it has the type, otherwise its converted body. */
+  Object read(Object received, byte[] body, Class<?> type) {
+    if (type == received.getClass()) {
+      return received;
+    }
+    if (type == byte[].class) {
+      return body;
+    }
+    String text = new String(body, UTF_8);
+    return type == String.class ? text : mapper().fromJson(text, type);
+  }
+
+  String text(Object payload) {
+    if (payload instanceof byte[] bytes) {
+      return new String(bytes, UTF_8);
+    }
+    return payload instanceof String text ? text : mapper().toJson(payload);
+  }
+
+  byte[] bytes(Object payload) {
+    return payload instanceof byte[] bytes ? bytes : text(payload).getBytes(UTF_8);
+  }
+
+  private synchronized Jsonb mapper() {
+    if (mapper == null) {
+      mapper = applicationMapper.isResolvable() ? applicationMapper.get() : JsonbBuilder.create();
+    }
+    return mapper;
+  }
+}

@@ -1,0 +1,102 @@
+package io.restante.spring;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.restante.client.request.AtomicCommand;
+import io.restante.client.worker.ReceivedEvent;
+import io.restante.client.worker.ReceivedMessage;
+import io.restante.mailbox.EnvelopeKind;
+import io.restante.mailbox.PendingEnvelope;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Type;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.util.ReflectionUtils;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Calls a listener with arguments from a received message. */
+final class ListenerMethod {
+  private static final Set<Class<?>> MESSAGE_TYPES =
+      Set.of(ReceivedMessage.class, ReceivedEvent.class, PendingEnvelope.class);
+
+  private final Object bean;
+  private final Method declared;
+  private final Method invocable;
+  private final JsonMapper json;
+
+  ListenerMethod(Object bean, Method method, JsonMapper json) {
+    this.bean = bean;
+    this.declared = method;
+    // The call passes the bean's proxy, so a transaction commits before the acknowledgement.
+    this.invocable = AopUtils.selectInvocableMethod(method, bean.getClass());
+    this.json = json;
+    ReflectionUtils.makeAccessible(invocable);
+  }
+
+  /** Checks that the method can handle messages of this type. */
+  void requireHandlerOf(Class<?> messageType) {
+    if (declared.getReturnType() != void.class
+        && (!returnsCommand() || messageType == PendingEnvelope.class)) {
+      throw invalid("must return void, or an AtomicCommand for a queue or group.");
+    }
+    if (MESSAGE_TYPES.stream().anyMatch(type -> type != messageType && takes(type))) {
+      throw invalid("gets a " + messageType.getSimpleName() + ". Change its parameter.");
+    }
+  }
+
+  boolean returnsCommand() {
+    return declared.getReturnType() == AtomicCommand.class;
+  }
+
+  /**
+   * Calls the method. The body of an ACK envelope is no payload, so only a method without one gets
+   * it.
+   */
+  void call(PendingEnvelope envelope) throws Exception {
+    if (envelope.kind() != EnvelopeKind.ACK
+        || (declared.getParameterCount() == 1 && takes(PendingEnvelope.class))) {
+      call(envelope, envelope.body());
+    }
+  }
+
+  /** Calls the method, and returns its command or null. */
+  AtomicCommand call(Object message, byte[] body) throws Exception {
+    Object[] arguments =
+        Stream.of(declared.getGenericParameterTypes())
+            .map(type -> argument(type, message, body))
+            .toArray();
+    try {
+      return (AtomicCommand) invocable.invoke(bean, arguments);
+    } catch (InvocationTargetException wrapper) {
+      if (wrapper.getCause() instanceof Error error) {
+        throw error;
+      }
+      throw wrapper.getCause() instanceof Exception failure ? failure : wrapper;
+    }
+  }
+
+  IllegalStateException invalid(String problem) {
+    return new IllegalStateException(
+        "The listener %s.%s %s"
+            .formatted(declared.getDeclaringClass().getName(), declared.getName(), problem));
+  }
+
+  private boolean takes(Class<?> type) {
+    return List.of(declared.getParameterTypes()).contains(type);
+  }
+
+  private Object argument(Type type, Object message, byte[] body) {
+    if (type.equals(message.getClass())) {
+      return message;
+    }
+    if (type.equals(byte[].class)) {
+      return body;
+    }
+    return type.equals(String.class)
+        ? new String(body, UTF_8)
+        : json.readValue(body, json.constructType(type));
+  }
+}

@@ -1,0 +1,94 @@
+package io.restante.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.restante.client.RestanteClient;
+import io.restante.client.worker.ReceivedEvent;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.jackson.autoconfigure.JacksonAutoConfiguration;
+import org.springframework.boot.test.context.FilteredClassLoader;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+
+class AutoConfigurationTest {
+  private final ApplicationContextRunner configured =
+      application()
+          .withPropertyValues("restante.endpoint=http://localhost:1/v1", "restante.token=secret");
+
+  static ApplicationContextRunner application() {
+    return new ApplicationContextRunner()
+        .withConfiguration(
+            AutoConfigurations.of(JacksonAutoConfiguration.class, RestanteAutoConfiguration.class));
+  }
+
+  @Test
+  void theStartNamesMissingProperties() {
+    assertFailure(application(), "Set restante.endpoint and restante.token");
+  }
+
+  @Test
+  void aClientOfTheApplicationNeedsNoProperties() {
+    application()
+        .withBean(
+            RestanteClient.class,
+            RestanteClient.builder().endpoint("http://localhost:1/v1").token(() -> "own")::build)
+        .run(
+            context ->
+                assertThat(context)
+                    .hasSingleBean(RestanteClient.class)
+                    .hasSingleBean(RestanteTemplate.class));
+  }
+
+  @Test
+  void jdbcMetricsAndHealthAreOptional() {
+    configured
+        .withClassLoader(
+            new FilteredClassLoader(
+                "org.springframework.jdbc", "io.micrometer", "org.springframework.boot.health"))
+        .run(
+            context ->
+                assertThat(context)
+                    .hasSingleBean(RestanteTemplate.class)
+                    .doesNotHaveBean("restanteMetrics")
+                    .doesNotHaveBean("restanteHealthIndicator"));
+  }
+
+  @Test
+  void aTopicNeedsAGroup() {
+    assertFailure(
+        configured.withBean(WithoutGroup.class), "WithoutGroup.handle needs either a queue");
+  }
+
+  @Test
+  void aFutureIsRefusedBecauseItsMessageWouldBeAcknowledgedTooEarly() {
+    assertFailure(configured.withBean(WithFuture.class), "must return void");
+  }
+
+  @Test
+  void aQueueHasNoEvents() {
+    assertFailure(configured.withBean(WithWrongParameter.class), "gets a ReceivedMessage");
+  }
+
+  private static void assertFailure(ApplicationContextRunner application, String text) {
+    application.run(
+        context -> assertThat(context).getFailure().rootCause().hasMessageContaining(text));
+  }
+
+  static class WithoutGroup {
+    @RestanteListener(topic = "sales")
+    void handle() {}
+  }
+
+  static class WithFuture {
+    @RestanteListener(queue = "orders")
+    CompletableFuture<Void> handle() {
+      return new CompletableFuture<>();
+    }
+  }
+
+  static class WithWrongParameter {
+    @RestanteListener(queue = "orders")
+    void handle(ReceivedEvent event) {}
+  }
+}

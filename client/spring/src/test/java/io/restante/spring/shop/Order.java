@@ -1,0 +1,3 @@
+package io.restante.spring.shop;
+
+public record Order(String id, String item) {}

@@ -1,0 +1,41 @@
+package io.restante.spring.shop;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.restante.client.request.AtomicCommand;
+import io.restante.client.worker.DeadLetterException;
+import io.restante.client.worker.ReceivedEvent;
+import io.restante.mailbox.MailboxAddress;
+import io.restante.mailbox.Submission;
+import io.restante.spring.RestanteListener;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import org.springframework.boot.autoconfigure.SpringBootApplication;
+
+/** The application, and the listeners that the README does not show. */
+@SpringBootApplication(proxyBeanMethods = false)
+public class Shop {
+  public final BlockingQueue<String> letters = new LinkedBlockingQueue<>();
+
+  @RestanteListener(
+      topic = "sales",
+      group = "${shop.group}",
+      concurrency = "1",
+      leaseDuration = "2m")
+  AtomicCommand announce(List<Order> orders, ReceivedEvent event) {
+    byte[] letter = orders.get(0).item().getBytes(UTF_8);
+    return AtomicCommand.create()
+        .submit(Submission.of(MailboxAddress.of("letters"), event.eventId(), letter));
+  }
+
+  @RestanteListener(mailbox = "letters")
+  void read(String letter) {
+    letters.add(letter);
+  }
+
+  @RestanteListener(queue = "returns")
+  void refuse() {
+    throw new DeadLetterException("NO_RETURNS");
+  }
+}

@@ -1,0 +1,2 @@
+/** A Spring Boot application with the examples of the README. */
+package io.restante.spring.shop;
