@@ -131,7 +131,8 @@ public record BenchForm(
   /** Returns true if the results are written to the performance guide. */
   boolean isForTheRecord() {
     return !trial
-        && List.of("quick", "full", "queues", "topics", "commands", "schedules", "transfers", "client")
+        && List.of(
+                "quick", "full", "queues", "topics", "commands", "schedules", "transfers", "client")
             .contains(name);
   }
 
