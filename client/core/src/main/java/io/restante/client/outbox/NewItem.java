@@ -18,15 +18,13 @@ import io.restante.topic.TopicAddress;
  * @param acknowledgeTo the name of the target that gets the {@code ACK} envelope, or null
  */
 record NewItem(Target target, String itemId, String json, int bytes, String acknowledgeTo) {
-  /** The items of a request have 4 MiB, less the JSON around them. */
-  static final int BATCH_BYTES = 4 * 1024 * 1024 - 1024;
+  /** The largest envelope of the server fits, with its body in Base64. */
+  private static final int MOST_BYTES = 6 * 1024 * 1024;
 
   NewItem {
-    if (bytes > BATCH_BYTES) {
+    if (bytes > MOST_BYTES) {
       throw new IllegalArgumentException(
-          "The item for "
-              + target.name()
-              + " does not fit into a request of 4 MiB. Make it smaller.");
+          "The item for " + target.name() + " is larger than 6 MiB. Make it smaller.");
     }
   }
 

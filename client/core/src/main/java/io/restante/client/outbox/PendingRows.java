@@ -15,6 +15,7 @@ import java.util.List;
  */
 record PendingRows(Database database, Dialect dialect, OnRejected onRejected) {
   private static final int BATCH_ITEMS = 100;
+  private static final int BATCH_BYTES = 4 * 1024 * 1024;
 
   private static final String FENCED_ROW =
       " WHERE id = ? AND state = 'PENDING' AND ? = (SELECT fence FROM restante_sender)";
@@ -67,7 +68,7 @@ record PendingRows(Database database, Dialect dialect, OnRejected onRejected) {
     return database.autoCommit(sql -> sql.list(due, row -> new Target(row.getString(1)), limit));
   }
 
-  /** Returns the lowest rows of the target that fit into one request. */
+  /** Returns the lowest rows of the target that fit into one request. The first always fits. */
   List<Row> lowest(Target target) {
     String batch =
         """
@@ -76,9 +77,9 @@ record PendingRows(Database database, Dialect dialect, OnRejected onRejected) {
           WHERE state = 'PENDING' AND target = ? ORDER BY id LIMIT ?),
         sized AS (SELECT id, SUM(bytes) OVER (ORDER BY id) AS total FROM lowest)
         SELECT o.id, item_id, item, attempts, early_acks FROM sized CROSS JOIN restante_outbox o
-        WHERE o.id = sized.id AND total <= ? ORDER BY sized.id""";
+        WHERE o.id = sized.id AND (total <= ? OR total = o.bytes) ORDER BY sized.id""";
     return database.autoCommit(
-        sql -> sql.list(batch, PendingRows::row, target.name(), BATCH_ITEMS, NewItem.BATCH_BYTES));
+        sql -> sql.list(batch, PendingRows::row, target.name(), BATCH_ITEMS, BATCH_BYTES));
   }
 
   /** Deletes the rows or makes them {@code SENT}. A crash leaves them all pending. */
