@@ -1,0 +1,26 @@
+package io.restante.test.client.outbox;
+
+import static io.restante.test.client.outbox.Outboxes.awaitTransfers;
+import static io.restante.test.client.outbox.Outboxes.drain;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.restante.client.outbox.Outbox;
+import java.sql.Connection;
+import java.sql.SQLException;
+import org.junit.jupiter.api.Test;
+
+/** The behavior of an outbox on a database that allows several open write transactions. */
+abstract class ConcurrentWritersContract extends OutboxContract {
+  @Test
+  void anOpenTransactionDelaysNoOtherItemAndIsNotSkipped() throws SQLException {
+    Outbox outbox = outbox().start();
+    try (Connection slow = database.begin()) {
+      outbox.send(slow, message("late"));
+      commit(outbox, message("a"), message("b"));
+      awaitTransfers(outbox);
+      slow.commit();
+    }
+    awaitTransfers(outbox);
+    assertThat(drain(queue)).containsExactly("a", "b", "late");
+  }
+}
