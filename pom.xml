@@ -18,14 +18,14 @@
 
   <modules>
     <module>api</module>
-    <module>client</module>
     <module>client/inbox-guard</module>
     <module>db</module>
     <module>ejb</module>
     <module>web</module>
     <module>ear</module>
     <module>jms-config</module>
-    <!-- The adapters come after jms-config, so that ./mvnw -Prun starts Restante without building them. -->
+    <!-- The clients come after jms-config, so that ./mvnw -Prun starts Restante without building them. -->
+    <module>client</module>
     <module>client/messaging</module>
     <module>client/spring</module>
     <module>bench</module>
