@@ -2,18 +2,22 @@ package io.restante.test.client.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.restante.client.json.JsonObject;
 import io.restante.client.monitor.HandlerOutcome;
+import io.restante.client.request.ItemResult;
 import io.restante.client.worker.DeadLetterException;
 import io.restante.client.worker.ReceivedMessage;
 import io.restante.client.worker.ReleaseException;
 import io.restante.client.worker.Worker;
 import io.restante.client.worker.WorkerBuilder;
 import io.restante.client.worker.WorkerState;
+import io.restante.queue.OutgoingMessage;
 import io.restante.test.proxy.Fault;
 import io.restante.test.proxy.ProxiedRequest;
 import io.restante.test.queue.RestQueue;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -205,6 +209,24 @@ class QueueWorkerIT extends WorkerCase {
     awaitState(queue, "m", "ACKED");
     assertThat(events.outcomes)
         .containsExactly(HandlerOutcome.RELEASED, HandlerOutcome.ACKNOWLEDGED);
+  }
+
+  /** "Ab" and "BA" have the same hash in the parser's table of names. */
+  @Test
+  void payloadsWithCollidingFieldNamesDoNotStopAWorker() {
+    List<OutgoingMessage> messages = new ArrayList<>();
+    for (int first = 1_024; first < 2_048; first += 128) {
+      JsonObject payload = JsonObject.EMPTY;
+      for (int i = first; i < first + 128; i++) {
+        payload = payload.with(Integer.toBinaryString(i).replace("0", "Ab").replace("1", "BA"), 1);
+      }
+      messages.add(OutgoingMessage.of(address(queue), "m" + first, payload.toString()));
+    }
+    client.queues().enqueue(messages).forEach(ItemResult::orThrow);
+
+    worker.handler(message -> {}).start();
+
+    eventually(() -> assertThat(queue.counter("storedMessages")).isZero());
   }
 
   @Test

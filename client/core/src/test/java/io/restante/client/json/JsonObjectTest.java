@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -54,5 +56,16 @@ class JsonObjectTest {
     assertThat(read.textMap("headers")).isEqualTo(headers);
     assertThat(read.objects("items", item -> item.integer("n"))).containsExactly(1, 2);
     assertThat(read.text("absent")).isNull();
+  }
+
+  /** "Ab" and "BA" have the same hash in the parser's table of names. */
+  @Test
+  void readsNamesWhoseHashesCollide() {
+    String object =
+        IntStream.range(1_024, 2_048)
+            .mapToObj(i -> Integer.toBinaryString(i).replace("0", "Ab").replace("1", "BA"))
+            .collect(Collectors.joining("\":1,\"", "{\"", "\":1}"));
+
+    assertThat(JsonObject.parse(object).names()).hasSize(1_024);
   }
 }
