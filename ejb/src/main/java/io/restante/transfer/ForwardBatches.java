@@ -81,7 +81,7 @@ class ForwardBatches {
    * earlier target.
    */
   private BatchResult forward(QueueEntry queue, List<Leased> batch) {
-    SourceQueue source = store.read(queue.id()).orElse(null);
+    SourceQueue source = store.read(queue.id()).filter(this::hasGrants).orElse(null);
     Instant forgottenBefore = clock.instant().minus(peers.config().doubtAfter());
     List<SettleBatchCommand.Item> settled = new ArrayList<>();
     List<Leased> sendable = new ArrayList<>();
