@@ -2,6 +2,7 @@ package io.restante.identifier;
 
 import io.restante.error.ValidationFailedException;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The rule for the headers of messages and events: at most 32, with identifiers as names, and
@@ -10,6 +11,11 @@ import java.util.Map;
 public final class Headers {
   /** The greatest number of headers. */
   public static final int MOST = 32;
+
+  /**
+   * The headers of W3C Trace Context. A repeated message or event may have other values in them.
+   */
+  public static final Set<String> TRACE = Set.of("traceparent", "tracestate");
 
   private static final int LONGEST_VALUE = 1_024;
 

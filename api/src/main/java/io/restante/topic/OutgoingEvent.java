@@ -87,4 +87,9 @@ public record OutgoingEvent(
     return new OutgoingEvent(
         topic, eventId, type, key, payload, Map.of(), EventDetails.NONE, Expected.ANYTHING);
   }
+
+  /** Returns this event with other headers. */
+  public OutgoingEvent withHeaders(Map<String, String> headers) {
+    return new OutgoingEvent(topic, eventId, type, key, payload, headers, details, expected);
+  }
 }

@@ -2,6 +2,7 @@ package io.restante.body;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.restante.identifier.Headers;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonReader;
@@ -9,7 +10,9 @@ import jakarta.json.JsonString;
 import jakarta.json.spi.JsonProvider;
 import java.io.StringReader;
 import java.nio.ByteBuffer;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -29,6 +32,17 @@ public record MessageBody(String payload, Map<String, String> headers) {
         .put(first)
         .put(second)
         .array();
+  }
+
+  /**
+   * Returns the part that a repetition must have too, which may belong to another trace. If there
+   * are no trace headers, returns nothing.
+   */
+  public Optional<MessageBody> withoutTrace() {
+    Map<String, String> others = new HashMap<>(headers);
+    return others.keySet().removeAll(Headers.TRACE)
+        ? Optional.of(new MessageBody(payload, others))
+        : Optional.empty();
   }
 
   public static MessageBody ofBytes(byte[] bytes) {

@@ -49,6 +49,19 @@ record RepeatedMessageIT(MailboxFixture domain, RestQueue queue) {
   }
 
   @Test
+  void aRepeatedMessageMayBelongToAnotherTrace() {
+    queue.enqueue("m1", Map.of("headers", Map.of("traceparent", "first"))).expect(201);
+
+    queue
+        .enqueue("m1", Map.of("headers", Map.of("traceparent", "2", "tracestate", "2")))
+        .expect(200);
+    queue.enqueue("m1").expect(200);
+    queue.enqueue("m1", Map.of("headers", Map.of("traceparent", "first", "a", "b"))).expect(409);
+
+    assertThat(queue.receive().json().findValuesAsText("traceparent")).containsExactly("first");
+  }
+
+  @Test
   void otherContentIsAConflict() {
     RestQueue ordered =
         RestQueue.in(domain, Map.of("ordering", "STRICT_PER_KEY", "payloadLimitBytes", 100));

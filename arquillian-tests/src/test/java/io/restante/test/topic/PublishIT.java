@@ -62,6 +62,19 @@ record PublishIT(MailboxFixture domain, RestTopic topic) {
   }
 
   @Test
+  void aRepeatedEventMayBelongToAnotherTrace() {
+    topic.publish("e1", Map.of("headers", Map.of("traceparent", "first"))).expect(201);
+
+    topic
+        .publish("e1", Map.of("headers", Map.of("traceparent", "2", "tracestate", "2")))
+        .expect(200);
+    topic.publish("e1").expect(200);
+    topic.publish("e1", Map.of("headers", Map.of("traceparent", "first", "a", "b"))).expect(409);
+
+    assertThat(topic.read(1).json().findValuesAsText("traceparent")).containsExactly("first");
+  }
+
+  @Test
   void eventIsReadWithAllItsFields() {
     Reply published = topic.publish("e1", FULL).expect(201);
     topic.publish("e2").expect(201);

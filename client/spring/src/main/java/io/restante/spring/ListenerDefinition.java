@@ -3,6 +3,7 @@ package io.restante.spring;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.restante.client.RestanteClient;
+import io.restante.client.request.AtomicCommand;
 import io.restante.client.worker.CommandHandler;
 import io.restante.client.worker.MailboxWorkerBuilder;
 import io.restante.client.worker.ReceivedEvent;
@@ -14,8 +15,8 @@ import io.restante.mailbox.PendingEnvelope;
 import io.restante.queue.QueueAddress;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.TopicAddress;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.springframework.boot.convert.DurationStyle;
@@ -23,7 +24,7 @@ import org.springframework.core.env.Environment;
 
 /** Translates the attributes of one annotation into the options of a worker. */
 record ListenerDefinition(
-    RestanteListener annotation, ListenerMethod method, Environment environment) {
+    RestanteListener annotation, ListenerMethod method, Environment environment, Traces traces) {
   /** Checks the listener, and returns the function that starts its worker. */
   Supplier<Worker> prepare(RestanteClient client) {
     String domain = environment.resolveRequiredPlaceholders(annotation.domain());
@@ -37,13 +38,17 @@ record ListenerDefinition(
     }
     if (queue.isPresent()) {
       method.requireHandlerOf(ReceivedMessage.class);
+      QueueAddress address = new QueueAddress(domain, queue.get());
       return configure(
-          client.worker(new QueueAddress(domain, queue.get())), ReceivedMessage::payload);
+          client.worker(address),
+          message -> call(address.resource(), message, message.headers(), message.payload()));
     }
     if (topic.isPresent()) {
       method.requireHandlerOf(ReceivedEvent.class);
       GroupAddress address = new GroupAddress(new TopicAddress(domain, topic.get()), group.get());
-      return configure(client.worker(address), ReceivedEvent::payload);
+      return configure(
+          client.worker(address),
+          event -> call(address.resource(), event, event.headers(), event.payload()));
     }
     method.requireHandlerOf(PendingEnvelope.class);
     MailboxWorkerBuilder worker = client.worker(new MailboxAddress(domain, mailbox.get()));
@@ -51,7 +56,13 @@ record ListenerDefinition(
     return worker.handler(method::call)::start;
   }
 
-  private <T> Supplier<Worker> configure(WorkerBuilder<T> worker, Function<T, String> payload) {
+  private AtomicCommand call(
+      String resource, Object message, Map<String, String> headers, String payload)
+      throws Exception {
+    return traces.process(resource, headers, () -> method.call(message, payload.getBytes(UTF_8)));
+  }
+
+  private <T> Supplier<Worker> configure(WorkerBuilder<T> worker, CommandHandler<T> call) {
     resolve(annotation.concurrency()).map(Integer::valueOf).ifPresent(worker::concurrency);
     resolve(annotation.leaseDuration())
         .map(DurationStyle::detectAndParse)
@@ -59,8 +70,7 @@ record ListenerDefinition(
     resolve(annotation.handlerTimeout())
         .map(DurationStyle::detectAndParse)
         .ifPresent(worker::handlerTimeout);
-    CommandHandler<T> call =
-        message -> method.call(message, payload.apply(message).getBytes(UTF_8));
+
     return method.returnsCommand()
         ? worker.commandHandler(call)::start
         : worker.handler(call::handle)::start;

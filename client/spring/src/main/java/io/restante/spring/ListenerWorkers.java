@@ -76,7 +76,9 @@ final class ListenerWorkers implements SmartLifecycle {
 
   private Supplier<Worker> prepare(String bean, Method method, RestanteListener annotation) {
     ListenerMethod listener = new ListenerMethod(context.getBean(bean), method, json);
-    return new ListenerDefinition(annotation, listener, context.getEnvironment()).prepare(client);
+    return new ListenerDefinition(
+            annotation, listener, context.getEnvironment(), context.getBean(Traces.class))
+        .prepare(client);
   }
 
   private Map<Method, RestanteListener> listenersOf(String bean) {

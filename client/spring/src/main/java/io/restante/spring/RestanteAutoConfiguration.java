@@ -1,6 +1,7 @@
 package io.restante.spring;
 
 import io.micrometer.core.instrument.binder.MeterBinder;
+import io.micrometer.observation.ObservationRegistry;
 import io.restante.client.RestanteClient;
 import io.restante.client.monitor.ClientListener;
 import io.restante.client.monitor.ClientMetrics;
@@ -64,10 +65,21 @@ public final class RestanteAutoConfiguration {
   }
 
   @Bean
+  Traces restanteTraces(ObjectProvider<ObservationRegistry> registry) {
+    return new Traces(registry.getIfUnique(() -> ObservationRegistry.NOOP));
+  }
+
+  /** Is left out if {@link WithOutbox} has a sender. Spring reads nested classes first. */
+  @Bean
+  @ConditionalOnMissingBean
+  Sender restanteDirectSender(RestanteClient client) {
+    return new DirectSender(client);
+  }
+
+  @Bean
   RestanteTemplate restanteTemplate(
-      RestanteClient client, ObjectProvider<Sender> outbox, JsonMapper json, Settings settings) {
-    return new RestanteTemplate(
-        outbox.getIfAvailable(() -> new DirectSender(client)), json, settings.domain());
+      Sender sender, JsonMapper json, Settings settings, Traces traces) {
+    return new RestanteTemplate(sender, json, settings.domain(), traces);
   }
 
   @Bean

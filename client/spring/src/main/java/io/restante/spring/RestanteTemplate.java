@@ -19,11 +19,13 @@ public final class RestanteTemplate {
   private final Sender sender;
   private final JsonMapper json;
   private final String domain;
+  private final Traces traces;
 
-  RestanteTemplate(Sender sender, JsonMapper json, String domain) {
+  RestanteTemplate(Sender sender, JsonMapper json, String domain, Traces traces) {
     this.sender = sender;
     this.json = json;
     this.domain = domain;
+    this.traces = traces;
   }
 
   /** Sends a message to a queue in the domain {@code restante.domain}. */
@@ -37,11 +39,17 @@ public final class RestanteTemplate {
   }
 
   public void send(OutgoingMessage message) {
-    sender.send(message);
+    traces.send(
+        message.queue().resource(),
+        message.headers(),
+        headers -> sender.send(message.withHeaders(headers)));
   }
 
   public void send(OutgoingEvent event) {
-    sender.send(event);
+    traces.send(
+        event.topic().resource(),
+        event.headers(),
+        headers -> sender.send(event.withHeaders(headers)));
   }
 
   public void send(Submission envelope) {

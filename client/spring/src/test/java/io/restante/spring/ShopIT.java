@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.observation.Observation;
+import io.micrometer.observation.ObservationRegistry;
 import io.restante.client.RestanteClient;
 import io.restante.client.error.RequestRejectedException;
 import io.restante.client.http.Request;
@@ -25,6 +27,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.MDC;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.health.contributor.Status;
@@ -69,6 +72,9 @@ class ShopIT {
     Stream.of(
             "queues/shipping",
             "queues/returns",
+            "queues/traced",
+            "topics/traced",
+            "topics/traced/groups/shop",
             "topics/sales",
             "topics/sales/groups/shop",
             "mailboxes/letters")
@@ -123,6 +129,21 @@ class ShopIT {
     }
 
     assertThat(shipments("repeated")).containsExactly("first");
+  }
+
+  @Test
+  void listenersContinueTheTraceOfTheirSender() {
+    String traceId =
+        Observation.createNotStarted("order", shop.getBean(ObservationRegistry.class))
+            .observe(
+                () -> {
+                  template.enqueue("traced", "m", 1);
+                  template.publish("traced", "e", "placed", 1);
+                  return MDC.get("traceId");
+                });
+
+    eventually(
+        () -> assertThat(shop.getBean(Shop.class).traceIds).containsExactly(traceId, traceId));
   }
 
   @Test

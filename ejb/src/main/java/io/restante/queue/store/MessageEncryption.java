@@ -32,8 +32,8 @@ public class MessageEncryption {
   }
 
   /**
-   * Returns the hash of a message. It covers everything but the times, which a retry may compute
-   * again. Of a forwarded message, it covers the origin instead of the content.
+   * Returns the hash of a message. It covers everything but the times and the trace headers, which
+   * a retry may compute again. Of a forwarded message, it covers the origin instead of the content.
    *
    * @param body the headers and the payload, as {@link MessageBody#bytes}
    */
@@ -44,9 +44,14 @@ public class MessageEncryption {
               "origin " + queueId + ' ', message.messageId(), producer, message.origin().id()),
           new byte[0]);
     }
+    byte[] compared =
+        new MessageBody(message.payload(), message.headers())
+            .withoutTrace()
+            .map(MessageBody::bytes)
+            .orElse(body);
     String key = message.orderingKey() == null ? "" : message.orderingKey();
     return keys.shortDigest(
-        Keys.purpose("message " + queueId + ' ', message.messageId(), producer, key), body);
+        Keys.purpose("message " + queueId + ' ', message.messageId(), producer, key), compared);
   }
 
   /**

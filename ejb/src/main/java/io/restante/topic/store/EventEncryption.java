@@ -44,19 +44,16 @@ public class EventEncryption {
   public record Encrypted(int bytes, KeyedDigest digest, EncryptedBody body) {}
 
   public Encrypted encrypt(long topicId, OutgoingEvent event) {
-    byte[] message = new MessageBody(event.payload(), event.headers()).bytes();
-    byte[] details = text(event.details()).getBytes(UTF_8);
-    byte[] content =
-        ByteBuffer.allocate(Short.BYTES + details.length + message.length)
-            .putShort((short) details.length)
-            .put(details)
-            .put(message)
-            .array();
+    MessageBody body = new MessageBody(event.payload(), event.headers());
+    byte[] message = body.bytes();
+    byte[] content = content(event.details(), message);
+    byte[] compared =
+        body.withoutTrace().map(rest -> content(event.details(), rest.bytes())).orElse(content);
     String key = event.key() == null ? "" : event.key();
     return new Encrypted(
         message.length,
         keys.shortDigest(
-            Keys.purpose("event " + topicId + ' ', event.eventId(), event.type(), key), content),
+            Keys.purpose("event " + topicId + ' ', event.eventId(), event.type(), key), compared),
         EncryptedBody.encrypt(keys, content, purpose(topicId, event.eventId())));
   }
 
@@ -96,6 +93,15 @@ public class EventEncryption {
     String purpose = purpose(topicId, eventId);
     return body.decrypt(keys, purpose)
         .map(content -> EncryptedBody.encrypt(keys, content, purpose));
+  }
+
+  private static byte[] content(EventDetails details, byte[] message) {
+    byte[] first = text(details).getBytes(UTF_8);
+    return ByteBuffer.allocate(Short.BYTES + first.length + message.length)
+        .putShort((short) first.length)
+        .put(first)
+        .put(message)
+        .array();
   }
 
   /** Returns the details as text. No identifier contains the separator. */

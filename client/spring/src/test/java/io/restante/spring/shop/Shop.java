@@ -11,12 +11,14 @@ import io.restante.spring.RestanteListener;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import org.slf4j.MDC;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 
 /** The application, and the listeners that the README does not show. */
 @SpringBootApplication(proxyBeanMethods = false)
 public class Shop {
   public final BlockingQueue<String> letters = new LinkedBlockingQueue<>();
+  public final BlockingQueue<String> traceIds = new LinkedBlockingQueue<>();
 
   @RestanteListener(
       topic = "sales",
@@ -32,6 +34,16 @@ public class Shop {
   @RestanteListener(mailbox = "letters")
   void read(String letter) {
     letters.add(letter);
+  }
+
+  @RestanteListener(queue = "traced")
+  void noteTraceOfMessage() {
+    traceIds.add(MDC.get("traceId"));
+  }
+
+  @RestanteListener(topic = "traced", group = "shop")
+  void noteTraceOfEvent() {
+    traceIds.add(MDC.get("traceId"));
   }
 
   @RestanteListener(queue = "returns")
