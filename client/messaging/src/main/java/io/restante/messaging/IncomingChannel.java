@@ -9,6 +9,7 @@ import io.restante.client.worker.ReceivedEvent;
 import io.restante.client.worker.ReceivedMessage;
 import io.restante.client.worker.Worker;
 import io.restante.client.worker.WorkerBuilder;
+import io.restante.client.worker.WorkerState;
 import io.restante.mailbox.EnvelopeKind;
 import io.restante.mailbox.PendingEnvelope;
 import java.time.Duration;
@@ -30,6 +31,8 @@ final class IncomingChannel implements Publisher<Message<?>> {
   private final Function<Handover, Worker> starter;
   private final Map<Handover, Worker> workers = new ConcurrentHashMap<>();
 
+  private volatile boolean subscribed;
+
   IncomingChannel(ChannelSettings settings, RestanteClient client, Payloads payloads) {
     this.settings = settings;
     this.payloads = payloads;
@@ -45,8 +48,21 @@ final class IncomingChannel implements Publisher<Message<?>> {
   @Override
   public void subscribe(Subscriber<? super Message<?>> subscriber) {
     Handover handover = new Handover(subscriber, this::stopInBackground);
+
     subscriber.onSubscribe(handover);
     start(handover);
+    subscribed = true;
+  }
+
+  String name() {
+    return settings.name();
+  }
+
+  /** Returns true if a worker cannot receive, or if all subscribers have cancelled. */
+  boolean isFailing() {
+    return (subscribed && workers.isEmpty())
+        || workers.values().stream()
+            .anyMatch(worker -> worker.state().status() == WorkerState.Status.FAILING);
   }
 
   void close() {
@@ -62,6 +78,7 @@ final class IncomingChannel implements Publisher<Message<?>> {
 
   /** A handler's thread may cancel the stream, and must not wait for itself. */
   private void stopInBackground(Handover handover) {
+
     new Thread(() -> stop(handover), "restante-close:" + settings.name()).start();
   }
 

@@ -22,7 +22,10 @@ import org.eclipse.microprofile.reactive.streams.operators.PublisherBuilder;
 import org.eclipse.microprofile.reactive.streams.operators.ReactiveStreams;
 import org.eclipse.microprofile.reactive.streams.operators.SubscriberBuilder;
 
-/** Connects channels that have {@code connector=restante}. Applications do not call this class. */
+/**
+ * Connects channels that have {@code connector=restante}. Applications inject it for their health
+ * check.
+ */
 @ApplicationScoped
 @Connector("restante")
 public class RestanteConnector implements IncomingConnectorFactory, OutgoingConnectorFactory {
@@ -50,6 +53,14 @@ public class RestanteConnector implements IncomingConnectorFactory, OutgoingConn
     OutgoingChannel channel = new OutgoingChannel(settings, sender, payloads);
     outgoing.add(channel);
     return ReactiveStreams.<Message<?>>builder().flatMapCompletionStage(channel::send).ignore();
+  }
+
+  /**
+   * Returns the names of the incoming channels that cannot receive, or whose stream has ended. A
+   * paused queue or group is no failure.
+   */
+  public List<String> failingChannels() {
+    return incoming.stream().filter(IncomingChannel::isFailing).map(IncomingChannel::name).toList();
   }
 
   /** Creates the outbox outside of any transaction. It then sends the rows of an earlier run. */

@@ -14,6 +14,7 @@ import io.restante.test.topic.RestTopic;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -41,7 +42,7 @@ abstract class ConnectorContract {
     server.administerDatabase(
         "CREATE TABLE shop.orders (id VARCHAR(99) CHECK (id NOT LIKE 'bad%'))");
     domain = MailboxFixture.newDomain(server.admin(0));
-    for (String name : List.of("orders", "placements", "parcels", "archive")) {
+    for (String name : List.of("orders", "placements", "parcels", "archive", "health")) {
       queue(name).put(Map.of()).expect(201);
     }
     topic("invoices").put(Map.of()).expect(201);
@@ -125,6 +126,26 @@ abstract class ConnectorContract {
 
     awaitText(parcels, "parcel-" + runtime, "ACKED");
     shipment("parcel-" + runtime).expect(200);
+  }
+
+  @Test
+  void aChannelIsFailingUntilItsQueueExists() {
+    awaitFailingChannels("late");
+
+    queue("late").put(Map.of()).expect(201);
+
+    awaitFailingChannels("");
+  }
+
+  private void awaitFailingChannels(String names) {
+    RestQueue health = queue("health");
+    eventually(
+        () -> {
+          String id = UUID.randomUUID().toString();
+          health.enqueue(id).expect(201);
+          awaitText(health, id, "DEAD_LETTERED");
+          assertThat(health.inspect(id).text()).contains("\"failing:" + names + '"');
+        });
   }
 
   private Reply shipment(String id) {

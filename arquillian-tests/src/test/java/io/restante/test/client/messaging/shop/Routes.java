@@ -1,6 +1,8 @@
 package io.restante.test.client.messaging.shop;
 
+import io.restante.client.worker.DeadLetterException;
 import io.restante.client.worker.ReceivedMessage;
+import io.restante.messaging.RestanteConnector;
 import io.restante.queue.OutgoingMessage;
 import io.restante.queue.QueueAddress;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -11,11 +13,16 @@ import org.eclipse.microprofile.reactive.messaging.Channel;
 import org.eclipse.microprofile.reactive.messaging.Emitter;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eclipse.microprofile.reactive.messaging.Outgoing;
+import org.eclipse.microprofile.reactive.messaging.spi.Connector;
 
 /** The channels that the README does not show. */
 @ApplicationScoped
 public class Routes {
   @Inject OrderService orders;
+
+  @Inject
+  @Connector("restante")
+  RestanteConnector connector;
 
   @Inject
   @Channel("notices")
@@ -37,11 +44,21 @@ public class Routes {
     return letter;
   }
 
+  /** Parks its message, with the failing channels as the reason. */
+  @Incoming("health")
+  public void reportHealth(String question) {
+    throw new DeadLetterException("failing:" + String.join(".", connector.failingChannels()));
+  }
+
+  @Incoming("late")
+  public void ignore(String payload) {}
+
   /** Sends a message to the queue that its header names. */
   @Incoming("parcels")
   @Outgoing("forwarded")
   public OutgoingMessage forward(ReceivedMessage parcel) {
     return OutgoingMessage.of(
-        QueueAddress.of(parcel.headers().get("to")), parcel.messageId(), parcel.payload());
+            QueueAddress.of(parcel.headers().get("to")), parcel.messageId(), parcel.payload())
+        .withHeaders(parcel.headers());
   }
 }
