@@ -160,6 +160,19 @@ public final class RestQueue {
     return given.get(0);
   }
 
+  /** Receives and acknowledges all messages. Returns their ids in order. */
+  public List<String> drain() {
+    List<String> ids = new ArrayList<>();
+    while (true) {
+      List<Given> page = deliveries(receive(Map.of("maxMessages", 100)));
+      if (page.isEmpty()) {
+        return ids;
+      }
+      page.forEach(delivery -> ids.add(delivery.messageId()));
+      settle("ack", page.toArray(Given[]::new)).expect(200);
+    }
+  }
+
   /** Settles deliveries by {@code ack}, {@code nack}, {@code renew} or {@code release}. */
   public Reply settle(String how, Given... deliveries) {
     return settle(how, Arrays.stream(deliveries).map(Given::token).toList(), Map.of());

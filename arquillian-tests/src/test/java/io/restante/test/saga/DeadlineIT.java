@@ -1,6 +1,5 @@
 package io.restante.test.saga;
 
-import static io.restante.test.saga.RestSaga.consume;
 import static io.restante.test.saga.RestSaga.item;
 import static io.restante.test.saga.RestSaga.steps;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -76,12 +75,12 @@ class DeadlineIT {
     domain.replaceGrants(worker, manage, send);
     StoppedClock.at(at.plusSeconds(1));
     saga.awaitStatus("RUNNING 2 RESOURCE_EXHAUSTED");
-    assertThat(consume(queue)).isEmpty();
+    assertThat(queue.drain()).isEmpty();
     queue.put(Map.of("maxStoredMessages", 3)).expect(200);
     StoppedClock.at(at.plusSeconds(3));
 
     saga.awaitStatus("CANCELLED 3");
-    assertThat(consume(queue)).containsExactly("order@deadline-2", "order@undo-2", "order@undo-1");
+    assertThat(queue.drain()).containsExactly("order@deadline-2", "order@undo-2", "order@undo-1");
   }
 
   /** The completions begin when the first deadline has sent, and run while the others do. */
@@ -103,7 +102,7 @@ class DeadlineIT {
             .toList();
 
     System.out.printf("The deadline won %d of %d races.%n", timedOut.size(), threads * each);
-    assertThat(consume(queue)).containsExactlyInAnyOrderElementsOf(timedOut);
+    assertThat(queue.drain()).containsExactlyInAnyOrderElementsOf(timedOut);
     assertThat(
             domain
                 .admin()

@@ -7,9 +7,7 @@ import io.restante.test.harness.RestClient;
 import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.queue.RestQueue;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 
@@ -79,18 +77,5 @@ record RestSaga(RestClient caller, String domain, String name) {
     return Map.of(
         "steps",
         IntStream.rangeClosed(first, last).mapToObj(i -> step("s" + i, item(queue, i))).toList());
-  }
-
-  /** Receives and acknowledges all messages. Returns their ids. */
-  static List<String> consume(RestQueue queue) {
-    List<String> ids = new ArrayList<>();
-    while (true) {
-      List<RestQueue.Given> page = RestQueue.deliveries(queue.receive(Map.of("maxMessages", 100)));
-      if (page.isEmpty()) {
-        return ids;
-      }
-      page.forEach(delivery -> ids.add(delivery.messageId()));
-      queue.settle("ack", page.toArray(RestQueue.Given[]::new)).expect(200);
-    }
   }
 }

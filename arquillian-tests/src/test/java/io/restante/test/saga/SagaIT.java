@@ -1,6 +1,5 @@
 package io.restante.test.saga;
 
-import static io.restante.test.saga.RestSaga.consume;
 import static io.restante.test.saga.RestSaga.item;
 import static io.restante.test.saga.RestSaga.step;
 import static io.restante.test.saga.RestSaga.steps;
@@ -42,7 +41,7 @@ record SagaIT(MailboxFixture domain, RestQueue queue) {
     assertThat(saga.status()).isEqualTo("COMPLETED 3");
     assertThat(saga.get().text("data")).isEqualTo("paid");
     assertThat(saga.get().json().findValuesAsText("step")).containsExactly("s1", "s2", "s3");
-    assertThat(consume(queue)).isEmpty();
+    assertThat(queue.drain()).isEmpty();
   }
 
   @Test
@@ -70,7 +69,7 @@ record SagaIT(MailboxFixture domain, RestQueue queue) {
 
     assertThat(keyed.end("cancel", 2).json()).isEqualTo(cancelled.json());
     assertThat(ordered.inspect("order@undo-1").text("orderingKey")).isEqualTo("order");
-    assertThat(consume(ordered)).containsExactly("order@undo-2", "order@undo-1");
+    assertThat(ordered.drain()).containsExactly("order@undo-2", "order@undo-1");
     assertThat(mailbox.pendingIds()).containsExactly("order@undo-4");
     assertThat(RestTopic.ids(topic.read(""))).containsExactly("order@undo-5");
   }
@@ -87,7 +86,7 @@ record SagaIT(MailboxFixture domain, RestQueue queue) {
         domain.domain());
 
     Refusals.require(saga().end("cancel", 1), 500, "STORAGE_DAMAGED");
-    assertThat(consume(queue)).containsExactly("order@undo-1");
+    assertThat(queue.drain()).containsExactly("order@undo-1");
     saga().end("complete", 1).expect(200);
   }
 
@@ -158,7 +157,7 @@ record SagaIT(MailboxFixture domain, RestQueue queue) {
     Reply refused =
         domain.admin().post(commands, Map.of("acks", acks, "sagas", members)).expect(404);
     assertThat(refused.json().findValuesAsText("member")).containsExactly("sagas[2]");
-    assertThat(consume(queue)).isEmpty();
+    assertThat(queue.drain()).isEmpty();
 
     Reply done =
         domain
@@ -168,7 +167,7 @@ record SagaIT(MailboxFixture domain, RestQueue queue) {
 
     assertThat(done.json().findValuesAsText("state")).containsExactly("CANCELLED", "RUNNING");
     assertThat(input.state("failed")).isEqualTo("ACKED");
-    assertThat(consume(queue)).containsExactly("order@undo-2", "order@undo-1");
+    assertThat(queue.drain()).containsExactly("order@undo-2", "order@undo-1");
   }
 
   private RestSaga saga() {

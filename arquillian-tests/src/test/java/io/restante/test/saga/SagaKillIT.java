@@ -1,6 +1,5 @@
 package io.restante.test.saga;
 
-import static io.restante.test.saga.RestSaga.consume;
 import static io.restante.test.saga.RestSaga.steps;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -40,7 +39,7 @@ class SagaKillIT {
       List<RestSaga> sagas = Together.call(SAGAS, i -> begin());
       cancelUntilKilled(sagas, round % 2 == 0);
 
-      List<String> sent = consume(queue);
+      List<String> sent = queue.drain();
       for (RestSaga saga : sagas) {
         List<String> all =
             IntStream.range(0, STEPS).mapToObj(i -> saga.name() + "@undo-" + (STEPS - i)).toList();

@@ -163,7 +163,7 @@ class BackOffIT extends ForwardCase {
 
     awaitEmpty(source);
     eventually(() -> assertThat(failing(source)).isEmpty());
-    assertThat(consume(target)).containsExactlyInAnyOrderElementsOf(ids);
+    assertThat(target.drain()).containsExactlyInAnyOrderElementsOf(ids);
     QueueBooks.requireRight(source);
   }
 

@@ -123,19 +123,6 @@ abstract class ForwardCase {
     return IntStream.range(0, count).mapToObj(i -> prefix + i).toList();
   }
 
-  /** Receives and acknowledges all messages. Returns their ids in order. */
-  static List<String> consume(RestQueue queue) {
-    List<String> ids = new ArrayList<>();
-    while (true) {
-      List<RestQueue.Given> page = RestQueue.deliveries(queue.receive(Map.of("maxMessages", 100)));
-      if (page.isEmpty()) {
-        return ids;
-      }
-      page.forEach(delivery -> ids.add(delivery.messageId()));
-      queue.settle("ack", page.toArray(RestQueue.Given[]::new)).expect(200);
-    }
-  }
-
   /** Returns the name of the metric that counts the messages with this outcome. */
   static String metricOf(String outcome) {
     return "restante_transfer_messages_total\\{[^}]*outcome=\"" + outcome + "\"[^}]*}";

@@ -42,7 +42,7 @@ class ForwardOnTwoNodesIT extends ForwardCase {
         });
 
     awaitEmpty(source);
-    assertThat(consume(target).stream().sorted()).isEqualTo(sent.stream().sorted().toList());
+    assertThat(target.drain().stream().sorted()).isEqualTo(sent.stream().sorted().toList());
   }
 
   @Test
@@ -62,7 +62,7 @@ class ForwardOnTwoNodesIT extends ForwardCase {
     to.put(Map.of("maxStoredMessages", 100)).expect(200);
 
     awaitEmpty(from);
-    List<String> arrived = consume(to);
+    List<String> arrived = to.drain();
     keys.forEach(
         key -> assertThat(arrived).filteredOn(id -> id.startsWith(key)).isEqualTo(ids(key, 15)));
   }

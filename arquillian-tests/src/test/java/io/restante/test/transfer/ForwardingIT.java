@@ -28,7 +28,7 @@ class ForwardingIT extends ForwardCase {
     awaitEmpty(source);
 
     assertThat(source.state("m0")).isEqualTo("ACKED");
-    assertThat(consume(target)).containsExactlyInAnyOrderElementsOf(ids);
+    assertThat(target.drain()).containsExactlyInAnyOrderElementsOf(ids);
     eventually(() -> assertThat(readForward(source).json().has("lastAcceptedAt")).isTrue());
     QueueBooks.requireRight(source);
     QueueBooks.requireRight(target);
@@ -70,7 +70,7 @@ class ForwardingIT extends ForwardCase {
     forward(source, target).expect(201);
 
     awaitEmpty(source);
-    assertThat(consume(target)).containsExactlyInAnyOrderElementsOf(ids);
+    assertThat(target.drain()).containsExactlyInAnyOrderElementsOf(ids);
   }
 
   @Test
@@ -87,8 +87,8 @@ class ForwardingIT extends ForwardCase {
     source.enqueue("m2").expect(201);
     awaitOtherForward();
 
-    assertThat(consume(source)).containsExactly("m2");
-    assertThat(consume(target)).containsExactly("m1");
+    assertThat(source.drain()).containsExactly("m2");
+    assertThat(target.drain()).containsExactly("m1");
   }
 
   @Test
@@ -102,7 +102,7 @@ class ForwardingIT extends ForwardCase {
     awaitParked(source, "known", "CONFLICT");
     eventually(() -> assertThat(readForward(source).json().has("lastAcceptedAt")).isTrue());
     assertThat(failing(source)).isEmpty();
-    assertThat(consume(target)).containsExactly("known", "m1");
+    assertThat(target.drain()).containsExactly("known", "m1");
   }
 
   @Test
@@ -119,7 +119,7 @@ class ForwardingIT extends ForwardCase {
     second.act("redrive", "m1").expect(200);
 
     awaitEmpty(second);
-    assertThat(consume(target)).containsExactly("m1", "second.m1");
+    assertThat(target.drain()).containsExactly("m1", "second.m1");
   }
 
   @Test

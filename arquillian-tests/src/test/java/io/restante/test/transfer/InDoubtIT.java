@@ -58,7 +58,7 @@ class InDoubtIT extends ForwardCase {
     paris.admin().post(source.path() + "/resume", null).expect(200);
 
     awaitEmpty(source);
-    assertThat(consume(target)).containsExactlyInAnyOrder("tried", "untried");
+    assertThat(target.drain()).containsExactlyInAnyOrder("tried", "untried");
   }
 
   @Test
@@ -68,7 +68,7 @@ class InDoubtIT extends ForwardCase {
     forward(source, other).expect(200);
 
     requireParkedUntilRedriven(other, "");
-    assertThat(consume(target)).isEmpty();
+    assertThat(target.drain()).isEmpty();
   }
 
   @Test
@@ -89,11 +89,11 @@ class InDoubtIT extends ForwardCase {
   private void requireParkedUntilRedriven(RestQueue to, String prefix) {
     awaitParked(source, "tried", "IN_DOUBT");
     awaitState(source, "untried", "ACKED");
-    assertThat(consume(to)).containsExactly(prefix + "untried");
+    assertThat(to.drain()).containsExactly(prefix + "untried");
 
     source.act("redrive", "tried").expect(200);
 
     awaitEmpty(source);
-    assertThat(consume(to)).containsExactly(prefix + "tried");
+    assertThat(to.drain()).containsExactly(prefix + "tried");
   }
 }
