@@ -107,7 +107,7 @@ public final class RestanteClient implements AutoCloseable {
 
   /**
    * Returns a view of this client for one call with a known key. The view is closed with the
-   * client.
+   * client. Its workers and outboxes do not use the key.
    */
   public RestanteClient withIdempotencyKey(String key) {
     return new RestanteClient(transport.withKey(key), listeners, started);
@@ -171,7 +171,8 @@ public final class RestanteClient implements AutoCloseable {
   }
 
   private WorkerContext context(String domain, String resource) {
-    return new WorkerContext(transport, listeners, started, domain + '/' + resource);
+    return new WorkerContext(
+        transport.withoutRetries(), listeners, started, domain + '/' + resource);
   }
 
   /** The settings of a client. Endpoint and token are required. */

@@ -1,7 +1,6 @@
 package io.restante.test.client.outbox;
 
 import static io.restante.test.client.outbox.Outboxes.awaitTransfers;
-import static io.restante.test.client.outbox.Outboxes.drain;
 import static io.restante.test.client.outbox.Outboxes.eventIds;
 import static io.restante.test.client.outbox.Outboxes.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -104,7 +103,7 @@ final class Application implements AutoCloseable {
     List<String> events = eventIds(topic);
     assertThat(Set.copyOf(events)).isEqualTo(Set.copyOf(database.column("SELECT id FROM orders")));
     assertOnceInOrder(events, printed("event"));
-    assertOnceInOrder(drain(queue), printed("message"));
+    assertOnceInOrder(queue.drain(), printed("message"));
   }
 
   @Override

@@ -1,7 +1,6 @@
 package io.restante.test.client.outbox;
 
 import static io.restante.test.client.outbox.Outboxes.awaitTransfers;
-import static io.restante.test.client.outbox.Outboxes.drain;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.client.outbox.Outbox;
@@ -21,6 +20,6 @@ abstract class ConcurrentWritersContract extends OutboxContract {
       slow.commit();
     }
     awaitTransfers(outbox);
-    assertThat(drain(queue)).containsExactly("a", "b", "late");
+    assertThat(queue.drain()).containsExactly("a", "b", "late");
   }
 }

@@ -5,7 +5,6 @@ import static io.restante.client.outbox.OutboxState.REJECTED;
 import static io.restante.client.outbox.OutboxState.SENT;
 import static io.restante.test.client.outbox.Outboxes.awaitCount;
 import static io.restante.test.client.outbox.Outboxes.awaitTransfers;
-import static io.restante.test.client.outbox.Outboxes.drain;
 import static io.restante.test.client.outbox.Outboxes.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -51,7 +50,7 @@ abstract class OutboxContract extends OutboxCase {
       connection.commit();
     }
     awaitTransfers(outbox);
-    assertThat(drain(queue)).containsExactly("committed");
+    assertThat(queue.drain()).containsExactly("committed");
   }
 
   @Test
@@ -87,7 +86,7 @@ abstract class OutboxContract extends OutboxCase {
     commit(outbox, ids.stream().map(this::message).toArray(OutgoingMessage[]::new));
     awaitTransfers(outbox);
     assertThat(proxy.unusedFaults()).isEmpty();
-    assertThat(drain(queue)).isEqualTo(ids);
+    assertThat(queue.drain()).isEqualTo(ids);
   }
 
   @Test
@@ -97,18 +96,18 @@ abstract class OutboxContract extends OutboxCase {
     Outbox outbox = outbox().retryDelay(FOREVER, FOREVER).start();
     commit(outbox, message(small, "a", 600), message(small, "b", 600), message(small, "fits", 1));
     OutboxItem waiting = awaitFailure(outbox, PENDING, "RESOURCE_EXHAUSTED");
-    assertThat(drain(small)).containsExactly("a");
+    assertThat(small.drain()).containsExactly("a");
 
     outbox.send(message("other"));
     awaitCount(outbox, PENDING, 2);
-    assertThat(drain(queue)).containsExactly("other");
+    assertThat(queue.drain()).containsExactly("other");
     assertThat(outbox.delete(waiting.id())).isFalse();
     assertThat(outbox.retry(waiting.id())).isFalse();
 
     // The clock of the database is set back by a day.
     database.execute("UPDATE restante_outbox SET next_attempt = next_attempt + 86400000");
     awaitTransfers(outbox);
-    assertThat(drain(small)).containsExactly("b", "fits");
+    assertThat(small.drain()).containsExactly("b", "fits");
   }
 
   @Test
@@ -131,7 +130,7 @@ abstract class OutboxContract extends OutboxCase {
         message(queue, "large", 300_000),
         message("b"));
     awaitTransfers(outbox);
-    assertThat(drain(queue)).containsExactly("a", "b");
+    assertThat(queue.drain()).containsExactly("a", "b");
 
     String target = queue.domain() + "/queues/" + queue.name();
     assertThat(outbox.list(REJECTED, 0, 1))
@@ -155,7 +154,7 @@ abstract class OutboxContract extends OutboxCase {
 
     assertThat(outbox.retry(rejected.id())).isTrue();
     awaitTransfers(outbox);
-    assertThat(drain(late)).containsExactly("a", "b");
+    assertThat(late.drain()).containsExactly("a", "b");
   }
 
   @Test
@@ -208,12 +207,12 @@ abstract class OutboxContract extends OutboxCase {
       second.send(message("b"));
       int before = proxy.requests();
       eventually().until(() -> proxy.requests() > before + 2);
-      assertThat(drain(queue)).isEmpty();
+      assertThat(queue.drain()).isEmpty();
 
       first.close();
       awaitTransfers(second);
     }
-    assertThat(drain(queue)).containsExactly("a", "b");
+    assertThat(queue.drain()).containsExactly("a", "b");
     assertThatThrownBy(() -> first.send(message("c"))).hasMessage("The outbox is closed.");
   }
 
@@ -263,6 +262,19 @@ abstract class OutboxContract extends OutboxCase {
     assertThat(once(outbox, "ship", "a ")).isTrue();
     assertThatThrownBy(() -> once(outbox, "ship", "a".repeat(301)))
         .isInstanceOf(IllegalArgumentException.class);
+  }
+
+  @Test
+  void aConnectionWithoutATransactionIsRefused() throws SQLException {
+    Outbox outbox = outbox().start();
+    try (Connection connection = database.begin()) {
+      connection.setAutoCommit(true);
+      assertThatThrownBy(() -> outbox.once(connection, "ship", "a"))
+          .hasMessageContaining("setAutoCommit(false)");
+      assertThatThrownBy(() -> outbox.send(connection, message("a")))
+          .hasMessageContaining("setAutoCommit(false)");
+    }
+    assertThat(once(outbox, "ship", "a")).isTrue();
   }
 
   @Test

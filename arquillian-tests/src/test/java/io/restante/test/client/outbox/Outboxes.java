@@ -5,12 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.restante.client.outbox.Outbox;
 import io.restante.client.outbox.OutboxState;
-import io.restante.test.queue.RestQueue;
 import io.restante.test.topic.RestTopic;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.awaitility.core.ConditionFactory;
 
 /** Waits for outboxes, and reads their results at the server. */
@@ -31,19 +28,6 @@ final class Outboxes {
 
   static void awaitTransfers(Outbox outbox) {
     awaitCount(outbox, OutboxState.PENDING, 0);
-  }
-
-  /** Receives and acknowledges all messages. Returns their ids, in the order of the queue. */
-  static List<String> drain(RestQueue queue) {
-    List<String> ids = new ArrayList<>();
-    while (true) {
-      List<RestQueue.Given> batch = RestQueue.deliveries(queue.receive(Map.of("maxMessages", 100)));
-      if (batch.isEmpty()) {
-        return ids;
-      }
-      batch.forEach(delivery -> ids.add(delivery.messageId()));
-      queue.settle("ack", batch.toArray(RestQueue.Given[]::new)).expect(200);
-    }
   }
 
   static List<String> eventIds(RestTopic topic) {

@@ -2,7 +2,6 @@ package io.restante.test.client.outbox;
 
 import static io.restante.client.outbox.OutboxState.REJECTED;
 import static io.restante.test.client.outbox.Outboxes.awaitTransfers;
-import static io.restante.test.client.outbox.Outboxes.drain;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -18,6 +17,7 @@ import java.sql.SQLException;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.sqlite.SQLiteDataSource;
 
 /** An outbox in a file, and the limits of requests, which are the same on all databases. */
 class SqliteOutboxIT extends OutboxContract {
@@ -36,6 +36,19 @@ class SqliteOutboxIT extends OutboxContract {
     assertThat(database.column("PRAGMA synchronous")).containsExactly("2");
     assertThat(Files.getPosixFilePermissions(Path.of(database.location())))
         .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+  }
+
+  @Test
+  void aSendThatWaitsForTheLockOfItsCallerNamesTheRemedy() throws SQLException {
+    SQLiteDataSource impatient = new SQLiteDataSource();
+    impatient.setUrl("jdbc:sqlite:" + database.location() + "?busy_timeout=200&journal_mode=WAL");
+    Outbox outbox = client.outbox(impatient).start();
+    try (Connection connection = database.begin()) {
+      outbox.send(connection, message("a"));
+
+      assertThatThrownBy(() -> outbox.send(message("b")))
+          .hasMessageContaining("pass its connection");
+    }
   }
 
   @Test
@@ -65,7 +78,7 @@ class SqliteOutboxIT extends OutboxContract {
     Outbox outbox = outbox().start();
     commit(outbox, message("a"), message(queue, "large", 5000), message("b"));
     awaitTransfers(outbox);
-    assertThat(drain(queue)).containsExactly("a", "b");
+    assertThat(queue.drain()).containsExactly("a", "b");
     assertThat(awaitFailure(outbox, REJECTED, "HTTP_413").itemId()).isEqualTo("large");
   }
 }

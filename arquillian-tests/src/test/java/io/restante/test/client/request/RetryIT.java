@@ -9,6 +9,7 @@ import io.restante.client.error.RequestRejectedException;
 import io.restante.client.error.TransientFailureException;
 import io.restante.client.error.UnknownOutcomeException;
 import io.restante.client.json.JsonObject;
+import io.restante.client.request.QueueRequests;
 import io.restante.error.ErrorCode;
 import io.restante.queue.Delivery;
 import io.restante.queue.EnqueueReceipt;
@@ -195,6 +196,17 @@ class RetryIT extends ProxiedCase {
     assertThat(enqueue(client).duplicate()).isFalse();
     assertThat(enqueue(client).duplicate()).isTrue();
     assertThat(proxy.requests()).isEqualTo(1);
+  }
+
+  @Test
+  void anEndpointWithoutItsPathIsExplainedAndHasDoneNothing() {
+    RestanteClient client =
+        client(builder -> builder.endpoint(TestServer.baseUri().resolve("/").toString()));
+
+    assertThatThrownBy(
+            () -> new QueueRequests(client.transport().withoutRetries()).enqueue(message()))
+        .isInstanceOf(TransientFailureException.class)
+        .hasMessageContaining("ends in /restante/v1");
   }
 
   @Test

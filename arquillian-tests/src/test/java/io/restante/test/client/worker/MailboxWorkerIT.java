@@ -67,6 +67,20 @@ class MailboxWorkerIT extends WorkerCase {
   }
 
   @Test
+  void aWorkerDoesNotUseTheKeyOfItsView() {
+    client
+        .withIdempotencyKey(mailbox.domain())
+        .worker(address(mailbox))
+        .handler(this::handle)
+        .start();
+
+    for (String id : ids(2)) {
+      mailbox.submit(id);
+      awaitPending();
+    }
+  }
+
+  @Test
   void withoutOrderLaterEnvelopesPassAFailingOne() {
     failing = "m0";
     mailbox.as(alice).submitAll(ids(3));

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLHandshakeException;
@@ -25,6 +26,9 @@ import javax.net.ssl.SSLHandshakeException;
  * that node has failed.
  */
 public final class Endpoints {
+  /** With these statuses, a server or proxy has not passed the request to Restante. */
+  private static final Set<Integer> NO_ROUTE = Set.of(404, 405);
+
   private final List<String> urls;
   private final Supplier<String> token;
   private final HttpClient http;
@@ -117,11 +121,12 @@ public final class Endpoints {
                 () ->
                     problem(
                         "HTTP_" + status,
-                        "The answer is not one of Restante. Check the endpoint and its proxies."))
+                        "The answer is not from Restante. Check that the endpoint ends in"
+                            + " /restante/v1, and check its proxies."))
             .with("retryAfterSeconds", retryAfter);
     RestanteClientException failure = RestanteClientException.of(problem);
     boolean mayBeDone =
-        ofRestante.isEmpty()
+        (ofRestante.isEmpty() && !NO_ROUTE.contains(status))
             || failure.code() == ErrorCode.UNKNOWN_OUTCOME
             || failure.code() == ErrorCode.INTERNAL
             || failure.code() == ErrorCode.IDEMPOTENCY_IN_PROGRESS;

@@ -27,7 +27,7 @@ public final class Request {
   private KeyPlace keyPlace;
   private Duration wait = Duration.ZERO;
   private Duration timeout;
-  private boolean retries = true;
+
   private int acceptedStatus;
 
   private enum KeyPlace {
@@ -123,12 +123,6 @@ public final class Request {
     return this;
   }
 
-  /** Makes one attempt only, for a caller that has its own retries. */
-  public Request withoutRetries() {
-    retries = false;
-    return this;
-  }
-
   String route() {
     return method + ' ' + template;
   }
@@ -139,10 +133,6 @@ public final class Request {
 
   boolean isSuccess(int status) {
     return status / 100 == 2 || status == acceptedStatus;
-  }
-
-  boolean retries() {
-    return retries;
   }
 
   Duration limit(Duration ofClient) {

@@ -39,7 +39,7 @@ public final class Transport implements AutoCloseable {
     this.listeners = listeners;
     this.budget = new RetryBudget();
     this.async = new AsyncCalls();
-    this.keys = () -> UUID.randomUUID().toString();
+    this.keys = Transport::randomKey;
     this.retries = true;
   }
 
@@ -59,9 +59,17 @@ public final class Transport implements AutoCloseable {
     return new Transport(this, () -> key, retries);
   }
 
-  /** Returns a view whose calls make one attempt, for a caller that has its own retries. */
+  /**
+   * Returns a view for a caller that has its own retries. Each call makes one attempt, and has its
+   * own key.
+   */
   public Transport withoutRetries() {
-    return new Transport(this, keys, false);
+    return new Transport(this, Transport::randomKey, false);
+  }
+
+  /** Returns a view whose calls retry until their deadline. */
+  public Transport withRetries() {
+    return new Transport(this, keys, true);
   }
 
   /**
@@ -124,6 +132,10 @@ public final class Transport implements AutoCloseable {
     async.close();
   }
 
+  private static String randomKey() {
+    return UUID.randomUUID().toString();
+  }
+
   private final class Call {
     private final Request request;
     private final String key;
@@ -138,7 +150,7 @@ public final class Transport implements AutoCloseable {
       if (async.isClosed()) {
         throw new IllegalStateException("The Restante client is closed.");
       }
-      this.request = retries ? request : request.withoutRetries();
+      this.request = request;
       this.key = request.keyOr(keys.get());
       this.deadline = began + request.limit(timeout).toNanos();
     }
@@ -193,7 +205,7 @@ public final class Transport implements AutoCloseable {
         hadNewToken = true;
         return Optional.of(Duration.ZERO);
       }
-      if (failure instanceof RequestRejectedException || !request.retries() || async.isClosed()) {
+      if (failure instanceof RequestRejectedException || !retries || async.isClosed()) {
         return Optional.empty();
       }
       // The last attempt gets a tenth of the time. With less, it would end with an unknown outcome.

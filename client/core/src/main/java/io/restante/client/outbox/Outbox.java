@@ -21,9 +21,10 @@ import java.util.List;
  * Stores items in the database of the application, and sends them to the server later. Each queue,
  * topic or mailbox gets its items once and in order. This class is thread-safe.
  *
- * <p>A method with a connection joins its transaction, also one of JTA, and never commits. The
- * other methods commit by themselves, and throw {@link
- * io.restante.client.database.DatabaseException} if the database fails.
+ * <p>A method with a connection joins its transaction, also one of JTA, and never commits. If the
+ * connection is in auto-commit mode, it throws {@link IllegalStateException}. The other methods
+ * commit by themselves, and throw {@link io.restante.client.database.DatabaseException} if the
+ * database fails.
  */
 public final class Outbox implements AutoCloseable {
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(30);
@@ -54,17 +55,17 @@ public final class Outbox implements AutoCloseable {
 
   /** Stores a message, which is sent if the transaction of the connection commits. */
   public void send(Connection connection, OutgoingMessage message) throws SQLException {
-    OutboxTable.insert(new Sql(connection), NewItem.of(message));
+    OutboxTable.insert(inTransaction(connection), NewItem.of(message));
   }
 
   /** Stores an event, which is published if the transaction of the connection commits. */
   public void send(Connection connection, OutgoingEvent event) throws SQLException {
-    OutboxTable.insert(new Sql(connection), NewItem.of(event));
+    OutboxTable.insert(inTransaction(connection), NewItem.of(event));
   }
 
   /** Stores an envelope, which is submitted if the transaction of the connection commits. */
   public void send(Connection connection, Submission envelope) throws SQLException {
-    OutboxTable.insert(new Sql(connection), NewItem.of(envelope));
+    OutboxTable.insert(inTransaction(connection), NewItem.of(envelope));
   }
 
   /** Stores a message, and returns after the commit. Concurrent callers share a transaction. */
@@ -91,7 +92,7 @@ public final class Outbox implements AutoCloseable {
    * @param id the id of the message, 1 to 300 characters
    */
   public boolean once(Connection connection, String scope, String id) throws SQLException {
-    return effects.insert(new Sql(connection), scope, id);
+    return effects.insert(inTransaction(connection), scope, id);
   }
 
   /** Returns the number of items in this state. */
@@ -147,6 +148,15 @@ public final class Outbox implements AutoCloseable {
     listeners.add(acknowledgements);
     sender.start();
     maintenance.start(this::maintain);
+  }
+
+  private static Sql inTransaction(Connection connection) throws SQLException {
+    if (connection.getAutoCommit()) {
+      throw new IllegalStateException(
+          "The connection has no transaction, so the row of the outbox would commit without your data."
+              + " Call setAutoCommit(false), or begin a JTA transaction.");
+    }
+    return new Sql(connection);
   }
 
   private void store(NewItem item) {

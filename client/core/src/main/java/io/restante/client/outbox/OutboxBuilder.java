@@ -92,7 +92,7 @@ public final class OutboxBuilder {
           new Sender(
               new SenderLease(database, dialect, leaseDuration),
               rows,
-              new Transfer(rows, transport, listeners, retries));
+              new Transfer(rows, transport.withoutRetries(), listeners, retries));
       Outbox outbox =
           new Outbox(
               new Outbox.Parts(database, new OnceTable(database, dialect, onceRetention), sender),

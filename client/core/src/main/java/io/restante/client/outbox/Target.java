@@ -25,7 +25,6 @@ record Target(String name) {
     String[] parts = name.split("/", 3);
     return Request.post(BATCH_ROUTES.get(parts[1]), parts[0])
         .withoutKey()
-        .withoutRetries()
         .body(JsonObject.of("ordered", true).with("items", items));
   }
 }

@@ -20,7 +20,7 @@ public final class AdminRequests {
 
   /** Checks that the current node runs. Makes one attempt. */
   public JsonObject live() {
-    return transport.send(Request.get("/../health/live").withoutRetries()).body();
+    return transport.withoutRetries().send(Request.get("/../health/live")).body();
   }
 
   /**
@@ -28,7 +28,7 @@ public final class AdminRequests {
    * DOWN}. Makes one attempt.
    */
   public JsonObject ready() {
-    return transport.send(Request.get("/../health/ready").withoutRetries().accepting(503)).body();
+    return transport.withoutRetries().send(Request.get("/../health/ready").accepting(503)).body();
   }
 
   /** Creates a domain. If it exists, nothing changes. */

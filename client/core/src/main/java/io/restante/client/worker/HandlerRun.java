@@ -100,7 +100,7 @@ final class HandlerRun<T> {
     Transport sameKey = context.transport().withKey(UUID.randomUUID().toString());
     for (int attempt = 1; lease.isHeld(); attempt++) {
       try {
-        sameKey.send(command.withoutRetries());
+        sameKey.send(command);
         if (lease.decide()) {
           context.handled(HandlerOutcome.ACKNOWLEDGED, lease.receivedNanos());
         }

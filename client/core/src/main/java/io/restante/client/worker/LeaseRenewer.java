@@ -72,11 +72,8 @@ final class LeaseRenewer {
     List<DeliverySettlement> items =
         batch.stream().map(lease -> new DeliverySettlement(lease.token(), duration, null)).toList();
     Request request =
-        routes
-            .settle(Settlement.RENEW, items)
-            .withoutKey()
-            .withoutRetries()
-            .timeout(duration.dividedBy(2));
+        routes.settle(Settlement.RENEW, items).withoutKey().timeout(duration.dividedBy(2));
+
     List<ItemResult<MessageState>> results =
         context.transport().send(request, DeliveryRoutes::settled);
     for (int i = 0; i < batch.size(); i++) {

@@ -116,8 +116,7 @@ final class LeaseWorker<T> extends Worker {
             .settle(batch.get(0).settlement(), batch.stream().map(Leases.Decision::item).toList());
     List<ItemResult<MessageState>> results;
     try {
-      results =
-          context.transport().send(request.withoutKey().withoutRetries(), DeliveryRoutes::settled);
+      results = context.transport().send(request.withoutKey(), DeliveryRoutes::settled);
     } catch (RuntimeException failure) {
       leases.repeat(batch);
       throw failure;

@@ -44,7 +44,7 @@ final class MailboxWorker extends Worker {
     super(context);
     this.settings = settings;
     this.mailbox = settings.mailbox();
-    this.requests = new MailboxRequests(context.transport().withoutRetries());
+    this.requests = new MailboxRequests(context.transport());
     this.backlog = new MailboxBacklog(settings.concurrency(), settings.order());
     this.handlers =
         HandlerThreads.of(

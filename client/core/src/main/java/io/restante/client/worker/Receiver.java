@@ -72,17 +72,19 @@ final class Receiver {
     return unanswered == null
         ? List.of()
         : deliveries(
-            transport.send(
-                routes
-                    .receive(unanswered, Duration.ZERO, List.of())
-                    .timeout(Worker.LAST_ANSWERS.dividedBy(2))));
+            transport
+                .withRetries()
+                .send(
+                    routes
+                        .receive(unanswered, Duration.ZERO, List.of())
+                        .timeout(Worker.LAST_ANSWERS.dividedBy(2))));
   }
 
   private List<Leased> send(ReceiveRequest request, Duration wait, List<Leases.Decision> acks) {
     leases.acksWaitForReceive(!acks.isEmpty());
     List<String> tokens = acks.stream().map(ack -> ack.lease().token()).toList();
     try {
-      Response answer = transport.send(routes.receive(request, wait, tokens).withoutRetries());
+      Response answer = transport.send(routes.receive(request, wait, tokens));
       if (!acks.isEmpty()) {
         leases.answered(acks, answer.body().objects("acks", ItemResult::ofSettlement));
       }

@@ -63,8 +63,7 @@ final class TopicReader extends Worker {
         Request.get("/domains/{}/topics/{}/events", topic.domain(), topic.topic())
             .query("after", position)
             .query("waitSeconds", wait.toSeconds())
-            .waiting(wait)
-            .withoutRetries();
+            .waiting(wait);
     return context.transport().send(request, answer -> answer.objects("events", ItemJson::event));
   }
 

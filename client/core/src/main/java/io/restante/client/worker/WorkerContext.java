@@ -10,6 +10,7 @@ import java.time.Duration;
 /**
  * The parts of a client that a worker uses. Applications do not need this type.
  *
+ * @param transport makes one attempt for each call
  * @param resource the name in logs and for listeners, such as {@code main/queues/orders}
  */
 public record WorkerContext(

@@ -1,8 +1,8 @@
 package io.restante.client.session;
 
-import io.restante.client.http.Request;
 import io.restante.client.http.Transport;
 import io.restante.client.request.MailboxRequests;
+import io.restante.client.request.PrincipalRequests;
 import io.restante.client.session.store.StoreState;
 import io.restante.mailbox.AcknowledgeResult;
 import io.restante.mailbox.EnvelopeIdentity;
@@ -20,15 +20,15 @@ import java.util.List;
 final class Relay {
   private static final Duration LONG_POLL = Duration.ofSeconds(20);
 
-  private final Transport transport;
+  private final PrincipalRequests principals;
   private final MailboxRequests mailboxes;
   private final String domain;
   private final StoreState state;
   private volatile MailboxAddress ownMailbox;
 
   Relay(Transport transport, String domain, StoreState state) {
-    this.transport = transport.withoutRetries();
-    this.mailboxes = new MailboxRequests(this.transport);
+    this.principals = new PrincipalRequests(transport.withoutRetries());
+    this.mailboxes = new MailboxRequests(transport.withoutRetries());
     this.domain = domain;
     this.state = state;
   }
@@ -53,9 +53,7 @@ final class Relay {
   /** Asks the server at the first use, so that a client can start without a network. */
   private MailboxAddress ownMailbox() {
     if (ownMailbox == null) {
-      MailboxAddress mailbox =
-          new MailboxAddress(
-              domain, transport.send(Request.get("/whoami")).body().text("principalId"));
+      MailboxAddress mailbox = new MailboxAddress(domain, principals.whoami().text("principalId"));
       state.requireOwner(mailbox);
       ownMailbox = mailbox;
     }

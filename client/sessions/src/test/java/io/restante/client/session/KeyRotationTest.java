@@ -80,7 +80,7 @@ class KeyRotationTest extends OfflineCase {
   }
 
   @Test
-  @DisabledOnOs(OS.WINDOWS)
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows has no POSIX permissions")
   void keyFileIsPrivateAndNeedsItsPassword() throws IOException {
     Path file = directory.resolve("chat.p12");
     SecretKey key = keys.find(1).orElseThrow();
