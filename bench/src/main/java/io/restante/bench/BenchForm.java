@@ -252,7 +252,7 @@ public record BenchForm(
           new BenchForm(
               "webhooks", 1, Duration.ofSeconds(20), Duration.ofSeconds(60), 64, 1_000, 0);
       case "client" ->
-          new BenchForm("client", 10, Duration.ofSeconds(1), Duration.ofSeconds(60), 64, 0, 5_000);
+          new BenchForm("client", 10, Duration.ofSeconds(1), Duration.ofSeconds(300), 64, 0, 5_000);
       case "builds" ->
           new BenchForm("builds", 10, Duration.ofSeconds(5), Duration.ofSeconds(90), 64, 64);
       case "growth" ->

@@ -1,7 +1,6 @@
 package io.restante.bench.client;
 
 import io.restante.bench.BenchForm;
-import io.restante.bench.Client;
 import io.restante.bench.Figures;
 import io.restante.bench.JdbcSystem;
 import io.restante.bench.Load;
@@ -11,21 +10,25 @@ import io.restante.bench.queue.QueueClient;
 import io.restante.bench.queue.RestQueues;
 import io.restante.client.RestanteClient;
 import io.restante.client.outbox.Outbox;
+import io.restante.client.outbox.OutboxBuilder;
+import io.restante.client.outbox.OutboxState;
 import io.restante.client.worker.Worker;
 import io.restante.queue.OutgoingMessage;
 import io.restante.queue.QueueAddress;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.mariadb.jdbc.MariaDbPoolDataSource;
 
 /** Compares a worker with the load driver, and sends to the outbox with plain inserts. */
@@ -64,36 +67,38 @@ public final class ClientBench {
         statement.execute(
             "CREATE TABLE plain_item (id BIGINT AUTO_INCREMENT PRIMARY KEY, item_id VARCHAR(128), item MEDIUMTEXT)");
       }
-      compareOutbox(client.outbox(database).start());
+      compareOutbox(client.outbox(database));
     } catch (SQLException e) {
       throw new IllegalStateException(e);
     }
   }
 
   private void compareWorker(RestanteClient client) {
-    Load.repeatFor(
+    measure(
         form.warmUp().multipliedBy(3).dividedBy(4),
-        () -> {
-          handleWithWorker(client);
-          handleWithDriver();
-        });
-    form.alternate(
-        () -> figures.add("handle.worker", handleWithWorker(client)),
-        () -> figures.add("handle.driver", handleWithDriver()));
+        List.of(
+            into -> into.add("handle.worker", handleWithWorker(client)),
+            into -> into.add("handle.driver", handleWithDriver(() -> "")),
+            into -> into.add("handle.driverWithIds", handleWithDriver(ClientBench::requestId))));
     figures.ratio("worker.vsDriver", "handle.worker", "handle.driver");
+    figures.ratio("worker.vsDriverWithIds", "handle.worker", "handle.driverWithIds");
   }
 
-  private void compareOutbox(Outbox outbox) {
-    Load.repeatFor(
+  private void compareOutbox(OutboxBuilder outboxes) {
+    measure(
         form.warmUp().dividedBy(4),
-        () -> {
-          send(outbox);
-          insert();
-        });
-    form.alternate(
-        () -> figures.add("store.outbox", send(outbox)),
-        () -> figures.add("store.insert", insert()));
+        List.of(
+            into -> sendDuringTransfer(outboxes, into),
+            into -> sendThenTransfer(outboxes, into),
+            into -> into.add("store.insert", insert().perSecond())));
     figures.ratio("outbox.vsInserts", "store.outbox", "store.insert");
+    figures.ratio("outboxWithoutTransfer.vsInserts", "store.outboxWithoutTransfer", "store.insert");
+  }
+
+  private void measure(Duration warmUp, List<Consumer<Figures>> sides) {
+    Load.repeatFor(warmUp, () -> sides.forEach(side -> side.accept(new Figures())));
+    form.alternate(
+        sides.stream().<Runnable>map(side -> () -> side.accept(figures)).toArray(Runnable[]::new));
   }
 
   /** Includes the start of the worker, and its close, which waits for the last acknowledgements. */
@@ -118,27 +123,49 @@ public final class ClientBench {
     return messages * 1e9 / (System.nanoTime() - began);
   }
 
-  private double handleWithDriver() {
+  private double handleWithDriver(Supplier<String> terms) {
     queues.fill(DRIVER_QUEUE, messages);
     return Load.untilDone(
-            1, i -> QueueClient.consumer(queues.openWithAcks(DRIVER_QUEUE), form.connections()))
+            1,
+            i -> QueueClient.consumer(queues.openWithAcks(DRIVER_QUEUE, terms), form.connections()))
         .perSecond();
   }
 
-  private double send(Outbox outbox) {
-    double perSecond =
-        write(
-            connection ->
-                () -> {
-                  outbox.send(connection, OutgoingMessage.of(OUTBOX_QUEUE, newId(), PAYLOAD));
-                  connection.commit();
-                  return 1;
-                });
-    awaitEmptyOutbox();
-    return perSecond;
+  private static String requestId() {
+    return ",\"requestId\":\"" + UUID.randomUUID() + '"';
   }
 
-  private double insert() {
+  private void sendDuringTransfer(OutboxBuilder outboxes, Figures into) {
+    try (Outbox outbox = outboxes.start()) {
+      into.add("store.outbox", send(outbox).perSecond());
+      awaitEmpty(outbox);
+    }
+  }
+
+  /** A closed outbox transfers nothing, but still stores in the transactions of the application. */
+  private void sendThenTransfer(OutboxBuilder outboxes, Figures into) {
+    Outbox closed = outboxes.start();
+    closed.close();
+    Load stored = send(closed);
+    into.add("store.outboxWithoutTransfer", stored.perSecond());
+    try (Outbox outbox = outboxes.start()) {
+      long began = System.nanoTime();
+      awaitEmpty(outbox);
+      into.add("transfer.outbox", stored.messages() * 1e9 / (System.nanoTime() - began));
+    }
+  }
+
+  private Load send(Outbox outbox) {
+    return write(
+        connection ->
+            () -> {
+              outbox.send(connection, OutgoingMessage.of(OUTBOX_QUEUE, newId(), PAYLOAD));
+              connection.commit();
+              return 1;
+            });
+  }
+
+  private Load insert() {
     return write(
         connection ->
             () -> {
@@ -154,26 +181,22 @@ public final class ClientBench {
             });
   }
 
-  private double write(JdbcSystem.Preparation transaction) {
-    return Load.closed(WRITERS, form.round(), i -> jdbc.client(transaction)).perSecond();
+  private Load write(JdbcSystem.Preparation transaction) {
+    return Load.closed(WRITERS, form.round(), i -> jdbc.client(transaction));
   }
 
   /** Keeps the transfer of one round from slowing the next. */
-  private void awaitEmptyOutbox() {
-    Load.closed(
-        1,
-        PATIENCE,
-        i ->
-            jdbc.client(
-                connection ->
-                    () -> {
-                      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
-                      try (Statement query = connection.createStatement();
-                          ResultSet rows =
-                              query.executeQuery("SELECT 1 FROM restante_outbox LIMIT 1")) {
-                        return rows.next() ? 0 : Client.NOTHING_LEFT;
-                      }
-                    }));
+  private static void awaitEmpty(Outbox outbox) {
+    long began = System.nanoTime();
+    while (!outbox.list(OutboxState.PENDING, 0, 1).isEmpty()) {
+      if (System.nanoTime() - began > PATIENCE.toNanos()) {
+        throw new IllegalStateException("The outbox has not transferred its messages.");
+      }
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
+    }
+    if (outbox.count(OutboxState.REJECTED) > 0) {
+      throw new IllegalStateException("The server has rejected messages of the outbox.");
+    }
   }
 
   private String newId() {

@@ -132,6 +132,13 @@ public final class RestQueues implements QueueSystem {
 
   /** Opens a connection that acknowledges each delivery in the request of the next receive. */
   public QueueSession openWithAcks(String queue) {
+    return openWithAcks(queue, () -> "");
+  }
+
+  /**
+   * Opens the same kind of connection, whose receives have further JSON fields, each after a comma.
+   */
+  public QueueSession openWithAcks(String queue, Supplier<String> terms) {
     Session session = new Session(queue, () -> "");
     return new QueueSession() {
       private List<String> received = List.of();
@@ -143,7 +150,7 @@ public final class RestQueues implements QueueSystem {
 
       @Override
       public int receiveAndAck(int most) {
-        received = session.take(most, received);
+        received = session.take(most, terms.get(), received);
         return received.size();
       }
 
@@ -319,11 +326,11 @@ public final class RestQueues implements QueueSystem {
     }
 
     /** Acknowledges deliveries and receives messages. Returns their tokens. */
-    List<String> take(int most, List<String> acks) {
+    List<String> take(int most, String terms, List<String> acks) {
       if (acks.isEmpty()) {
-        return take(most, "");
+        return take(most, terms);
       }
-      List<String> tokens = take(most, ",\"ack\":[\"" + String.join("\",\"", acks) + "\"]");
+      List<String> tokens = take(most, terms + ",\"ack\":[\"" + String.join("\",\"", acks) + "\"]");
       expectAcknowledged("acks", acks.size());
       return tokens;
     }

@@ -22,4 +22,20 @@ abstract class ConcurrentWritersContract extends OutboxContract {
     awaitTransfers(outbox);
     assertThat(queue.drain()).containsExactly("a", "b", "late");
   }
+
+  /** If a statement names nearly all rows of a table, a database may prefer to scan it. */
+  @Test
+  void anOpenTransactionBetweenTheRowsOfAFullBatchDoesNotDelayThem() throws SQLException {
+    Outbox outbox = outbox().start();
+    try (Connection slow = database.begin();
+        Connection fast = database.begin()) {
+      for (int i = 0; i < 102; i++) {
+        outbox.send(i == 50 || i == 101 ? slow : fast, message("m" + i));
+      }
+      fast.commit();
+      awaitTransfers(outbox);
+      slow.rollback();
+    }
+    assertThat(queue.drain()).hasSize(100);
+  }
 }

@@ -31,6 +31,9 @@ public record Sql(Connection connection) {
 
   /** Runs the statement once for each list of values. A driver may quote them in its exception. */
   public void updateEach(String text, List<? extends List<?>> rows) throws SQLException {
+    if (rows.isEmpty()) {
+      return;
+    }
     try (PreparedStatement statement = connection.prepareStatement(text)) {
       for (List<?> values : rows) {
         bind(statement, values.toArray());

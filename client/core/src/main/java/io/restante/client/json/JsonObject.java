@@ -107,16 +107,20 @@ public final class JsonObject {
   }
 
   public List<JsonObject> objects(String name) {
-    return list(name, JsonObject::parse);
+    return objects(name, Function.identity());
   }
 
   /** Returns the objects of an array, each converted. */
   public <T> List<T> objects(String name, Function<JsonObject, T> reader) {
-    return list(name, reader.compose(JsonObject::parse));
+    return has(name)
+        ? JsonText.objects(json(name)).stream().map(JsonObject::new).map(reader).toList()
+        : List.of();
   }
 
   public List<String> texts(String name) {
-    return list(name, JsonText::unquote);
+    return has(name)
+        ? JsonText.elements(json(name)).stream().map(JsonText::unquote).toList()
+        : List.of();
   }
 
   /** Returns an object whose values are strings, such as the headers of a message. */
@@ -145,10 +149,6 @@ public final class JsonObject {
 
   private <T> T read(String name, Function<String, T> reader) {
     return has(name) ? reader.apply(json(name)) : null;
-  }
-
-  private <T> List<T> list(String name, Function<String, T> reader) {
-    return has(name) ? JsonText.elements(json(name)).stream().map(reader).toList() : List.of();
   }
 
   private JsonObject put(String name, String json) {

@@ -27,32 +27,17 @@ final class JsonText {
   }
 
   static Map<String, String> fields(String object) {
-    return read(
-        object,
-        "The text is not a JSON object.",
-        json -> {
-          expect(json.isExpectedStartObjectToken());
-          Map<String, String> fields = new LinkedHashMap<>();
-          for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
-            json.nextToken();
-            fields.put(name, value(object, json));
-          }
-          return fields;
-        });
+    return read(object, "The text is not a JSON object.", json -> readFields(object, json));
   }
 
   static List<String> elements(String array) {
-    return read(
-        array,
-        "The value is not a JSON array.",
-        json -> {
-          expect(json.isExpectedStartArrayToken());
-          List<String> elements = new ArrayList<>();
-          while (json.nextToken() != JsonToken.END_ARRAY) {
-            elements.add(value(array, json));
-          }
-          return elements;
-        });
+    return readArray(array, "The value is not a JSON array.", json -> value(array, json));
+  }
+
+  /** Returns the fields of each object in an array. */
+  static List<Map<String, String>> objects(String array) {
+    return readArray(
+        array, "The value is not a JSON array of objects.", json -> readFields(array, json));
   }
 
   static String unquote(String string) {
@@ -80,6 +65,30 @@ final class JsonText {
         text,
         name + " must be one JSON value, such as {\"a\":1} or \"text\".",
         json -> value(text, json));
+  }
+
+  private static Map<String, String> readFields(String text, JsonParser json) throws IOException {
+    expect(json.isExpectedStartObjectToken());
+    Map<String, String> fields = new LinkedHashMap<>();
+    for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
+      json.nextToken();
+      fields.put(name, value(text, json));
+    }
+    return fields;
+  }
+
+  private static <T> List<T> readArray(String array, String otherwise, Reader<T> element) {
+    return read(
+        array,
+        otherwise,
+        json -> {
+          expect(json.isExpectedStartArrayToken());
+          List<T> elements = new ArrayList<>();
+          while (json.nextToken() != JsonToken.END_ARRAY) {
+            elements.add(element.read(json));
+          }
+          return elements;
+        });
   }
 
   private static String value(String text, JsonParser json) throws IOException {

@@ -2,11 +2,14 @@ package io.restante.client.outbox;
 
 import io.restante.client.database.Database;
 import io.restante.client.database.Dialect;
+import io.restante.client.database.Sql;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The pending rows of {@code restante_outbox}, as the sender uses them. Reads lock nothing and keep
@@ -17,8 +20,9 @@ record PendingRows(Database database, Dialect dialect, OnRejected onRejected) {
   private static final int BATCH_ITEMS = 100;
   private static final int BATCH_BYTES = 4 * 1024 * 1024;
 
-  private static final String FENCED_ROW =
-      " WHERE id = ? AND state = 'PENDING' AND ? = (SELECT fence FROM restante_sender)";
+  private static final String FENCED =
+      " AND state = 'PENDING' AND ? = (SELECT fence FROM restante_sender)";
+  private static final String FENCED_ROW = " WHERE id = ?" + FENCED;
 
   /** MariaDB reads one index entry for each group. */
   private static final String HEADS_BY_GROUP =
@@ -87,12 +91,12 @@ record PendingRows(Database database, Dialect dialect, OnRejected onRejected) {
     if (rows.isEmpty()) {
       return;
     }
-    List<List<?>> done = new ArrayList<>();
+    List<Long> done = new ArrayList<>();
     List<List<?>> sent = new ArrayList<>();
     for (Stored stored : rows) {
       Row row = stored.row();
       if (stored.acknowledger() == null) {
-        done.add(List.of(row.id(), fence));
+        done.add(row.id());
       } else {
         sent.add(List.of(stored.acknowledger(), row.id(), fence, row.earlyAcks()));
       }
@@ -100,7 +104,7 @@ record PendingRows(Database database, Dialect dialect, OnRejected onRejected) {
     String markSent = "UPDATE restante_outbox SET state = 'SENT', code = NULL, acknowledger = ?";
     database.transaction(
         sql -> {
-          sql.updateEach("DELETE FROM restante_outbox" + FENCED_ROW, done);
+          delete(sql, done, fence);
           sql.updateEach(markSent + FENCED_ROW + " AND early_acks = ?", sent);
           return null;
         });
@@ -120,6 +124,22 @@ record PendingRows(Database database, Dialect dialect, OnRejected onRejected) {
     String reject =
         "UPDATE restante_outbox SET state = 'REJECTED', code = ?, attempts = attempts + 1";
     return database.autoCommit(sql -> sql.update(reject + FENCED_ROW, code, row.id(), fence)) == 1;
+  }
+
+  private void delete(Sql sql, List<Long> ids, long fence) throws SQLException {
+    if (ids.isEmpty()) {
+      return;
+    }
+    // Without the hint, MariaDB scans a small table, and waits for the application's uncommitted
+    // rows.
+    String delete =
+        dialect == Dialect.MARIADB
+            ? "DELETE o FROM restante_outbox o FORCE INDEX (PRIMARY)"
+            : "DELETE FROM restante_outbox";
+    String places = String.join(",", Collections.nCopies(ids.size(), "?"));
+    sql.update(
+        delete + " WHERE id IN (" + places + ")" + FENCED,
+        Stream.concat(ids.stream(), Stream.of(fence)).toArray());
   }
 
   private static Row row(ResultSet row) throws SQLException {

@@ -39,7 +39,7 @@ final class LeaseWorker<T> extends Worker {
     this.leases = new Leases(context, settings.concurrency());
     this.receiver = new Receiver(context.transport(), settings, leases);
     this.handlers =
-        HandlerThreads.of(
+        new HandlerThreads(
             settings.executor(), context.threadName("handler"), settings.concurrency());
     this.settling = new Loop(context.threadName("settle"));
     this.renewing = new Loop(context.threadName("renew"));
@@ -49,7 +49,7 @@ final class LeaseWorker<T> extends Worker {
   void startThreads() {
     renewing.start(new LeaseRenewer(context, settings, leases)::check);
     settling.start(this::settle);
-    polling.start(() -> dispatch(receiver.receive(pollWait())), this::releaseUnanswered);
+    polling.start(this::poll, this::releaseUnanswered);
   }
 
   @Override
@@ -68,6 +68,15 @@ final class LeaseWorker<T> extends Worker {
       renewing.stop();
       handlers.shutdown();
     }
+  }
+
+  /**
+   * Lets the handlers begin before the next receive. Otherwise fast ones would still count as busy,
+   * and each request would be half full.
+   */
+  private void poll() throws InterruptedException {
+    dispatch(receiver.receive(pollWait()));
+    handlers.awaitStarted();
   }
 
   /**

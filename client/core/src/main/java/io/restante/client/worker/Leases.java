@@ -58,7 +58,7 @@ final class Leases {
 
   synchronized void handlerEnded() {
     busyHandlers--;
-    notifyAll();
+    notifyIfAtLimit();
   }
 
   synchronized List<Lease> all() {
@@ -165,8 +165,9 @@ final class Leases {
   /** Forgets a lease. Returns false if it had ended before. */
   synchronized boolean end(Lease lease) {
     lease.end();
-    notifyAll();
-    return held.remove(lease);
+    boolean wasHeld = held.remove(lease);
+    notifyIfAtLimit();
+    return wasHeld;
   }
 
   /** Forgets a lease that was not settled, and interrupts its handler. */
@@ -183,6 +184,16 @@ final class Leases {
 
   synchronized void awaitSettled(Deadline deadline) throws InterruptedException {
     deadline.await(this, held::isEmpty);
+  }
+
+  /**
+   * Follows a change that adds at most one to the room. Threads wait only for the first room, or
+   * for the end of all work.
+   */
+  private void notifyIfAtLimit() {
+    if (room() <= 1 || busyHandlers == 0 || held.isEmpty()) {
+      notifyAll();
+    }
   }
 
   private boolean needsOwnRequest(Settlement settlement) {

@@ -47,7 +47,7 @@ final class MailboxWorker extends Worker {
     this.requests = new MailboxRequests(context.transport());
     this.backlog = new MailboxBacklog(settings.concurrency(), settings.order());
     this.handlers =
-        HandlerThreads.of(
+        new HandlerThreads(
             settings.executor(), context.threadName("handler"), settings.concurrency());
     this.dispatching = new Loop(context.threadName("dispatch"));
     this.finalizing = new Loop(context.threadName("finalize"));
