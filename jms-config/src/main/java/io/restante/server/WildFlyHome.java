@@ -25,10 +25,15 @@ public final class WildFlyHome {
   /**
    * JVM options for a process that ends soon. They leave out the optimizing compiler, which would
    * take half of the processor time of a start. They also leave out a concurrent collector, which
-   * runs whenever more classes are loaded and would take a twentieth.
+   * runs whenever more classes are loaded and would take a twentieth. Without the optimizing
+   * compiler, the JVM would have only 48 MB for compiled code, which is too little for WildFly.
    */
   static final List<String> SHORT_LIVED =
-      List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:MetaspaceSize=256m");
+      List.of(
+          "-XX:TieredStopAtLevel=1",
+          "-XX:ReservedCodeCacheSize=240m",
+          "-XX:+UseSerialGC",
+          "-XX:MetaspaceSize=256m");
 
   private static final Duration CLI_LIMIT = Duration.ofMinutes(6);
 
