@@ -59,7 +59,7 @@ class RetryIT extends ProxiedCase {
         catchThrowableOfType(RequestRejectedException.class, () -> enqueue(client));
 
     assertThat(rejected.code()).isEqualTo(ErrorCode.NOT_FOUND);
-    assertThat(rejected.detail()).isNotEmpty();
+    assertThat(rejected.detail()).contains(queue.resource(), "grant");
     assertThat(rejected.requestId()).isNotEmpty();
     assertThat(proxy.requests()).isEqualTo(2);
   }

@@ -117,6 +117,7 @@ public final class Endpoints {
         body.filter(json -> json.has("code") && json.has("retryable"));
     JsonObject problem =
         ofRestante
+            .map(json -> explained(json, request))
             .orElseGet(
                 () ->
                     problem(
@@ -131,6 +132,17 @@ public final class Endpoints {
             || failure.code() == ErrorCode.INTERNAL
             || failure.code() == ErrorCode.IDEMPOTENCY_IN_PROGRESS;
     throw mayBeDone ? new UnknownOutcomeException(problem, key, null) : failure;
+  }
+
+  /** The server gives the same answer for all that is missing or hidden. */
+  private static JsonObject explained(JsonObject problem, Request request) {
+    if (!problem.text("code").equals(ErrorCode.NOT_FOUND.name())) {
+      return problem;
+    }
+    return problem.with(
+        "detail",
+        "%s The request was for %s. Check that it was created, and that you have a grant on it."
+            .formatted(problem.text("detail"), request.resource()));
   }
 
   private static Optional<JsonObject> parse(String body) {

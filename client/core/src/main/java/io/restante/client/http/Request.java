@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.StringJoiner;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -125,6 +126,11 @@ public final class Request {
 
   String route() {
     return method + ' ' + template;
+  }
+
+  /** Returns the path up to the name of the resource. The rest may have the key of a record. */
+  String resource() {
+    return Stream.of(path.split("/", -1)).limit(5).collect(Collectors.joining("/"));
   }
 
   boolean isRead() {
