@@ -34,10 +34,7 @@ public record MessageBody(String payload, Map<String, String> headers) {
         .array();
   }
 
-  /**
-   * Returns the part that a repetition must have too, which may belong to another trace. If there
-   * are no trace headers, returns nothing.
-   */
+  /** Returns this body without its trace headers, or nothing if it has none. */
   public Optional<MessageBody> withoutTrace() {
     Map<String, String> others = new HashMap<>(headers);
     return others.keySet().removeAll(Headers.TRACE)

@@ -48,7 +48,6 @@ final class IncomingChannel implements Publisher<Message<?>> {
   @Override
   public void subscribe(Subscriber<? super Message<?>> subscriber) {
     Handover handover = new Handover(subscriber, this::stopInBackground);
-
     subscriber.onSubscribe(handover);
     start(handover);
     subscribed = true;
@@ -78,7 +77,6 @@ final class IncomingChannel implements Publisher<Message<?>> {
 
   /** A handler's thread may cancel the stream, and must not wait for itself. */
   private void stopInBackground(Handover handover) {
-
     new Thread(() -> stop(handover), "restante-close:" + settings.name()).start();
   }
 

@@ -130,8 +130,7 @@ record PendingRows(Database database, Dialect dialect, OnRejected onRejected) {
     if (ids.isEmpty()) {
       return;
     }
-    // Without the hint, MariaDB scans a small table, and waits for the application's uncommitted
-    // rows.
+    // Without the hint, MariaDB may scan the table, and wait for uncommitted rows.
     String delete =
         dialect == Dialect.MARIADB
             ? "DELETE o FROM restante_outbox o FORCE INDEX (PRIMARY)"
