@@ -10,6 +10,7 @@ import jakarta.json.JsonString;
 import jakarta.json.spi.JsonProvider;
 import java.io.StringReader;
 import java.nio.ByteBuffer;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -36,10 +37,12 @@ public record MessageBody(String payload, Map<String, String> headers) {
 
   /** Returns this body without its trace headers, or nothing if it has none. */
   public Optional<MessageBody> withoutTrace() {
+    if (Collections.disjoint(headers.keySet(), Headers.TRACE)) {
+      return Optional.empty();
+    }
     Map<String, String> others = new HashMap<>(headers);
-    return others.keySet().removeAll(Headers.TRACE)
-        ? Optional.of(new MessageBody(payload, others))
-        : Optional.empty();
+    others.keySet().removeAll(Headers.TRACE);
+    return Optional.of(new MessageBody(payload, others));
   }
 
   public static MessageBody ofBytes(byte[] bytes) {
