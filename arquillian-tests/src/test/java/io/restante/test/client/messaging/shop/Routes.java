@@ -58,7 +58,6 @@ public class Routes {
   @Outgoing("forwarded")
   public OutgoingMessage forward(ReceivedMessage parcel) {
     return OutgoingMessage.of(
-            QueueAddress.of(parcel.headers().get("to")), parcel.messageId(), parcel.payload())
-        .withHeaders(parcel.headers());
+        QueueAddress.of(parcel.headers().get("to")), parcel.messageId(), parcel.payload());
   }
 }
