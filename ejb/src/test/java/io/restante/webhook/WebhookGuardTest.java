@@ -135,6 +135,7 @@ class WebhookGuardTest {
         "hooks.example.org:443 | https://hooks.example.org:8443/ | false",
         "a.example, hooks.example.org | http://hooks.example.org/ | true",
         "8.8.8.8 | http://hooks.example.org/ | false",
+        "127.0.0.1 | https://hooks.example.org/ | false",
         "0.0.0.0/0, ::/0 | http://hooks.example.org/ | false"
       })
   void onlyListedNamesAreAllowed(String list, String url, boolean allowed) throws Exception {
@@ -158,6 +159,9 @@ class WebhookGuardTest {
         "127.0.0.1:9 | http://127.0.0.1:10/ | false",
         "127.0.0.1 | http://127.0.0.2/ | false",
         "127.0.0.1 | http://[::1]/ | false",
+        "127.0.0.1 | http://10.0.0.1/ | false",
+        "127.0.0.1 | http://169.254.169.254/latest/meta-data/ | false",
+        "127.0.0.1 | http://8.8.8.8/ | false",
         "127.0.0.1 | http://[::ffff:127.0.0.1]/ | true",
         "::1 | http://[::1]/ | true",
         "[::1]:9 | http://[::1]:9/ | true",

@@ -222,7 +222,7 @@ class PrivacyIT {
     Map<String, String> good = Map.of("url", "http://127.0.0.1:9/in?key=" + URL_MARK);
     Reply registered = kept(client().put(webhook, good)).expect(201);
     marks.add(SECRET, registered.text("secret").substring("rws_".length()));
-    kept(client().put(webhook, Map.of("url", "http://10.0.0.1/?key=" + URL_MARK))).expect(400);
+    kept(client().put(webhook, Map.of("url", "http://127.0.0.2/?key=" + URL_MARK))).expect(400);
     kept(client().put(webhook, Map.of("url", "http://" + URL_MARK + "@127.0.0.1/"))).expect(400);
     called.submit(id("called"), body()).expect(201);
     await()

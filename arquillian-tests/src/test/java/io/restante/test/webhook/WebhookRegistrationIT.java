@@ -95,7 +95,7 @@ record WebhookRegistrationIT(MailboxFixture domain, RestMailbox mailbox) {
   @ValueSource(
       strings = {
         "",
-        "hooks.example.org",
+        "localhost",
         "ftp://127.0.0.1/",
         "http://user:password@127.0.0.1/",
         "http://127.0.0.1/#x",
@@ -113,17 +113,15 @@ record WebhookRegistrationIT(MailboxFixture domain, RestMailbox mailbox) {
     assertThat(flag()).isFalse();
   }
 
+  /** Only 127.0.0.1 is allowed. {@code WebhookGuardTest} has the addresses outside of loopback. */
   @ParameterizedTest
   @ValueSource(
       strings = {
         "http://127.0.0.2/",
+        "https://127.0.0.2/",
         "http://localhost/",
         "http://[::1]/",
-        "http://[::ffff:127.0.0.2]/",
-        "http://10.0.0.1/",
-        "http://169.254.169.254/latest/meta-data/",
-        "http://8.8.8.8/",
-        "https://hooks.example.org/"
+        "http://[::ffff:127.0.0.2]/"
       })
   void hostThatIsNotAllowedIsRefused(String url) {
     Refusals.require(put(mailbox, url), 400, "WEBHOOK_REFUSED");
@@ -133,9 +131,8 @@ record WebhookRegistrationIT(MailboxFixture domain, RestMailbox mailbox) {
   @Test
   void allowedHostNameIsRefusedIfItsAddressIsNotAllowed() {
     try (LiveSettings settings = TestServer.settings()) {
-      settings.set("restante.webhook.allowed-hosts", "localhost, nowhere.invalid").apply();
+      settings.set("restante.webhook.allowed-hosts", "localhost").apply();
       Refusals.require(put(mailbox, "http://localhost:9/"), 400, "WEBHOOK_REFUSED");
-      Refusals.require(put(mailbox, "http://nowhere.invalid/"), 400, "WEBHOOK_REFUSED");
       assertThat(flag()).isFalse();
 
       settings.set("restante.webhook.allowed-hosts", "localhost, 127.0.0.0/8, ::1").apply();
