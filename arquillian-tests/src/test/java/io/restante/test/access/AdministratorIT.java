@@ -2,10 +2,10 @@ package io.restante.test.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.Reply;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
-import io.restante.test.mailbox.TestPrincipal;
 import io.restante.test.request.Refusals;
 import io.restante.test.request.Rows;
 import io.restante.test.route.AdministrationCalls;
@@ -22,21 +22,21 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Routes that only administrators of the whole instance may use. */
 class AdministratorIT {
 
-  private static MailboxFixture fixture;
+  private static TestDomain fixture;
   private static List<TestPrincipal> others;
 
   @BeforeAll
   static void makeCallers() {
-    fixture = MailboxFixture.newDomain();
+    fixture = TestDomain.newDomain();
     others =
         List.of(
             fixture.principal(),
             fixture.principal(
-                new MailboxFixture.Grant("*", "mailbox:manage", "*"),
-                new MailboxFixture.Grant("*", "mailbox:receive", "*"),
-                new MailboxFixture.Grant("*", "mailbox:submit", "*")),
+                new TestDomain.Grant("*", "mailbox:manage", "*"),
+                new TestDomain.Grant("*", "mailbox:receive", "*"),
+                new TestDomain.Grant("*", "mailbox:submit", "*")),
             fixture.principal(fixture.grant("admin", "*")),
-            fixture.principal(new MailboxFixture.Grant("*", "admin", "mailboxes/a.*")));
+            fixture.principal(new TestDomain.Grant("*", "admin", "mailboxes/a.*")));
   }
 
   static Stream<Route> routes() {
@@ -47,11 +47,11 @@ class AdministratorIT {
 
   private static Map<String, String> parametersOf(TestPrincipal target) {
     return Map.of(
-        "domain", MailboxFixture.unique("new"),
+        "domain", TestDomain.unique("new"),
         "principal", target.id(),
         "token", target.tokenId(),
         "epoch", "2",
-        "messageId", MailboxFixture.unique("name"));
+        "messageId", TestDomain.unique("name"));
   }
 
   @ParameterizedTest
@@ -83,7 +83,7 @@ class AdministratorIT {
   @ParameterizedTest
   @MethodSource("routes")
   void administratorsMayUseTheRoute(Route route) {
-    TestPrincipal administrator = fixture.principal(new MailboxFixture.Grant("*", "admin", "*"));
+    TestPrincipal administrator = fixture.principal(new TestDomain.Grant("*", "admin", "*"));
     TestPrincipal target = fixture.principal(fixture.grant("mailbox:submit", "mailboxes/x"));
 
     Reply reply =

@@ -2,11 +2,11 @@ package io.restante.test.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
-import io.restante.test.mailbox.TestPrincipal;
 import io.restante.test.request.Refusals;
 import io.restante.test.request.Rows;
 import java.nio.charset.StandardCharsets;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /** The audit records of changes. Each has the caller, the action, the resource and the request. */
 class AuditIT {
 
-  private final MailboxFixture fixture = MailboxFixture.newDomain();
+  private final TestDomain fixture = TestDomain.newDomain();
   private final RestClient admin = RestClient.admin();
   private final String administrator = admin.get("/whoami").text("principalId");
 
@@ -25,7 +25,7 @@ class AuditIT {
   void changesOfAPrincipalAreAudited() {
     Reply made =
         admin
-            .post("/principals", Map.of("name", MailboxFixture.unique("audited"), "kind", "DEVICE"))
+            .post("/principals", Map.of("name", TestDomain.unique("audited"), "kind", "DEVICE"))
             .expect(201);
     String path = "/principals/" + made.text("principalId");
     Reply issued = admin.post(path + "/tokens", "{}").expect(201);
@@ -49,8 +49,8 @@ class AuditIT {
 
   @Test
   void changesOfADomainAndItsMailboxesAreAudited() {
-    String domain = MailboxFixture.unique("audited");
-    RestMailbox mailbox = fixture.mailboxNamed(MailboxFixture.unique("audited"));
+    String domain = TestDomain.unique("audited");
+    RestMailbox mailbox = fixture.mailboxNamed(TestDomain.unique("audited"));
     Reply domainMade = admin.put("/domains/" + domain, "{}").expect(201);
     Reply made = mailbox.put(Map.of()).expect(201);
     Reply changed = mailbox.put(Map.of("maxPendingCount", 5)).expect(200);
@@ -96,7 +96,7 @@ class AuditIT {
     for (Reply refused :
         List.of(
             stranger.client().delete("/principals/" + stranger.id()),
-            stranger.client().put("/domains/" + MailboxFixture.unique("d"), "{}"),
+            stranger.client().put("/domains/" + TestDomain.unique("d"), "{}"),
             admin
                 .with("If-Match", "\"99\"")
                 .put("/principals/" + stranger.id() + "/grants", Map.of("grants", List.of())),
@@ -109,7 +109,7 @@ class AuditIT {
 
   @Test
   void repeatedRequestIsAuditedOnce() {
-    String name = MailboxFixture.unique("once");
+    String name = TestDomain.unique("once");
     RestClient keyed = admin.withKey(name);
     Map<String, String> request = Map.of("name", name, "kind", "DEVICE");
     Reply first = keyed.post("/principals", request).expect(201);
@@ -125,7 +125,7 @@ class AuditIT {
 
   @Test
   void recordsContainNeitherNamesNorTokens() {
-    String name = MailboxFixture.unique("secretive");
+    String name = TestDomain.unique("secretive");
     Reply made = admin.post("/principals", Map.of("name", name, "kind", "DEVICE")).expect(201);
     Reply issued =
         admin

@@ -3,12 +3,12 @@ package io.restante.test.access;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
 import io.restante.test.harness.TestServer;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
-import io.restante.test.mailbox.TestPrincipal;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.request.Refusals;
 import io.restante.test.request.Rows;
@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The route by which administrators read the audit. */
 class AuditRouteIT {
 
-  private final MailboxFixture fixture = MailboxFixture.newDomain();
+  private final TestDomain fixture = TestDomain.newDomain();
   private final RestClient admin = fixture.admin();
   private final String administrator = admin.get("/whoami").text("principalId");
 
@@ -115,7 +115,7 @@ class AuditRouteIT {
     fixture.mailbox();
     String cursor = admin.get("/admin/audit?limit=1&" + domain).expect(200).text("nextCursor");
     String rest = "/admin/audit?" + domain + "&cursor=" + cursor;
-    TestPrincipal other = fixture.principal(new MailboxFixture.Grant("*", "admin", "*"));
+    TestPrincipal other = fixture.principal(new TestDomain.Grant("*", "admin", "*"));
 
     assertThat(other.client().get(rest).expect(200).json().path("records"))
         .isEqualTo(admin.get(rest).expect(200).json().path("records"))
@@ -273,7 +273,7 @@ class AuditRouteIT {
   @Test
   void administratorRequestIsAuditedOnce() {
     RestMailbox mailbox = fixture.mailbox();
-    RestClient keyed = admin.withKey(MailboxFixture.unique("key"));
+    RestClient keyed = admin.withKey(TestDomain.unique("key"));
     Map<String, Object> prune = Map.of("maxAgeSeconds", 31_536_000);
 
     assertDone(keyed.post("/admin/prune", prune), "tombstone.prune");

@@ -3,10 +3,10 @@ package io.restante.test.access;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.Reply;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
-import io.restante.test.mailbox.TestPrincipal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /** Batches of envelopes for several mailboxes. The caller may submit to some of them. */
 class BatchAccessIT {
 
-  private final MailboxFixture fixture = MailboxFixture.newDomain();
+  private final TestDomain fixture = TestDomain.newDomain();
 
   @Test
   void eachItemNeedsItsOwnGrant() {
@@ -41,7 +41,7 @@ class BatchAccessIT {
 
   @Test
   void domainWithoutAGrantLooksUnknown() {
-    MailboxFixture other = MailboxFixture.newDomain();
+    TestDomain other = TestDomain.newDomain();
     RestMailbox mailbox = other.mailbox();
     TestPrincipal caller = fixture.sender();
 
@@ -56,7 +56,7 @@ class BatchAccessIT {
     assertThat(mailbox.count()).isZero();
   }
 
-  private static Reply submit(TestPrincipal caller, MailboxFixture domain, String... mailboxes) {
+  private static Reply submit(TestPrincipal caller, TestDomain domain, String... mailboxes) {
     return caller
         .client()
         .post("/domains/" + domain.domain() + "/envelopes", Map.of("items", envelopes(mailboxes)));

@@ -2,10 +2,10 @@ package io.restante.test.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
-import io.restante.test.mailbox.MailboxFixture;
-import io.restante.test.mailbox.TestPrincipal;
 import io.restante.test.request.Refusals;
 import java.util.List;
 import java.util.Map;
@@ -21,13 +21,13 @@ class GrantPatternIT {
   private static final List<String> NAMES =
       List.of("alice", "alice.phone", "alice.laptop", "Alice", "alice_2", "bob");
 
-  private static MailboxFixture fixture;
-  private static MailboxFixture elsewhere;
+  private static TestDomain fixture;
+  private static TestDomain elsewhere;
 
   @BeforeAll
   static void makeMailboxes() {
-    fixture = MailboxFixture.newDomain();
-    elsewhere = MailboxFixture.newDomain();
+    fixture = TestDomain.newDomain();
+    elsewhere = TestDomain.newDomain();
     for (String name : NAMES) {
       fixture.mailboxNamed(name).put(Map.of()).expect(201);
       elsewhere.mailboxNamed(name).put(Map.of()).expect(201);
@@ -57,7 +57,7 @@ class GrantPatternIT {
   @Test
   void starMatchesAllDomains() {
     TestPrincipal caller =
-        fixture.principal(new MailboxFixture.Grant("*", "mailbox:receive", "mailboxes/alice.*"));
+        fixture.principal(new TestDomain.Grant("*", "mailbox:receive", "mailboxes/alice.*"));
 
     assertThat(readable(caller, fixture))
         .isEqualTo(readable(caller, elsewhere))
@@ -115,7 +115,7 @@ class GrantPatternIT {
         .put("/principals/" + target.id() + "/grants", Map.of("grants", List.of(grant)));
   }
 
-  private static List<String> readable(TestPrincipal caller, MailboxFixture in) {
+  private static List<String> readable(TestPrincipal caller, TestDomain in) {
     return NAMES.stream()
         .filter(name -> in.mailboxNamed(name).as(caller).pull("").status() == 200)
         .toList();

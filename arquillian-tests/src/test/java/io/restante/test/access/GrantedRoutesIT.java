@@ -2,11 +2,11 @@ package io.restante.test.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
-import io.restante.test.mailbox.TestPrincipal;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.request.Refusals;
 import io.restante.test.request.Rows;
@@ -31,14 +31,14 @@ class GrantedRoutesIT {
   };
   private static final String UNKNOWN = "unknown.mailbox";
 
-  private static MailboxFixture own;
-  private static MailboxFixture foreign;
+  private static TestDomain own;
+  private static TestDomain foreign;
   private static String administrator;
 
   @BeforeAll
   static void makeDomains() {
-    own = MailboxFixture.newDomain();
-    foreign = MailboxFixture.newDomain();
+    own = TestDomain.newDomain();
+    foreign = TestDomain.newDomain();
     administrator = RestClient.admin().get("/whoami").text("principalId");
   }
 
@@ -46,7 +46,7 @@ class GrantedRoutesIT {
     return ApiDocument.routes().stream().filter(Route::isOfMailbox);
   }
 
-  private static RestMailbox mailboxWithMail(MailboxFixture fixture) {
+  private static RestMailbox mailboxWithMail(TestDomain fixture) {
     RestMailbox mailbox = fixture.mailbox();
     mailbox.submit("mail").expect(201);
     return mailbox;
@@ -116,7 +116,7 @@ class GrantedRoutesIT {
             Stream.of(CAPABILITIES)
                 .filter(capability -> !capability.equals(ApiCalls.capability(route)))
                 .map(capability -> own.grant(capability, "mailboxes/*"))
-                .toArray(MailboxFixture.Grant[]::new));
+                .toArray(TestDomain.Grant[]::new));
 
     Reply present = ApiCalls.send(caller.client(), route, at(mailbox));
     Reply absent = ApiCalls.send(caller.client(), route, at(own.domain(), UNKNOWN));

@@ -1,8 +1,8 @@
 package io.restante.test.access;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.RestClient;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.route.Route;
 import io.restante.test.route.ScheduleCalls;
 import java.io.ByteArrayOutputStream;
@@ -177,7 +177,7 @@ final class HostileRequests {
       headers.put("Authorization", "Bearer " + token);
     }
     if (isOneOf(2)) {
-      headers.put("Idempotency-Key", MailboxFixture.unique("key"));
+      headers.put("Idempotency-Key", TestDomain.unique("key"));
     }
     for (String name :
         List.of(

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.restante.test.access.HostileRequests.Request;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.group.RestGroup;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
@@ -11,7 +12,6 @@ import io.restante.test.harness.ServerLog;
 import io.restante.test.harness.Soak;
 import io.restante.test.harness.TestServer;
 import io.restante.test.harness.Together;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.record.RestCollection;
@@ -57,7 +57,7 @@ class HostileRequestsIT {
           "schedules");
 
   private final ServerLog log = ServerLog.fromNow();
-  private final MailboxFixture fixture = MailboxFixture.newDomain();
+  private final TestDomain fixture = TestDomain.newDomain();
 
   @AfterAll
   static void deleteForwards() {

@@ -2,12 +2,12 @@ package io.restante.test.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
 import io.restante.test.harness.TestServer;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
-import io.restante.test.mailbox.TestPrincipal;
 import io.restante.test.request.Refusals;
 import io.restante.test.request.Rows;
 import java.io.IOException;
@@ -29,12 +29,12 @@ class JwtIT {
 
   @TempDir private static Path directory;
 
-  private static MailboxFixture fixture;
+  private static TestDomain fixture;
   private static IdentityProvider provider;
 
   @BeforeAll
   static void introduce() {
-    fixture = MailboxFixture.newDomain();
+    fixture = TestDomain.newDomain();
     provider = new IdentityProvider(directory);
     provider.introduce();
   }
@@ -46,13 +46,13 @@ class JwtIT {
 
   @Test
   void subjectOfATokenIdentifiesThePrincipal() {
-    String subject = "f:7d1c:" + MailboxFixture.unique("anna") + "@bänk.example";
+    String subject = "f:7d1c:" + TestDomain.unique("anna") + "@bänk.example";
     Reply made =
         fixture
             .admin()
             .post(
                 "/principals",
-                Map.of("name", MailboxFixture.unique("p"), "kind", "DEVICE", "subject", subject))
+                Map.of("name", TestDomain.unique("p"), "kind", "DEVICE", "subject", subject))
             .expect(201);
     assertThat(made.text("subject")).isEqualTo(subject);
     String id = made.text("principalId");
@@ -151,7 +151,7 @@ class JwtIT {
     TestPrincipal principal = fixture.principal();
     String path = "/principals/" + principal.id() + "/subject";
     String before = newSubject(principal);
-    String after = MailboxFixture.unique("after");
+    String after = TestDomain.unique("after");
     RestClient old = RestClient.as(provider.token("ec", before));
     old.get("/whoami").expect(200);
 
@@ -204,7 +204,7 @@ class JwtIT {
             .admin()
             .post(
                 "/principals",
-                Map.of("name", MailboxFixture.unique("p"), "kind", "DEVICE", "subject", subject)),
+                Map.of("name", TestDomain.unique("p"), "kind", "DEVICE", "subject", subject)),
         409,
         "CONFLICT");
     RestClient.as(provider.token("ec", subject.toUpperCase(java.util.Locale.ROOT)))
@@ -224,7 +224,7 @@ class JwtIT {
         fixture.admin().put(path, Map.of("subject", "x".repeat(256))), "subject");
     fixture
         .admin()
-        .put(path, Map.of("subject", MailboxFixture.unique("x".repeat(242))))
+        .put(path, Map.of("subject", TestDomain.unique("x".repeat(242))))
         .expect(200);
     Refusals.require(
         fixture.admin().put("/principals/unknown/subject", Map.of("subject", "x")),
@@ -249,7 +249,7 @@ class JwtIT {
 
   /** Gives the principal a new subject. */
   private static String newSubject(TestPrincipal principal) {
-    String subject = MailboxFixture.unique("subject");
+    String subject = TestDomain.unique("subject");
     fixture
         .admin()
         .put("/principals/" + principal.id() + "/subject", Map.of("subject", subject))

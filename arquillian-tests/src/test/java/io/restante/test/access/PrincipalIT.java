@@ -2,10 +2,10 @@ package io.restante.test.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
-import io.restante.test.mailbox.MailboxFixture;
-import io.restante.test.mailbox.TestPrincipal;
 import io.restante.test.request.Refusals;
 import io.restante.test.request.Rows;
 import java.util.HashSet;
@@ -24,7 +24,7 @@ class PrincipalIT {
 
   @Test
   void newPrincipalHasNeitherGrantsNorTokens() {
-    String name = MailboxFixture.unique("principal");
+    String name = TestDomain.unique("principal");
 
     Reply made = create(name, "APPLICATION").expect(201);
 
@@ -38,7 +38,7 @@ class PrincipalIT {
 
   @Test
   void namesAreCaseSensitive() {
-    String name = MailboxFixture.unique("anna");
+    String name = TestDomain.unique("anna");
 
     Set<String> ids = new HashSet<>();
     ids.add(create(name, "DEVICE").expect(201).text("principalId"));
@@ -51,7 +51,7 @@ class PrincipalIT {
 
   @Test
   void onlyOneOfManyConcurrentRequestsGetsTheName() {
-    String name = MailboxFixture.unique("race");
+    String name = TestDomain.unique("race");
 
     List<CompletableFuture<Reply>> sent =
         IntStream.range(0, 16)
@@ -78,12 +78,12 @@ class PrincipalIT {
   @ParameterizedTest
   @ValueSource(strings = {"device", "ROBOT", ""})
   void unknownKindIsRefused(String kind) {
-    Refusals.requireInvalid(create(MailboxFixture.unique("p"), kind), "kind");
+    Refusals.requireInvalid(create(TestDomain.unique("p"), kind), "kind");
   }
 
   @Test
   void nameHasAtMost128Characters() {
-    String name = (MailboxFixture.unique("p") + "x".repeat(128)).substring(0, 128);
+    String name = (TestDomain.unique("p") + "x".repeat(128)).substring(0, 128);
 
     create(name, "DEVICE").expect(201);
     Refusals.requireInvalid(create(name + "x", "DEVICE"), "name");
@@ -91,7 +91,7 @@ class PrincipalIT {
 
   @Test
   void callerSeesItsOwnPrincipalAndGrants() {
-    MailboxFixture fixture = MailboxFixture.newDomain();
+    TestDomain fixture = TestDomain.newDomain();
     TestPrincipal self = fixture.principal(fixture.grant("mailbox:submit", "mailboxes/a.*"));
 
     Reply whoami = self.client().get("/whoami").expect(200);
@@ -108,7 +108,7 @@ class PrincipalIT {
 
   @Test
   void labelOfATokenHasAtMost128Characters() {
-    String path = "/principals/" + MailboxFixture.newDomain().sender().id() + "/tokens";
+    String path = "/principals/" + TestDomain.newDomain().sender().id() + "/tokens";
 
     admin.post(path, Map.of("label", "x".repeat(128))).expect(201);
     Refusals.requireInvalid(admin.post(path, Map.of("label", "x".repeat(129))), "label");

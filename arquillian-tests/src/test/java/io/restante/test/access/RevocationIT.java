@@ -2,12 +2,12 @@ package io.restante.test.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
 import io.restante.test.harness.TestServer;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
-import io.restante.test.mailbox.TestPrincipal;
 import io.restante.test.request.Refusals;
 import java.time.Instant;
 import java.util.List;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 /** Tokens that become invalid. The node that revokes a token refuses it at once. */
 class RevocationIT {
 
-  private final MailboxFixture fixture = MailboxFixture.newDomain();
+  private final TestDomain fixture = TestDomain.newDomain();
 
   @AfterEach
   void resetClock() {

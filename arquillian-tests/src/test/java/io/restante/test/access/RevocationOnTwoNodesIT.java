@@ -2,14 +2,14 @@ package io.restante.test.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.OnTwoNodes;
 import io.restante.test.harness.OwnServer;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
 import io.restante.test.harness.Together;
 import io.restante.test.harness.TwoNodes;
-import io.restante.test.mailbox.MailboxFixture;
-import io.restante.test.mailbox.TestPrincipal;
 import io.restante.test.request.Refusals;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -31,12 +31,12 @@ class RevocationOnTwoNodesIT {
   private static final Duration LIMIT = Duration.ofSeconds(20);
 
   private static OwnServer own;
-  private static MailboxFixture fixture;
+  private static TestDomain fixture;
 
   @BeforeAll
   static void start() {
     own = TwoNodes.running();
-    fixture = MailboxFixture.newDomain(own.admin(0));
+    fixture = TestDomain.newDomain(own.admin(0));
   }
 
   private static RestClient onOtherNode(TestPrincipal principal) {
@@ -97,8 +97,8 @@ class RevocationOnTwoNodesIT {
     for (int run = 0; run < 10; run++) {
       List<TestPrincipal> last =
           List.of(
-              fixture.principal(new MailboxFixture.Grant("*", "admin", "*")),
-              fixture.principal(new MailboxFixture.Grant("*", "admin", "*")));
+              fixture.principal(new TestDomain.Grant("*", "admin", "*")),
+              fixture.principal(new TestDomain.Grant("*", "admin", "*")));
       List<RestClient> clients = List.of(last.get(0).client(), onOtherNode(last.get(1)));
       clients.forEach(client -> client.get("/domains").expect(200));
       hideOtherAdministrators(last);

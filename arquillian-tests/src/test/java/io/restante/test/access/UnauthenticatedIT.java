@@ -2,12 +2,12 @@ package io.restante.test.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
 import io.restante.test.harness.TestServer;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
-import io.restante.test.mailbox.TestPrincipal;
 import io.restante.test.request.Refusals;
 import io.restante.test.request.Rows;
 import io.restante.test.route.ApiCalls;
@@ -35,7 +35,7 @@ class UnauthenticatedIT {
 
   @BeforeAll
   static void makeCallers() {
-    MailboxFixture fixture = MailboxFixture.newDomain();
+    TestDomain fixture = TestDomain.newDomain();
     mailbox = fixture.mailbox();
     mailbox.submit("kept").expect(201);
     TestPrincipal victim = fixture.sender();
@@ -81,7 +81,7 @@ class UnauthenticatedIT {
     callers.put("an expired token", expired(fixture));
   }
 
-  private static RestClient revoked(MailboxFixture fixture) {
+  private static RestClient revoked(TestDomain fixture) {
     TestPrincipal principal = administrator(fixture);
     fixture
         .admin()
@@ -90,13 +90,13 @@ class UnauthenticatedIT {
     return principal.client();
   }
 
-  private static RestClient disabled(MailboxFixture fixture) {
+  private static RestClient disabled(TestDomain fixture) {
     TestPrincipal principal = administrator(fixture);
     fixture.admin().delete("/principals/" + principal.id()).expect(204);
     return principal.client();
   }
 
-  private static RestClient expired(MailboxFixture fixture) {
+  private static RestClient expired(TestDomain fixture) {
     Reply issued =
         fixture
             .admin()
@@ -111,8 +111,8 @@ class UnauthenticatedIT {
     return client;
   }
 
-  private static TestPrincipal administrator(MailboxFixture fixture) {
-    return fixture.principal(new MailboxFixture.Grant("*", "admin", "*"));
+  private static TestPrincipal administrator(TestDomain fixture) {
+    return fixture.principal(new TestDomain.Grant("*", "admin", "*"));
   }
 
   static Stream<Route> routes() {

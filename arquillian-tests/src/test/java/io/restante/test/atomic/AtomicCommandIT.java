@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import io.restante.test.contract.OwnResources;
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
 import io.restante.test.harness.Together;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
-import io.restante.test.mailbox.TestPrincipal;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.queue.RestQueue.Given;
 import io.restante.test.record.RestCollection;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** Commands that acknowledge, send and submit over REST. Either all members are done or none. */
 @ExtendWith(OwnResources.class)
 record AtomicCommandIT(
-    MailboxFixture domain,
+    TestDomain domain,
     RestQueue input,
     RestQueue output,
     RestMailbox mailbox,
@@ -135,7 +135,7 @@ record AtomicCommandIT(
             List.of());
 
     for (Map<String, ?> command : List.of(done, conflict)) {
-      RestClient keyed = domain.admin().withKey(MailboxFixture.unique("key"));
+      RestClient keyed = domain.admin().withKey(TestDomain.unique("key"));
       Reply first = keyed.post(path(), command);
       Reply second = keyed.post(path(), command);
       assertThat(second.status()).isEqualTo(first.status());

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.restante.test.durability.Retries;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.FaultServer;
 import io.restante.test.harness.OnFaultServer;
 import io.restante.test.harness.OwnServer;
@@ -12,7 +13,6 @@ import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
 import io.restante.test.harness.Soak;
 import io.restante.test.harness.Together;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.queue.RestQueue.Given;
 import java.time.Duration;
@@ -39,7 +39,7 @@ class AtomicKillIT {
   private static final Duration LIMIT = Duration.ofMinutes(2);
 
   private final OwnServer own = FaultServer.running();
-  private final MailboxFixture domain = MailboxFixture.newDomain(own.admin(0));
+  private final TestDomain domain = TestDomain.newDomain(own.admin(0));
   private final Workspace work = Workspace.in(domain);
   private final RestQueue input = RestQueue.in(domain, Map.of("maxAttempts", 1_000));
   private final List<String> inputs = new ArrayList<>();
@@ -130,7 +130,7 @@ class AtomicKillIT {
     RestClient caller =
         random.nextBoolean()
             ? domain.admin()
-            : domain.admin().withKey(MailboxFixture.unique("key"));
+            : domain.admin().withKey(TestDomain.unique("key"));
     Reply reply;
     do {
       reply = decided(() -> caller.post(work.commandsPath(), command));

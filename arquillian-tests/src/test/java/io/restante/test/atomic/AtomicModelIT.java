@@ -7,13 +7,13 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.restante.test.atomic.ModelCommand.Kind;
 import io.restante.test.atomic.ModelCommand.Lease;
 import io.restante.test.atomic.ModelWorkspace.Value;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.group.RestGroup;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
 import io.restante.test.harness.Soak;
 import io.restante.test.harness.Together;
 import io.restante.test.idempotency.Replays;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.queue.QueueBooks;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.request.Refusals;
@@ -65,7 +65,7 @@ class AtomicModelIT {
   private record Exchange(ModelCommand command, String key, Reply reply) {}
 
   private static final class Run {
-    private final MailboxFixture domain = MailboxFixture.newDomain();
+    private final TestDomain domain = TestDomain.newDomain();
     private final Workspace work = Workspace.in(domain);
     private final Workspace inboxes = Workspace.in(domain);
     private final RestGroup group = RestGroup.of(work.topic(), Map.of("maxLeaseSeconds", 3_600));

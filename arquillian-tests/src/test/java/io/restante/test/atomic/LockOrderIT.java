@@ -2,6 +2,7 @@ package io.restante.test.atomic;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.InsideServer;
 import io.restante.test.harness.Management;
 import io.restante.test.harness.OnTwoNodes;
@@ -9,7 +10,6 @@ import io.restante.test.harness.OwnServer;
 import io.restante.test.harness.RestClient;
 import io.restante.test.harness.Together;
 import io.restante.test.harness.TwoNodes;
-import io.restante.test.mailbox.MailboxFixture;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -39,7 +39,7 @@ class LockOrderIT {
   private static final List<String> KINDS = List.of("mailbox", "collection", "topic", "queue");
 
   private final OwnServer own = TwoNodes.running();
-  private final MailboxFixture domain = MailboxFixture.newDomain(own.admin(0));
+  private final TestDomain domain = TestDomain.newDomain(own.admin(0));
   private final String principal = domain.admin().get("/whoami").expect(200).text("principalId");
   private final List<Workspace> workspaces =
       Stream.generate(() -> Workspace.in(domain)).limit(3).toList();
@@ -110,7 +110,7 @@ class LockOrderIT {
   }
 
   private String callApplication(List<String> kinds) {
-    String id = MailboxFixture.unique("bean");
+    String id = TestDomain.unique("bean");
     String query =
         "?caller=%s&domain=%s&id=%s&kind=%s&name=%s"
             .formatted(

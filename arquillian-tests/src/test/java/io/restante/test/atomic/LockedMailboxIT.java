@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.restante.test.contract.OwnResources;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Metrics;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.TestServer;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.queue.RestQueue.Given;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Atomic commands whose mailbox is locked by another transaction, here by that of the test. */
 @ExtendWith(OwnResources.class)
-record LockedMailboxIT(MailboxFixture domain, RestQueue input) {
+record LockedMailboxIT(TestDomain domain, RestQueue input) {
   private static final List<String> ORDERS = List.of("order-1", "order-2", "order-3");
 
   @Test

@@ -3,9 +3,9 @@ package io.restante.test.atomic;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.test.contract.OwnResources;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.group.RestGroup;
 import io.restante.test.harness.Reply;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.request.Refusals;
 import io.restante.test.request.Rows;
@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A command with members of all kinds changes no row if the last member of one list is refused. */
 @ExtendWith(OwnResources.class)
-record RefusedMemberIT(MailboxFixture domain, RestQueue input, RestGroup group) {
+record RefusedMemberIT(TestDomain domain, RestQueue input, RestGroup group) {
   /**
    * The column by which rows belong to a resource, and the query for the ids of a domain's
    * resources.

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.restante.test.contract.OwnResources;
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
 import io.restante.test.harness.StoppedClock;
-import io.restante.test.mailbox.MailboxFixture;
-import io.restante.test.mailbox.TestPrincipal;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.record.RestCollection;
 import io.restante.test.request.Refusals;
@@ -23,12 +23,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Commands that are sent again: with the same delivery, idempotency key, or key of an inbox. */
 @ExtendWith(OwnResources.class)
 class RepeatedCommandIT {
-  private final MailboxFixture domain;
+  private final TestDomain domain;
   private final RestQueue input;
   private final RestCollection handled;
   private final Workspace work;
 
-  RepeatedCommandIT(MailboxFixture domain, RestQueue input, RestCollection handled) {
+  RepeatedCommandIT(TestDomain domain, RestQueue input, RestCollection handled) {
     this.domain = domain;
     this.input = input;
     this.handled = handled;
@@ -59,7 +59,7 @@ class RepeatedCommandIT {
     work.queue().enqueue("first").expect(201);
     Map<String, Object> command = work.outputs("order");
     command.put("keepRefusals", keep);
-    RestClient keyed = domain.admin().withKey(MailboxFixture.unique("key"));
+    RestClient keyed = domain.admin().withKey(TestDomain.unique("key"));
     Reply refused = keyed.post(work.commandsPath(), command).expect(429);
     work.queue().put(Map.of("maxStoredMessages", 2)).expect(200);
 
@@ -71,10 +71,10 @@ class RepeatedCommandIT {
 
   @Test
   void repetitionNeedsTheCurrentGrants() {
-    MailboxFixture.Grant write = domain.grant("record:write", "collections/*");
-    MailboxFixture.Grant send = domain.grant("queue:enqueue", "queues/*");
+    TestDomain.Grant write = domain.grant("record:write", "collections/*");
+    TestDomain.Grant send = domain.grant("queue:enqueue", "queues/*");
     TestPrincipal worker = domain.principal(write, send);
-    RestClient keyed = worker.client().withKey(MailboxFixture.unique("key"));
+    RestClient keyed = worker.client().withKey(TestDomain.unique("key"));
     Map<String, ?> command = Map.of("inbox", inbox(), "messages", List.of(work.message("m", 0)));
     Reply first = keyed.post(work.commandsPath(), command).expect(200);
 

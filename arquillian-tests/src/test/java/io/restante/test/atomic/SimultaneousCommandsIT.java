@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.OnTwoNodes;
 import io.restante.test.harness.OwnServer;
 import io.restante.test.harness.Reply;
@@ -11,7 +12,6 @@ import io.restante.test.harness.RestClient;
 import io.restante.test.harness.Together;
 import io.restante.test.harness.TwoNodes;
 import io.restante.test.idempotency.Replays;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.queue.RestQueue.Given;
 import java.util.List;
@@ -27,7 +27,7 @@ class SimultaneousCommandsIT {
   private static final int REQUESTS = 64;
 
   private final OwnServer own = TwoNodes.running();
-  private final MailboxFixture domain = MailboxFixture.newDomain(own.admin(0));
+  private final TestDomain domain = TestDomain.newDomain(own.admin(0));
   private final Workspace work = Workspace.in(domain);
 
   @Test

@@ -3,8 +3,8 @@ package io.restante.test.atomic;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Reply;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.queue.RestQueue.Given;
@@ -16,10 +16,10 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** A resource of each kind that atomic commands write to. All have the same name. */
-record Workspace(MailboxFixture domain, String name) {
+record Workspace(TestDomain domain, String name) {
   /** Creates the resources with default settings. */
-  static Workspace in(MailboxFixture domain) {
-    Workspace created = new Workspace(domain, MailboxFixture.unique("work"));
+  static Workspace in(TestDomain domain) {
+    Workspace created = new Workspace(domain, TestDomain.unique("work"));
     created.mailbox().put(Map.of()).expect(201);
     created.collection().put(Map.of()).expect(201);
     created.topic().put(Map.of()).expect(201);

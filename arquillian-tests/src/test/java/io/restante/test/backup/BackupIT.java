@@ -2,9 +2,9 @@ package io.restante.test.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.group.RestGroup;
 import io.restante.test.harness.TestServer;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.record.RestCollection;
@@ -60,7 +60,7 @@ class BackupIT {
 
   private static final double MOST = 1.25;
 
-  private final MailboxFixture domain = MailboxFixture.newDomain();
+  private final TestDomain domain = TestDomain.newDomain();
   private final RestMailbox mailbox = domain.mailbox();
   private final RestMailbox empty = domain.mailbox();
   private final RestQueue queue = RestQueue.in(domain, Map.of());
@@ -167,13 +167,13 @@ class BackupIT {
   private void consumeMany() {
     for (int i = 0; i < ENVELOPES / BATCH; i++) {
       group.publish(
-          Stream.generate(() -> MailboxFixture.unique("e")).limit(BATCH).toArray(String[]::new));
+          Stream.generate(() -> TestDomain.unique("e")).limit(BATCH).toArray(String[]::new));
       assertThat(group.consume(BATCH)).hasSize(BATCH);
     }
   }
 
   private void handleEvents() {
-    group.publishWithKeys(MailboxFixture.unique("e"), MailboxFixture.unique("e"));
+    group.publishWithKeys(TestDomain.unique("e"), TestDomain.unique("e"));
     assertThat(group.consume(2)).hasSize(1);
     assertThat(group.consume(2)).hasSize(1);
   }
@@ -190,7 +190,7 @@ class BackupIT {
   }
 
   private void handleMessage() {
-    queue.enqueue(MailboxFixture.unique("m")).expect(201);
+    queue.enqueue(TestDomain.unique("m")).expect(201);
     queue.settle("ack", queue.take()).expect(200);
   }
 

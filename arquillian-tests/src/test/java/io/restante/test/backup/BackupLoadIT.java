@@ -2,10 +2,10 @@ package io.restante.test.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.TestServer;
 import io.restante.test.harness.Together;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.queue.RestQueue.Given;
@@ -37,7 +37,7 @@ class BackupLoadIT {
   private static final int CLIENTS = 4;
   private static final int BATCH = 20;
 
-  private final MailboxFixture domain = MailboxFixture.newDomain();
+  private final TestDomain domain = TestDomain.newDomain();
   private final RestQueue queue = RestQueue.in(domain, Map.of("maxInFlightMessages", 10_000));
   private final List<RestMailbox> mailboxes =
       Stream.generate(domain::mailbox).limit(CLIENTS).toList();
@@ -95,7 +95,7 @@ class BackupLoadIT {
     long end = System.nanoTime() + ROUND.toNanos();
     long done = 0;
     while (System.nanoTime() - end < 0) {
-      List<String> ids = Stream.generate(() -> MailboxFixture.unique("m")).limit(BATCH).toList();
+      List<String> ids = Stream.generate(() -> TestDomain.unique("m")).limit(BATCH).toList();
       done += handleMessages(ids) + handleEnvelopes(mailboxes.get(client), ids);
     }
     return done;

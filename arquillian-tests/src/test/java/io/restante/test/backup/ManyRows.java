@@ -1,8 +1,8 @@
 package io.restante.test.backup;
 
 import io.restante.test.contract.ResourceRows;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.TestServer;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.record.RestCollection;
@@ -119,7 +119,7 @@ final class ManyRows {
   private final long mailbox;
   private final long queue;
   private final long collection;
-  private final String mark = MailboxFixture.unique("mark");
+  private final String mark = TestDomain.unique("mark");
 
   ManyRows(RestMailbox mailbox, RestQueue queue, RestCollection collection) {
     this.mailbox = ResourceRows.of("mailbox", mailbox.domain(), mailbox.name()).key();

@@ -3,13 +3,13 @@ package io.restante.test.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.test.durability.StoredMailbox;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Management;
 import io.restante.test.harness.OwnServer;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
 import io.restante.test.harness.Together;
 import io.restante.test.harness.TwoNodes;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.start.Timers;
 import java.sql.Connection;
@@ -34,8 +34,8 @@ final class Cluster {
     return new Cluster(TwoNodes.running());
   }
 
-  MailboxFixture newDomain() {
-    return MailboxFixture.newDomain(own.admin(0));
+  TestDomain newDomain() {
+    return TestDomain.newDomain(own.admin(0));
   }
 
   RestClient admin(int node) {

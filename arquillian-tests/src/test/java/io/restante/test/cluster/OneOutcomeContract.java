@@ -3,11 +3,11 @@ package io.restante.test.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.test.durability.StoredMailbox;
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.Soak;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
-import io.restante.test.mailbox.TestPrincipal;
 import java.sql.SQLException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -73,7 +73,7 @@ interface OneOutcomeContract {
 
   @Test
   default void envelopeIsEitherAcknowledgedOrDiscarded() throws SQLException {
-    MailboxFixture domain = cluster().newDomain();
+    TestDomain domain = cluster().newDomain();
     TestPrincipal sender = domain.sender();
     RestMailbox mailbox = domain.mailbox();
     for (int i = 0; i < ROUNDS; i++) {

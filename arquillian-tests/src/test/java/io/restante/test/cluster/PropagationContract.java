@@ -3,11 +3,11 @@ package io.restante.test.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
-import io.restante.test.mailbox.TestPrincipal;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -19,7 +19,7 @@ interface PropagationContract {
 
   @Test
   default void tokenThatIsRevokedAtOneNodeIsRefusedAtTheOther() {
-    MailboxFixture domain = cluster().newDomain();
+    TestDomain domain = cluster().newDomain();
     RestMailbox mailbox = domain.mailbox();
     TestPrincipal receiver = domain.receiver();
     RestMailbox theirs = mailbox.as(cluster().client(1, receiver.token()));

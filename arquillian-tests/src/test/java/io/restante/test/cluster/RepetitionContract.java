@@ -2,10 +2,10 @@ package io.restante.test.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.Reply;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
-import io.restante.test.mailbox.TestPrincipal;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +35,7 @@ interface RepetitionContract {
   @ParameterizedTest
   @ValueSource(ints = {RECORD_CHANGED, LOCK_WAIT_TIMEOUT, DEADLOCK})
   default void callerDoesNotSeeARepeatableError(int error) throws SQLException {
-    MailboxFixture domain = cluster().newDomain();
+    TestDomain domain = cluster().newDomain();
     TestPrincipal sender = domain.sender();
     RestMailbox mailbox = domain.mailbox();
     mailbox.as(sender).submitAll(List.of("one", "two", "three"));
@@ -106,13 +106,13 @@ interface RepetitionContract {
     return mailbox.as(mailbox.caller().withKey(id)).submit(id);
   }
 
-  private static Reply makePrincipal(MailboxFixture domain) {
+  private static Reply makePrincipal(TestDomain domain) {
     return domain
         .admin()
-        .post("/principals", Map.of("name", MailboxFixture.unique("principal"), "kind", "DEVICE"));
+        .post("/principals", Map.of("name", TestDomain.unique("principal"), "kind", "DEVICE"));
   }
 
-  private static Reply grant(MailboxFixture domain, TestPrincipal principal) {
+  private static Reply grant(TestDomain domain, TestPrincipal principal) {
     return domain
         .admin()
         .with("If-Match", "\"2\"")

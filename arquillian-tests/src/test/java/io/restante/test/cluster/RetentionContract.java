@@ -3,8 +3,8 @@ package io.restante.test.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Reply;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.retention.Changes;
 import java.sql.SQLException;
@@ -20,7 +20,7 @@ interface RetentionContract {
 
   @Test
   default void retentionChangeThatIsAppliedAtBothNodesRunsOnce() throws SQLException {
-    MailboxFixture domain = cluster().newDomain();
+    TestDomain domain = cluster().newDomain();
     List<RestMailbox> mailboxes =
         Stream.generate(() -> domain.mailbox(Map.of("maxPendingCount", 2_000))).limit(3).toList();
     mailboxes.forEach(mailbox -> Changes.submit(mailbox, "old", 1_000, Map.of()));

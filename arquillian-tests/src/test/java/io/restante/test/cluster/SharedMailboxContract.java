@@ -3,13 +3,13 @@ package io.restante.test.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.test.durability.StoredMailbox;
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
 import io.restante.test.harness.Soak;
 import io.restante.test.harness.Together;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
-import io.restante.test.mailbox.TestPrincipal;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +26,7 @@ interface SharedMailboxContract {
 
   @Test
   default void submitsToBothNodesKeepTheirOrderWithoutGaps() throws SQLException {
-    MailboxFixture domain = cluster().newDomain();
+    TestDomain domain = cluster().newDomain();
     List<RestMailbox> mailboxes = List.of(domain.mailbox(), domain.mailbox());
     List<TestPrincipal> senders = Stream.generate(domain::sender).limit(2 * Cluster.NODES).toList();
     List<String> ids =

@@ -3,10 +3,10 @@ package io.restante.test.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Pace;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.Together;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -26,7 +26,7 @@ interface SweepContract {
 
   @Test
   default void bothNodesExpireEachEnvelopeOnceWhileTheyServeRequests() throws SQLException {
-    MailboxFixture domain = cluster().newDomain();
+    TestDomain domain = cluster().newDomain();
     List<RestMailbox> mailboxes = Stream.generate(domain::mailbox).limit(10).toList();
     mailboxes.forEach(mailbox -> submitBatch(mailbox, "stays", Map.of()));
     mailboxes.forEach(mailbox -> submitBatch(mailbox, "expires", Map.of("ttlSeconds", 1)));

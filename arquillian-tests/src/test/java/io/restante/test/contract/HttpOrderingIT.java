@@ -1,9 +1,9 @@
 package io.restante.test.contract;
 
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.Soak;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
-import io.restante.test.mailbox.TestPrincipal;
 import io.restante.testkit.MailboxOrderingContract;
 import io.restante.testkit.MailboxUnderTest;
 import java.io.IOException;
@@ -23,7 +23,7 @@ class HttpOrderingIT extends MailboxOrderingContract {
 
   @BeforeAll
   static void makeDomain() {
-    mailboxes = new HttpMailboxes(MailboxFixture.newDomain());
+    mailboxes = new HttpMailboxes(TestDomain.newDomain());
   }
 
   @Override
@@ -38,12 +38,12 @@ class HttpOrderingIT extends MailboxOrderingContract {
 
   private static final class HttpMailboxes implements MailboxUnderTest {
 
-    private final MailboxFixture domain;
+    private final TestDomain domain;
     private final TestPrincipal receiver;
     private final List<TestPrincipal> senders;
     private final Map<String, TestPrincipal> sendersById;
 
-    HttpMailboxes(MailboxFixture domain) {
+    HttpMailboxes(TestDomain domain) {
       this.domain = domain;
       this.receiver = domain.receiver();
       this.senders = Stream.generate(domain::sender).limit(16).toList();

@@ -3,9 +3,9 @@ package io.restante.test.contract;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.request.Refusals;
 import io.restante.test.request.Rows;
 import java.util.ArrayList;
@@ -39,7 +39,7 @@ public interface ListContract {
 
   String INCONSISTENT = "Orders.eu";
 
-  MailboxFixture domain();
+  TestDomain domain();
 
   /** Returns the name of the kind's table, which is also its field in answers: {@code queue}. */
   String kind();
@@ -118,10 +118,10 @@ public interface ListContract {
                 grant(reader(), collection() + "/ord*"),
                 grant(reader(), collection() + "/orders.eu"),
                 grant("admin", collection() + "/Orders")),
-            List.of(new MailboxFixture.Grant("*", reader(), collection() + "*")),
+            List.of(new TestDomain.Grant("*", reader(), collection() + "*")),
             List.of(grant(sender(), "*")),
             List.of(grant(reader(), "elsewhere/*"), grant(reader(), collection() + "/")))
-        .map(grants -> domain().principal(grants.toArray(MailboxFixture.Grant[]::new)).client())
+        .map(grants -> domain().principal(grants.toArray(TestDomain.Grant[]::new)).client())
         .toList();
   }
 
@@ -227,7 +227,7 @@ public interface ListContract {
   @Test
   default void domainWithoutAGrantIsNotFoundLikeAnUnknownDomain() {
     RestClient stranger = domain().principal(grant(reader(), "*")).client();
-    String foreign = "/domains/" + MailboxFixture.newDomain().domain() + "/" + collection();
+    String foreign = "/domains/" + TestDomain.newDomain().domain() + "/" + collection();
 
     Reply refused = Refusals.require(stranger.get(foreign), 404, "NOT_FOUND");
     Reply unknown = stranger.get("/domains/no.such.domain/" + collection());
@@ -243,7 +243,7 @@ public interface ListContract {
         .containsExactly(refusedAction() + " " + collection() + " NOT_FOUND");
   }
 
-  private MailboxFixture.Grant grant(String capability, String resource) {
+  private TestDomain.Grant grant(String capability, String resource) {
     return domain().grant(capability, resource);
   }
 

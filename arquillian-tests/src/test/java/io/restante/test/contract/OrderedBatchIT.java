@@ -2,10 +2,10 @@ package io.restante.test.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
 import io.restante.test.harness.TestServer;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.topic.RestTopic;
 import java.util.List;
@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** The field {@code ordered} of the batch routes for messages, events and envelopes. */
 @ExtendWith(OwnResources.class)
-record OrderedBatchIT(MailboxFixture domain) {
+record OrderedBatchIT(TestDomain domain) {
   private static final String SMALL = "AAAA";
   private static final String TOO_LARGE = SMALL.repeat(100);
 

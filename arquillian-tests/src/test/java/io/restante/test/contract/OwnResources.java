@@ -1,9 +1,9 @@
 package io.restante.test.contract;
 
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.group.RestGroup;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
-import io.restante.test.mailbox.TestPrincipal;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.record.RestCollection;
 import io.restante.test.topic.RestTopic;
@@ -26,7 +26,7 @@ public final class OwnResources implements ParameterResolver {
 
   private static final Set<Class<?>> TYPES =
       Set.of(
-          MailboxFixture.class,
+          TestDomain.class,
           RestMailbox.class,
           RestQueue.class,
           RestTopic.class,
@@ -47,11 +47,11 @@ public final class OwnResources implements ParameterResolver {
 
   @Override
   public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
-    MailboxFixture domain =
+    TestDomain domain =
         context
             .getStore(NAMESPACE)
             .getOrComputeIfAbsent(
-                MailboxFixture.class, type -> MailboxFixture.newDomain(), MailboxFixture.class);
+                TestDomain.class, type -> TestDomain.newDomain(), TestDomain.class);
     Class<?> type = parameter.getParameter().getType();
     if (type == RestMailbox.class) {
       return domain.mailbox();

@@ -5,11 +5,11 @@ import static io.restante.test.durability.TroubledDatabaseIT.assertUnavailable;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.OnOwnServer;
 import io.restante.test.harness.OwnServer;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.ServerLog;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -44,7 +44,7 @@ class FullDatabaseIT {
             .databaseOption("--innodb-data-file-path=ibdata1:12M:autoextend:max:40M")
             .start()) {
       long pid = own.node(0).pid();
-      MailboxFixture domain = MailboxFixture.newDomain(own.admin(0));
+      TestDomain domain = TestDomain.newDomain(own.admin(0));
       RestMailbox mailbox = domain.mailbox();
       RestMailbox receiving = mailbox.as(domain.receiver());
       mailbox.submit("before", BODY).expect(201);

@@ -2,9 +2,9 @@ package io.restante.test.durability;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.TestServer;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.retention.Changes;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class RebuiltTablesIT {
   private static final int ENVELOPES = 400;
 
-  private final MailboxFixture domain = MailboxFixture.newDomain();
+  private final TestDomain domain = TestDomain.newDomain();
   private final RestMailbox mailbox = domain.mailbox();
   private final RestQueue queue = RestQueue.in(domain, Map.of());
 

@@ -2,8 +2,8 @@ package io.restante.test.durability;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Reply;
-import io.restante.test.mailbox.MailboxFixture;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -11,13 +11,13 @@ import java.util.Map;
 /** An administrator that creates mailboxes and principals, each with an Idempotency-Key. */
 final class ResourceCreator implements Worker {
 
-  private final MailboxFixture domain;
-  private final String prefix = MailboxFixture.unique("made");
+  private final TestDomain domain;
+  private final String prefix = TestDomain.unique("made");
   private final RetryingCaller caller;
   private final List<String> mailboxes = new ArrayList<>();
   private final List<String> principals = new ArrayList<>();
 
-  ResourceCreator(MailboxFixture domain, RetryingCaller caller) {
+  ResourceCreator(TestDomain domain, RetryingCaller caller) {
     this.domain = domain;
     this.caller = caller;
   }

@@ -3,12 +3,12 @@ package io.restante.test.durability;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.OwnServer;
 import io.restante.test.harness.Pace;
 import io.restante.test.harness.Soak;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
-import io.restante.test.mailbox.TestPrincipal;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -31,7 +31,7 @@ final class Traffic implements AutoCloseable {
 
   private final Observations observations = new Observations();
   private final RetryingCaller caller = new RetryingCaller(observations);
-  private final MailboxFixture domain;
+  private final TestDomain domain;
   private final Map<Receiver, List<Sender>> mailboxes = new LinkedHashMap<>();
   private final RestMailbox home;
   private final ResourceCreator creator;
@@ -40,7 +40,7 @@ final class Traffic implements AutoCloseable {
   private volatile boolean stopping;
 
   private Traffic(OwnServer server) {
-    domain = MailboxFixture.newDomain(server.admin(0));
+    domain = TestDomain.newDomain(server.admin(0));
     creator = new ResourceCreator(domain, caller);
     home = domain.mailbox(Map.of("maxPendingCount", 1_000_000));
     for (int i = 0; i < MAILBOXES; i++) {

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.FaultServer;
 import io.restante.test.harness.Metrics;
 import io.restante.test.harness.OnFaultServer;
@@ -11,9 +13,7 @@ import io.restante.test.harness.OwnServer;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
 import io.restante.test.harness.ServerLog;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
-import io.restante.test.mailbox.TestPrincipal;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.record.RestCollection;
 import io.restante.test.request.Refusals;
@@ -51,7 +51,7 @@ class TroubledDatabaseIT {
   @Test
   void readOnlyDatabaseRefusesWritesAndAllowsReads() throws SQLException {
     long pid = own.node(0).pid();
-    MailboxFixture domain = MailboxFixture.newDomain(own.admin(0));
+    TestDomain domain = TestDomain.newDomain(own.admin(0));
     RestMailbox mailbox = domain.mailbox();
     mailbox.submit("before").expect(201);
     RestMailbox unauthorized = mailbox.as(domain.principal());
@@ -68,7 +68,7 @@ class TroubledDatabaseIT {
       assertThat(ready.path("checks").get(0).path("name").asText()).isEqualTo("database");
       assertThat(ready.path("checks").get(0).path("status").asText()).isEqualTo("DOWN");
       assertThat(ready.path("checks").get(0).path("detail").asText()).isEqualTo("read-only");
-      Reply refused = own.admin(0).put("/domains/" + MailboxFixture.unique("domain"), Map.of());
+      Reply refused = own.admin(0).put("/domains/" + TestDomain.unique("domain"), Map.of());
       assertUnavailable(refused);
       assertThat(receiving.pendingIds()).containsExactly("before");
       assertUnavailable(unauthorized.pull(""));
@@ -96,7 +96,7 @@ class TroubledDatabaseIT {
    */
   @Test
   void errorMessagesOfTheDatabaseAreNotLogged() throws SQLException {
-    RestMailbox mailbox = MailboxFixture.newDomain(own.admin(0)).mailbox();
+    RestMailbox mailbox = TestDomain.newDomain(own.admin(0)).mailbox();
     ServerLog log = ServerLog.fromNow(own);
     try (Connection connection = own.openDatabase();
         Statement statement = connection.createStatement()) {
@@ -138,7 +138,7 @@ class TroubledDatabaseIT {
   void envelopesFinalizedAfterABackupReappearAfterItsRestore(@TempDir Path directory)
       throws SQLException {
     Path dump = directory.resolve("restante.sql");
-    MailboxFixture domain = MailboxFixture.newDomain(own.admin(0));
+    TestDomain domain = TestDomain.newDomain(own.admin(0));
     RestMailbox mailbox = domain.mailbox();
     TestPrincipal sender = domain.sender();
     DeduplicatingReceiver receiver = new DeduplicatingReceiver(mailbox.as(domain.receiver()));

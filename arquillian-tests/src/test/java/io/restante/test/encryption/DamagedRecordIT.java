@@ -3,10 +3,10 @@ package io.restante.test.encryption;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.test.contract.OwnResources;
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.Reply;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
-import io.restante.test.mailbox.TestPrincipal;
 import io.restante.test.request.Refusals;
 import io.restante.test.request.Rows;
 import java.nio.charset.StandardCharsets;
@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @ExtendWith(OwnResources.class)
 record DamagedRecordIT(
-    MailboxFixture domain, RestMailbox mailbox, RestMailbox other, TestPrincipal sender) {
+    TestDomain domain, RestMailbox mailbox, RestMailbox other, TestPrincipal sender) {
 
   private static final byte[] BODY = "twenty bytes of body".getBytes(StandardCharsets.UTF_8);
 
@@ -99,7 +99,7 @@ record DamagedRecordIT(
   @Test
   void acknowledgementWithTheSameKeySucceedsAfterTheRepair() {
     StoredBodies.of(mailbox).flip(2, 20);
-    RestMailbox keyed = mailbox.as(domain.admin().withKey(MailboxFixture.unique("key")));
+    RestMailbox keyed = mailbox.as(domain.admin().withKey(TestDomain.unique("key")));
     assertThat(keyed.acknowledge(sender.id(), "m1", "m2"))
         .containsExactly("COMMITTED", "STORAGE_DAMAGED");
 

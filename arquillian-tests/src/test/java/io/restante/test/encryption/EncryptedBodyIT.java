@@ -2,10 +2,10 @@ package io.restante.test.encryption;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.Reply;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
-import io.restante.test.mailbox.TestPrincipal;
 import io.restante.test.request.Refusals;
 import io.restante.test.request.Rows;
 import java.nio.charset.StandardCharsets;
@@ -23,13 +23,13 @@ class EncryptedBodyIT {
 
   private static final byte[] BODY = "a body to encrypt".getBytes(StandardCharsets.UTF_8);
 
-  private MailboxFixture domain;
+  private TestDomain domain;
   private RestMailbox mailbox;
   private TestPrincipal sender;
 
   @BeforeEach
   void makeMailbox() {
-    domain = MailboxFixture.newDomain();
+    domain = TestDomain.newDomain();
     mailbox = domain.mailbox(Map.of("maxEnvelopeBytes", 4 << 20));
     sender = domain.sender();
   }
@@ -94,7 +94,7 @@ class EncryptedBodyIT {
   void storedAnswerWithBodiesIsEncryptedAndNamesItsKey() {
     mailbox.as(sender).submit("m", BODY).expect(201);
     long key = StoredBodies.of(mailbox).all().get(0).key();
-    String name = MailboxFixture.unique("key");
+    String name = TestDomain.unique("key");
 
     mailbox.as(domain.admin().withKey(name)).drain(1).expect(200);
 

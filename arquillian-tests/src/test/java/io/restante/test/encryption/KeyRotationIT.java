@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Management;
 import io.restante.test.harness.OnTwoNodes;
 import io.restante.test.harness.OwnServer;
@@ -14,7 +15,6 @@ import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
 import io.restante.test.harness.Soak;
 import io.restante.test.harness.TwoNodes;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.record.RestCollection;
@@ -99,7 +99,7 @@ class KeyRotationIT {
       reencryption.execute("DELETE FROM " + table);
     }
     command = new KeyCommand(directory.resolve("ear"), own.keyFile());
-    MailboxFixture fixture = MailboxFixture.newDomain(own.admin(0));
+    TestDomain fixture = TestDomain.newDomain(own.admin(0));
     mailbox = fixture.mailbox(Map.of("retention", "UNTIL_FINALIZED"));
     drained = fixture.mailbox();
     submit(IntStream.range(0, ENVELOPES).mapToObj(i -> "m" + i).toList());

@@ -3,10 +3,10 @@ package io.restante.test.encryption;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
 import io.restante.test.harness.TestServer;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.queue.RestQueue.Given;
@@ -41,11 +41,11 @@ class MissingKeyIT {
 
   private final long missing = ThreadLocalRandom.current().nextLong(1L << 31, 1L << 32);
   private final long present = primaryKey();
-  private MailboxFixture domain;
+  private TestDomain domain;
 
   @BeforeEach
   void makeDomain() {
-    domain = MailboxFixture.newDomain();
+    domain = TestDomain.newDomain();
   }
 
   @AfterEach
@@ -146,7 +146,7 @@ class MissingKeyIT {
   void requestIsNotRunAgainIfItsStoredAnswerCannotBeDecrypted() {
     RestMailbox mailbox = domain.mailbox();
     mailbox.submit("m1").expect(201);
-    RestMailbox keyed = mailbox.as(domain.admin().withKey(MailboxFixture.unique("key")));
+    RestMailbox keyed = mailbox.as(domain.admin().withKey(TestDomain.unique("key")));
     Reply drained = keyed.drain(1).expect(200);
     mailbox.submit("m2").expect(201);
     exchange(

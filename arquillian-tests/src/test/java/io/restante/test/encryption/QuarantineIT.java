@@ -5,10 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.restante.test.contract.OwnResources;
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.Reply;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
-import io.restante.test.mailbox.TestPrincipal;
 import io.restante.test.request.Refusals;
 import io.restante.test.request.Rows;
 import java.nio.charset.StandardCharsets;
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * can be read, and moves it back after the repair.
  */
 @ExtendWith(OwnResources.class)
-record QuarantineIT(MailboxFixture domain, RestMailbox mailbox, TestPrincipal sender) {
+record QuarantineIT(TestDomain domain, RestMailbox mailbox, TestPrincipal sender) {
 
   private static final byte[] BODY = "twenty bytes of body".getBytes(StandardCharsets.UTF_8);
 

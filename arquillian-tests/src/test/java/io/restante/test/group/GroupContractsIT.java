@@ -8,10 +8,10 @@ import io.restante.test.contract.EncryptionContract;
 import io.restante.test.contract.OwnResources;
 import io.restante.test.contract.ResourceRows;
 import io.restante.test.contract.ResourceUnderTest;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.group.RestGroup.Delivery;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.TestServer;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.request.Rows;
 import io.restante.test.topic.RestTopic;
 import java.time.LocalDateTime;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The contracts of all resources that store messages, for groups. Their topics have the bodies. */
 @ExtendWith(OwnResources.class)
-record GroupContractsIT(MailboxFixture domain) implements CountersContract, EncryptionContract {
+record GroupContractsIT(TestDomain domain) implements CountersContract, EncryptionContract {
 
   private static final int ATTEMPTS = 2;
 

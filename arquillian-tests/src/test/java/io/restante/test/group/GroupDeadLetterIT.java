@@ -5,10 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.restante.test.contract.OwnResources;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.group.RestGroup.Delivery;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.TestServer;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.request.Refusals;
 import io.restante.test.topic.RestTopic;
 import io.restante.test.topic.TopicRows;
@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Events that ran out of attempts: their list, and how they are redriven or discarded. */
 @ExtendWith(OwnResources.class)
-record GroupDeadLetterIT(MailboxFixture domain, RestTopic topic) {
+record GroupDeadLetterIT(TestDomain domain, RestTopic topic) {
 
   @AfterEach
   void resetClock() {

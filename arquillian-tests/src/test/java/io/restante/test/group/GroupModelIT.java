@@ -3,6 +3,7 @@ package io.restante.test.group;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.group.ModelEvents.Event;
 import io.restante.test.group.ModelEvents.Filter;
 import io.restante.test.group.ModelGroup.Lease;
@@ -11,7 +12,6 @@ import io.restante.test.group.RestGroup.Delivery;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.Soak;
 import io.restante.test.harness.StoppedClock;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.start.Timers;
 import io.restante.test.topic.RestTopic;
 import java.time.Duration;
@@ -47,11 +47,11 @@ class GroupModelIT {
           new Filter(List.of(), List.of("a*")),
           new Filter(List.of("ch*", "removed"), List.of("b1", "a2")));
 
-  private static MailboxFixture domain;
+  private static TestDomain domain;
 
   @BeforeAll
   static void makeDomain() {
-    domain = MailboxFixture.newDomain();
+    domain = TestDomain.newDomain();
   }
 
   @AfterAll

@@ -5,13 +5,13 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.restante.test.contract.OwnResources;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.group.RestGroup.Delivery;
 import io.restante.test.harness.Metrics;
 import io.restante.test.harness.RawHttp;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.TestServer;
 import io.restante.test.harness.Together;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.request.Refusals;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The REST route that leases events to the consumers of a group. */
 @ExtendWith(OwnResources.class)
-record GroupReceiveIT(MailboxFixture domain, RestGroup group) {
+record GroupReceiveIT(TestDomain domain, RestGroup group) {
 
   private static final List<String> LEASE = List.of("attempt", "fence", "leaseUntil", "token");
 
@@ -153,34 +153,6 @@ record GroupReceiveIT(MailboxFixture domain, RestGroup group) {
     assertThat(RestGroup.ids(group.lease(10))).containsExactly("e3");
   }
 
-  @ParameterizedTest
-  @CsvSource({
-    "maxEvents, 0",
-    "maxEvents, 101",
-    "maxBytes, 0",
-    "maxBytes, 16777217",
-    "leaseSeconds, 0",
-    "leaseSeconds, 301",
-    "waitSeconds, -1",
-    "waitSeconds, 26",
-    "requestId, 'not an id'"
-  })
-  void invalidFieldIsRefusedAndNothingIsLeased(String field, String bad) {
-    group.publish("e1");
-    Object value = field.equals("requestId") ? bad : Integer.valueOf(bad);
-
-    Refusals.requireInvalid(group.receive(Map.of(field, value)), field);
-
-    assertThat(group.take().attempt()).isEqualTo(1);
-  }
-
-  @Test
-  void unknownFieldAndIdempotencyKeyAreRefused() {
-    Refusals.require(group.receive(Map.of("colour", 1)), 400, "VALIDATION_FAILED");
-    Refusals.requireInvalid(
-        group.as(domain.admin().withKey("k1")).receive(Map.of()), "Idempotency-Key");
-  }
-
   @Test
   void pageHasAtMostMaxBytes() {
     for (int i = 0; i < 3; i++) {
@@ -236,15 +208,6 @@ record GroupReceiveIT(MailboxFixture domain, RestGroup group) {
     assertThat(Metrics.ofPipeline("group", "batch_requests_count") - before).isLessThan(100);
   }
 
-  @Test
-  void waitingConsumerGetsAnEmptyPageAfterWaitSeconds() {
-    long begun = System.nanoTime();
-
-    assertThat(RestGroup.deliveries(group.receive(Map.of("waitSeconds", 1)))).isEmpty();
-
-    assertThat(Duration.ofNanos(System.nanoTime() - begun)).isGreaterThan(Duration.ofMillis(950));
-  }
-
   /** The acknowledgement shows that the request has arrived before the client disconnects. */
   @Test
   void noEventIsLeasedToAConsumerThatHasDisconnected() {
@@ -273,37 +236,6 @@ record GroupReceiveIT(MailboxFixture domain, RestGroup group) {
             .formatted(group.path(), TestServer.adminToken(), body.length())
             .replace("\n", "\r\n")
         + body;
-  }
-
-  @Test
-  void eachAcknowledgementOfAReceiveHasItsOwnResult() {
-    group.publish("e1", "e2");
-    Delivery first = group.take();
-    group.result("release", first);
-    Delivery again = group.take();
-
-    Reply reply = group.receive(Map.of("ack", List.of(first.token(), "wrong", again.token())));
-
-    assertThat(RestGroup.acks(reply)).containsExactly("STALE_LEASE", "TOKEN_INVALID", "ACKED");
-    assertThat(RestGroup.ids(RestGroup.deliveries(reply))).containsExactly("e2");
-    assertThat(group.counter("checkpoint")).isEqualTo(1);
-    Refusals.requireInvalid(group.receive(Map.of("ack", List.of())), "ack");
-    Refusals.requireInvalid(group.receive(Map.of("ack", Collections.nCopies(101, "a"))), "ack");
-  }
-
-  @Test
-  void pausedGroupAcknowledgesButDeliversNothing() {
-    group.publish("e1", "e2");
-    Delivery leased = group.take();
-    assertThat(group.pause().expect(200).json().path("paused").asBoolean()).isTrue();
-
-    Reply reply = group.receive(Map.of("ack", List.of(leased.token())));
-
-    assertThat(reply.expect(409).code()).isEqualTo("DISPATCH_PAUSED");
-    assertThat(RestGroup.acks(reply)).containsExactly("ACKED");
-    assertThat(group.counter("checkpoint")).isEqualTo(1);
-    assertThat(group.resume().expect(200).json().path("paused").asBoolean(true)).isFalse();
-    assertThat(group.take().eventId()).isEqualTo("e2");
   }
 
   @Test
@@ -337,13 +269,5 @@ record GroupReceiveIT(MailboxFixture domain, RestGroup group) {
     assertThat(group.result("ack", deliveries.get(0))).isEqualTo("ACKED");
     assertThat(group.receive(request).expect(409).code()).isEqualTo("STALE_LEASE");
     assertThat(group.take().eventId()).isEqualTo("e4");
-  }
-
-  @Test
-  void emptyPageIsNotStoredForItsRequestId() {
-    assertThat(RestGroup.deliveries(group.receive(Map.of("requestId", "r1")))).isEmpty();
-    group.publish("e1");
-
-    assertThat(group.take(Map.of("requestId", "r1")).eventId()).isEqualTo("e1");
   }
 }

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.restante.test.contract.OwnResources;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.group.RestGroup.Delivery;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.TestServer;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.request.Refusals;
 import io.restante.test.topic.RestTopic;
 import io.restante.test.topic.TopicRows;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Events that a group needs: those above its checkpoint. Only a forced purge removes them. */
 @ExtendWith(OwnResources.class)
-record GroupRetentionIT(MailboxFixture domain, RestGroup group) {
+record GroupRetentionIT(TestDomain domain, RestGroup group) {
 
   @AfterEach
   void resetClock() {

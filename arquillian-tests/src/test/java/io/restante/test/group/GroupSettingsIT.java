@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.restante.test.contract.OwnResources;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.TestServer;
 import io.restante.test.harness.Together;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.request.Refusals;
 import io.restante.test.topic.RestTopic;
 import java.time.Duration;
@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The REST routes that create, change, list and delete groups. */
 @ExtendWith(OwnResources.class)
-record GroupSettingsIT(MailboxFixture domain, RestTopic topic) {
+record GroupSettingsIT(TestDomain domain, RestTopic topic) {
 
   private static final int LONGEST_NAME = 60;
 
@@ -33,7 +33,7 @@ record GroupSettingsIT(MailboxFixture domain, RestTopic topic) {
   }
 
   private RestGroup absent() {
-    return RestGroup.named(topic, MailboxFixture.unique("group"));
+    return RestGroup.named(topic, TestDomain.unique("group"));
   }
 
   private RestGroup startingAt(Object start) {
@@ -293,9 +293,9 @@ record GroupSettingsIT(MailboxFixture domain, RestTopic topic) {
   void eachGrantAllowsOnlyItsOwnRequests() {
     topic.publish("e1").expect(201);
     RestGroup group = RestGroup.of(topic, Map.of());
-    MailboxFixture.Grant manage = domain.grant("group:manage", group.resource());
-    MailboxFixture.Grant read = domain.grant("topic:read", "topics/*");
-    MailboxFixture.Grant publish = domain.grant("topic:publish", "topics/*");
+    TestDomain.Grant manage = domain.grant("group:manage", group.resource());
+    TestDomain.Grant read = domain.grant("topic:read", "topics/*");
+    TestDomain.Grant publish = domain.grant("topic:publish", "topics/*");
     RestGroup managed = group.as(domain.principal(manage, read));
     RestGroup consumed = group.as(domain.principal(domain.grant("group:consume", "topics/*")));
     RestGroup hidden = group.as(domain.principal(domain.grant("admin", "topics/other")));

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.restante.test.fixture.Lease;
+import io.restante.test.fixture.RestLeases;
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
-import io.restante.test.mailbox.MailboxFixture;
-import io.restante.test.mailbox.TestPrincipal;
 import io.restante.test.topic.RestTopic;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,21 +20,18 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /** A consumer group that one caller uses over REST. Immutable. */
-public final class RestGroup {
+public final class RestGroup extends RestLeases<RestGroup, RestGroup.Delivery> {
 
-  private final RestClient caller;
   private final RestTopic topic;
-  private final String name;
 
   private RestGroup(RestClient caller, RestTopic topic, String name) {
-    this.caller = caller;
+    super(caller, topic.domain(), name);
     this.topic = topic;
-    this.name = name;
   }
 
   /** Creates a group with these settings. Its caller is that of the topic. */
   public static RestGroup of(RestTopic topic, Map<String, ?> settings) {
-    RestGroup group = named(topic, MailboxFixture.unique("group"));
+    RestGroup group = named(topic, TestDomain.unique("group"));
     group.put(settings).expect(201);
     return group;
   }
@@ -43,34 +42,18 @@ public final class RestGroup {
   }
 
   /** Returns the same group for another caller. The caller of its topic stays. */
+  @Override
   public RestGroup as(RestClient other) {
     return new RestGroup(other, topic, name);
-  }
-
-  public RestGroup as(TestPrincipal principal) {
-    return as(principal.client());
   }
 
   public RestTopic topic() {
     return topic;
   }
 
-  public String name() {
-    return name;
-  }
-
-  public RestClient caller() {
-    return caller;
-  }
-
-  /** Returns {@code /domains/…/topics/…/groups/…}. */
-  public String path() {
-    return topic.path() + "/groups/" + name;
-  }
-
-  /** Returns the group as grants name it: {@code topics/…/groups/…}. */
+  @Override
   public String resource() {
-    return "topics/" + topic.name() + "/groups/" + name;
+    return topic.resource() + "/groups/" + name;
   }
 
   /** Publishes events with small payloads to the topic. */
@@ -116,21 +99,6 @@ public final class RestGroup {
         .required("inconsistent");
   }
 
-  /** Creates or changes the group. */
-  public Reply put(Map<String, ?> settings) {
-    return caller.put(path(), settings);
-  }
-
-  /** Reads the settings and the counters. */
-  public Reply get() {
-    return caller.get(path());
-  }
-
-  /** Returns a counter, or -1 if the answer lacks it. */
-  public long counter(String field) {
-    return get().expect(200).json().path(field).asLong(-1);
-  }
-
   public boolean isPaused() {
     return get().expect(200).json().path("paused").asBoolean();
   }
@@ -139,28 +107,10 @@ public final class RestGroup {
     return caller.delete(path());
   }
 
-  public Reply pause() {
-    return caller.post(path() + "/pause", null);
-  }
-
-  public Reply resume() {
-    return caller.post(path() + "/resume", null);
-  }
-
   /** Moves the group to another place, which has the form of {@code start}. */
   public Reply seek(Object to) {
     return caller.post(
         path() + "/seek", Map.of("to", to, "expectedGeneration", counter("generation")));
-  }
-
-  /** Leases events. The fields are those of the request. */
-  public Reply receive(Map<String, ?> fields) {
-    return caller.post(path() + "/receive", fields);
-  }
-
-  /** Leases events, without waiting for the answer. */
-  public CompletableFuture<Reply> receiveAsync(Map<String, ?> fields) {
-    return caller.sendAsync("POST", path() + "/receive", fields);
   }
 
   /**
@@ -180,21 +130,6 @@ public final class RestGroup {
     return deliveries(receive(Map.of("maxEvents", maxEvents)));
   }
 
-  /** Leases one event for 30 seconds. Fails if there is none. */
-  public Delivery take() {
-    return take(Map.of());
-  }
-
-  /** Leases one event. Fails unless the answer has exactly one. */
-  public Delivery take(Map<String, ?> fields) {
-    Reply reply = receive(fields);
-    List<Delivery> deliveries = deliveries(reply);
-    if (deliveries.size() != 1) {
-      throw new AssertionError("Expected one delivery but " + reply);
-    }
-    return deliveries.get(0);
-  }
-
   /** Leases at most this many events and acknowledges them. Returns their ids. */
   public List<String> consume(int maxEvents) {
     List<Delivery> deliveries = lease(maxEvents);
@@ -207,6 +142,11 @@ public final class RestGroup {
     return ids(deliveries);
   }
 
+  @Override
+  public List<Delivery> deliveriesOf(Reply reply) {
+    return deliveries(reply);
+  }
+
   /** Returns the deliveries of an answer. */
   public static List<Delivery> deliveries(Reply reply) {
     List<Delivery> deliveries = new ArrayList<>();
@@ -217,44 +157,6 @@ public final class RestGroup {
   /** Returns the ids of the delivered events. */
   public static List<String> ids(List<Delivery> deliveries) {
     return deliveries.stream().map(Delivery::eventId).toList();
-  }
-
-  /** Returns the results of the tokens that a receive acknowledged, also if it was refused. */
-  public static List<String> acks(Reply reply) {
-    return reply.json().path("acks").findValuesAsText("result");
-  }
-
-  /** Settles deliveries by {@code ack}, {@code nack}, {@code renew} or {@code release}. */
-  public Reply settle(String how, Delivery... deliveries) {
-    return settle(how, Arrays.stream(deliveries).map(Delivery::token).toList(), Map.of());
-  }
-
-  /** Settles deliveries. The fields are added to each item of the request. */
-  public Reply settle(String how, List<String> tokens, Map<String, ?> fields) {
-    List<Map<String, Object>> items = new ArrayList<>();
-    for (String token : tokens) {
-      Map<String, Object> item = new LinkedHashMap<>(fields);
-      item.put("token", token);
-      items.add(item);
-    }
-    return caller.post(path() + "/deliveries/" + how, Map.of("items", items));
-  }
-
-  /** Settles one delivery. Returns the new state of its event, or an error code. */
-  public String result(String how, Delivery delivery) {
-    return result(how, delivery, Map.of());
-  }
-
-  /** Settles one delivery, with these fields in the item of the request. */
-  public String result(String how, Delivery delivery, Map<String, ?> fields) {
-    return results(settle(how, List.of(delivery.token()), fields)).get(0);
-  }
-
-  /** Returns the results of a settlement: new states or error codes. */
-  public static List<String> results(Reply reply) {
-    List<String> results = new ArrayList<>();
-    reply.expect(200).json().path("items").forEach(i -> results.add(i.path("result").asText()));
-    return results;
   }
 
   /** Lists dead letters. The query may be empty. */
@@ -274,7 +176,14 @@ public final class RestGroup {
 
   /** An event that a consumer has received. */
   public record Delivery(
-      long position, String eventId, String token, long fence, int attempt, String leaseUntil) {
+      long position, String eventId, String token, long fence, int attempt, String leaseUntil)
+      implements Lease {
+
+    @Override
+    public String id() {
+      return eventId;
+    }
+
     static Delivery of(JsonNode json) {
       return new Delivery(
           json.path("position").asLong(),

@@ -6,8 +6,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.MappingIterator;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.restante.test.contract.OwnResources;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.TestServer;
-import io.restante.test.mailbox.MailboxFixture;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * page shows after a block is that of its last command.
  */
 @ExtendWith(OwnResources.class)
-record GuidesIT(MailboxFixture domain) {
+record GuidesIT(TestDomain domain) {
 
   private static final Pattern BLOCK = Pattern.compile("(?s)```(sh|json)\\R(.*?)```");
   private static final ObjectMapper JSON = new ObjectMapper();

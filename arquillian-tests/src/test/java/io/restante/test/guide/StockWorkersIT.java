@@ -3,12 +3,12 @@ package io.restante.test.guide;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.FaultServer;
 import io.restante.test.harness.OnFaultServer;
 import io.restante.test.harness.OwnServer;
 import io.restante.test.harness.Soak;
-import io.restante.test.mailbox.MailboxFixture;
-import io.restante.test.mailbox.TestPrincipal;
 import io.restante.test.queue.RestQueue;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -40,7 +40,7 @@ class StockWorkersIT {
   private static final int BACKLOG = 40;
 
   private final OwnServer own = FaultServer.running();
-  private final MailboxFixture domain = MailboxFixture.newDomain(own.admin(0));
+  private final TestDomain domain = TestDomain.newDomain(own.admin(0));
   private final RestQueue orders = RestQueue.named(domain, "orders");
   private final RestQueue shipping = RestQueue.named(domain, "shipping");
   private final String stock = "/domains/" + domain.domain() + "/collections/stock";

@@ -3,11 +3,11 @@ package io.restante.test.idempotency;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.test.access.ApiDocument;
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
-import io.restante.test.mailbox.TestPrincipal;
 import io.restante.test.route.AdministrationCalls;
 import io.restante.test.route.ApiCalls;
 import io.restante.test.route.MailboxCalls;
@@ -27,11 +27,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Every write route of the OpenAPI document stores its answer for retries. */
 class EveryWriteIT {
 
-  private static MailboxFixture fixture;
+  private static TestDomain fixture;
 
   @BeforeAll
   static void makeDomain() {
-    fixture = MailboxFixture.newDomain();
+    fixture = TestDomain.newDomain();
   }
 
   static Stream<Route> writes() {
@@ -51,7 +51,7 @@ class EveryWriteIT {
   @ParameterizedTest
   @MethodSource("keyedWrites")
   void repeatedWriteReturnsTheFirstAnswer(Route route) {
-    RestClient caller = fixture.admin().withKey(MailboxFixture.unique("key"));
+    RestClient caller = fixture.admin().withKey(TestDomain.unique("key"));
     Map<String, String> parameters = parameters(route, fixture.admin());
 
     Reply first = ApiCalls.send(caller, route, parameters);
@@ -65,7 +65,7 @@ class EveryWriteIT {
   @ParameterizedTest
   @MethodSource("keyedWrites")
   void storedAnswerIsNotReturnedAfterTheGrantsWereRemoved(Route route) {
-    TestPrincipal caller = fixture.principal(new MailboxFixture.Grant("*", "admin", "*"));
+    TestPrincipal caller = fixture.principal(new TestDomain.Grant("*", "admin", "*"));
     RestClient keyed = caller.client().withKey("key");
     Map<String, String> parameters = parameters(route, caller.client());
     Reply first = ApiCalls.send(keyed, route, parameters);
@@ -108,7 +108,7 @@ class EveryWriteIT {
                 "sender", fixture.admin().get("/whoami").text("principalId"),
                 "messageId",
                     route.template().endsWith("/principals")
-                        ? MailboxFixture.unique("n")
+                        ? TestDomain.unique("n")
                         : "mail"));
     if (route.template().contains("queue") || route.template().endsWith("}/messages")) {
       parameters.putAll(QueueCalls.queueFor(route, fixture));

@@ -2,14 +2,14 @@ package io.restante.test.idempotency;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.OnTwoNodes;
 import io.restante.test.harness.OwnServer;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
 import io.restante.test.harness.TwoNodes;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
-import io.restante.test.mailbox.TestPrincipal;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
@@ -22,12 +22,12 @@ class FirstRequestsOnTwoNodesIT {
   private static final int CALLERS = 32;
 
   private static OwnServer own;
-  private static MailboxFixture fixture;
+  private static TestDomain fixture;
 
   @BeforeAll
   static void start() {
     own = TwoNodes.running();
-    fixture = MailboxFixture.newDomain(own.admin(0));
+    fixture = TestDomain.newDomain(own.admin(0));
   }
 
   /** Returns two clients with this token and key, one for each node. */
@@ -58,7 +58,7 @@ class FirstRequestsOnTwoNodesIT {
   @Test
   void concurrentRequestsWithOneKeyCreateOnePrincipal() {
     for (int round = 1; round <= 10; round++) {
-      String name = MailboxFixture.unique("two-nodes");
+      String name = TestDomain.unique("two-nodes");
       Map<String, String> body = Map.of("name", name, "kind", "DEVICE");
 
       Reply first =

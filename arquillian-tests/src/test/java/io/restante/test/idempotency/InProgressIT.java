@@ -2,10 +2,10 @@ package io.restante.test.idempotency;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
 import io.restante.test.harness.TestServer;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.request.Refusals;
 import io.restante.test.request.Rows;
@@ -31,7 +31,7 @@ class InProgressIT {
 
   private static final Map<String, String> ENVELOPE = Map.of("messageId", "m", "body", "");
 
-  private final MailboxFixture fixture = MailboxFixture.newDomain();
+  private final TestDomain fixture = TestDomain.newDomain();
   private final RestMailbox mailbox = fixture.mailbox();
   private final RestClient caller = fixture.admin().withKey("busy");
   private final String submits = mailbox.path() + "/envelopes";
@@ -99,7 +99,7 @@ class InProgressIT {
 
   @Test
   void repeatedCreationOfADomainReturnsInProgress() throws SQLException {
-    String path = "/domains/" + MailboxFixture.unique("busy");
+    String path = "/domains/" + TestDomain.unique("busy");
     holdRecordOf(() -> caller.put(path, "{}").expect(201));
 
     Refusals.require(caller.put(path, "{}"), 409, "IDEMPOTENCY_IN_PROGRESS");

@@ -2,10 +2,10 @@ package io.restante.test.idempotency;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
 import io.restante.test.harness.TestServer;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.request.Rows;
 import java.time.Duration;
@@ -22,7 +22,7 @@ class KeyExpiryIT {
   private static final Duration MARGIN = Duration.ofMinutes(1);
   private static final Map<String, String> ENVELOPE = Map.of("messageId", "m", "body", "");
 
-  private final MailboxFixture fixture = MailboxFixture.newDomain();
+  private final TestDomain fixture = TestDomain.newDomain();
   private final RestMailbox mailbox = fixture.mailbox();
   private final RestClient caller = fixture.admin().withKey("day");
   private final String submits = mailbox.path() + "/envelopes";
@@ -62,7 +62,7 @@ class KeyExpiryIT {
   @Test
   void expiredKeyCanBeUsedForAnotherRequest() {
     caller.post(submits, ENVELOPE).expect(201);
-    String name = MailboxFixture.unique("expiry");
+    String name = TestDomain.unique("expiry");
     RestClient.admin()
         .withKey(name)
         .post("/principals", Map.of("name", name, "kind", "DEVICE"))

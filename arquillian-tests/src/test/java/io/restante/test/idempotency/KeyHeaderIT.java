@@ -2,11 +2,11 @@ package io.restante.test.idempotency;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.RawHttp;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
 import io.restante.test.harness.TestServer;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -20,7 +20,7 @@ class KeyHeaderIT {
 
   private static final String BODY = "{\"messageId\":\"m\",\"body\":\"\"}";
 
-  private final MailboxFixture fixture = MailboxFixture.newDomain();
+  private final TestDomain fixture = TestDomain.newDomain();
   private final RestMailbox mailbox = fixture.mailbox();
 
   /** Submits an envelope with exactly these header lines, and returns the whole answer. */
@@ -128,12 +128,12 @@ class KeyHeaderIT {
 
     assertThat(
             List.of(
-                bad.put("/domains/" + MailboxFixture.unique("d"), "{}").status(),
+                bad.put("/domains/" + TestDomain.unique("d"), "{}").status(),
                 bad.put(mailbox.path(), "{}").status(),
                 bad.send("POST", mailbox.path() + "/drain", null).status(),
                 bad.delete(mailbox.path()).status(),
                 bad.post(
-                        "/principals", Map.of("name", MailboxFixture.unique("p"), "kind", "DEVICE"))
+                        "/principals", Map.of("name", TestDomain.unique("p"), "kind", "DEVICE"))
                     .status()))
         .containsOnly(400);
     mailbox.get().expect(200);

@@ -2,11 +2,11 @@ package io.restante.test.idempotency;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
-import io.restante.test.mailbox.TestPrincipal;
 import io.restante.test.request.Refusals;
 import io.restante.test.request.Rows;
 import java.util.List;
@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class KeyScopeIT {
 
-  private final MailboxFixture fixture = MailboxFixture.newDomain();
+  private final TestDomain fixture = TestDomain.newDomain();
   private final RestMailbox mailbox = fixture.mailbox();
   private final RestClient caller = fixture.admin().withKey("one-key");
   private final String submits = mailbox.path() + "/envelopes";
@@ -64,7 +64,7 @@ class KeyScopeIT {
 
   @Test
   void sameKeyCanBeUsedForSeveralRoutes() {
-    String domain = MailboxFixture.unique("route");
+    String domain = TestDomain.unique("route");
     Replays.requireFirst(caller.post(submits, envelope("m", "")).expect(201));
     Replays.requireFirst(caller.put("/domains/" + domain, "{}").expect(201));
     Replays.requireFirst(caller.put(mailbox.path(), Map.of("maxPendingCount", 9)).expect(200));
@@ -78,7 +78,7 @@ class KeyScopeIT {
 
   @Test
   void sameKeyCanBeUsedInSeveralDomains() {
-    MailboxFixture other = MailboxFixture.newDomain();
+    TestDomain other = TestDomain.newDomain();
     String sameName = other.mailboxNamed(mailbox.name()).path();
     caller.put(sameName, "{}").expect(201);
 

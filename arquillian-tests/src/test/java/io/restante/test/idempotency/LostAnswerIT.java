@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.RawHttp;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
 import io.restante.test.harness.TestServer;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
-import io.restante.test.mailbox.TestPrincipal;
 import io.restante.test.request.Rows;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Retries of a client whose connection ended before it had read the answer. */
 class LostAnswerIT {
 
-  private final MailboxFixture fixture = MailboxFixture.newDomain();
+  private final TestDomain fixture = TestDomain.newDomain();
   private final String key = UUID.randomUUID().toString();
 
   /** The ways in which a connection ends. */
@@ -109,7 +109,7 @@ class LostAnswerIT {
   @ParameterizedTest
   @EnumSource
   void retriedCreationOfAPrincipalReturnsTheLostAnswer(End end) {
-    String name = MailboxFixture.unique("lost");
+    String name = TestDomain.unique("lost");
     Map<String, String> request = Map.of("name", name, "kind", "DEVICE");
 
     loseAnswer(

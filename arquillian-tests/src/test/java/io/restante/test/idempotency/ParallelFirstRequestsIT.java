@@ -3,11 +3,11 @@ package io.restante.test.idempotency;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
-import io.restante.test.mailbox.TestPrincipal;
 import io.restante.test.request.Rows;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
@@ -22,7 +22,7 @@ class ParallelFirstRequestsIT {
 
   private static final int CALLERS = 64;
 
-  private final MailboxFixture fixture = MailboxFixture.newDomain();
+  private final TestDomain fixture = TestDomain.newDomain();
 
   @Test
   void concurrentSubmitsWithOneKeyStoreOneEnvelope() {
@@ -75,7 +75,7 @@ class ParallelFirstRequestsIT {
   @Test
   void concurrentRequestsWithOneKeyCreateOnePrincipal() {
     for (int round = 1; round <= 10; round++) {
-      String name = MailboxFixture.unique("parallel");
+      String name = TestDomain.unique("parallel");
       Map<String, ?> body = Map.of("name", name, "kind", "DEVICE");
 
       Reply first =

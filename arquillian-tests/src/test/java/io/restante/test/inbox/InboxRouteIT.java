@@ -3,11 +3,11 @@ package io.restante.test.inbox;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
 import io.restante.test.harness.TestServer;
-import io.restante.test.mailbox.MailboxFixture;
-import io.restante.test.mailbox.TestPrincipal;
 import io.restante.test.request.Refusals;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The inbox over REST, for operators. */
 class InboxRouteIT {
 
-  private static MailboxFixture fixture;
+  private static TestDomain fixture;
   private static RestClient operator;
 
   private InboxRows rows;
@@ -35,13 +35,13 @@ class InboxRouteIT {
 
   @BeforeAll
   static void createOperator() {
-    fixture = MailboxFixture.newDomain();
+    fixture = TestDomain.newDomain();
     operator = fixture.principal(fixture.grant("inbox:operate", "inbox/*")).client();
   }
 
   @BeforeEach
   void chooseScope() {
-    rows = new InboxRows(fixture.domain(), MailboxFixture.unique("scope"));
+    rows = new InboxRows(fixture.domain(), TestDomain.unique("scope"));
     path = rows.path();
   }
 
@@ -95,7 +95,7 @@ class InboxRouteIT {
   void cursorIsValidOnlyForItsScope() {
     rows.dead("m", 1);
     String cursor = operator.get(path + "/dead").expect(200).text("nextCursor");
-    InboxRows other = new InboxRows(fixture.domain(), MailboxFixture.unique("scope"));
+    InboxRows other = new InboxRows(fixture.domain(), TestDomain.unique("scope"));
 
     Refusals.require(operator.get(other.path() + "/dead?cursor=" + cursor), 400, "CURSOR_INVALID");
     assertThat(ids(fixture.admin().get(path + "/dead?cursor=" + cursor).expect(200).json()))
@@ -157,7 +157,7 @@ class InboxRouteIT {
   @ValueSource(strings = {"a/b", "a b", "a+b", "50%", "ü", "a?b#c", "x;y=1", "a\\b"})
   void namesWithSpecialCharactersCanBeEscapedInThePath(String name) {
     InboxRows escaped = new InboxRows(fixture.domain(), name);
-    String id = name + MailboxFixture.unique("-m");
+    String id = name + TestDomain.unique("-m");
     escaped.dead(id, 1);
 
     assertThat(

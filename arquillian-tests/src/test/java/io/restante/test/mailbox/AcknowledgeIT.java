@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.TestServer;
 import java.time.Duration;
@@ -17,14 +19,14 @@ import org.junit.jupiter.api.Test;
 
 class AcknowledgeIT {
 
-  private MailboxFixture domain;
+  private TestDomain domain;
   private RestMailbox mailbox;
   private TestPrincipal sender;
   private RestMailbox sending;
 
   @BeforeEach
   void makeMailbox() {
-    domain = MailboxFixture.newDomain();
+    domain = TestDomain.newDomain();
     mailbox = domain.mailbox();
     sender = domain.sender();
     sending = mailbox.as(sender);

@@ -5,6 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.TestServer;
 import io.restante.test.request.Refusals;
@@ -35,7 +37,7 @@ class AcknowledgementEnvelopeIT {
 
   private static final Map<String, String> ACKNOWLEDGING = Map.of("acknowledgements", "FINALIZED");
 
-  private MailboxFixture domain;
+  private TestDomain domain;
   private RestMailbox held;
 
   /** The mailbox of the sender, which gets the acknowledgements. */
@@ -45,7 +47,7 @@ class AcknowledgementEnvelopeIT {
 
   @BeforeEach
   void makeMailboxes() {
-    domain = MailboxFixture.newDomain();
+    domain = TestDomain.newDomain();
     held = domain.mailbox(ACKNOWLEDGING);
     home = domain.mailbox();
     sender =

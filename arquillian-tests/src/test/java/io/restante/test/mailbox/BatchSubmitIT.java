@@ -3,6 +3,8 @@ package io.restante.test.mailbox;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.Reply;
 import io.restante.test.request.Rows;
 import java.util.ArrayList;
@@ -17,14 +19,14 @@ class BatchSubmitIT {
 
   private static final byte[] BODY = {1};
 
-  private MailboxFixture domain;
+  private TestDomain domain;
   private TestPrincipal sender;
   private RestMailbox first;
   private RestMailbox second;
 
   @BeforeEach
   void makeMailboxes() {
-    domain = MailboxFixture.newDomain();
+    domain = TestDomain.newDomain();
     sender = domain.sender();
     first = domain.mailbox(Map.of("maxEnvelopeBytes", 100));
     second = domain.mailbox();

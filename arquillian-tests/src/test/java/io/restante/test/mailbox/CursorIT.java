@@ -2,6 +2,7 @@ package io.restante.test.mailbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.TestServer;
 import java.time.Duration;
@@ -15,13 +16,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class CursorIT {
 
-  private MailboxFixture domain;
+  private TestDomain domain;
   private RestMailbox mailbox;
   private String cursor;
 
   @BeforeEach
   void readAPage() {
-    domain = MailboxFixture.newDomain();
+    domain = TestDomain.newDomain();
     mailbox = domain.mailbox();
     mailbox.submitAll(List.of("m1", "m2", "m3"));
     cursor = mailbox.pull("limit=1").expect(200).text("nextCursor");
@@ -83,7 +84,7 @@ class CursorIT {
 
   @Test
   void cursorOfAnotherDomainIsRefused() {
-    RestMailbox namesake = MailboxFixture.newDomain().mailboxNamed(mailbox.name());
+    RestMailbox namesake = TestDomain.newDomain().mailboxNamed(mailbox.name());
     namesake.put(Map.of()).expect(201);
 
     assertRefused(namesake);

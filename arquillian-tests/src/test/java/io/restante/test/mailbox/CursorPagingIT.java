@@ -3,6 +3,8 @@ package io.restante.test.mailbox;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.Together;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -22,13 +24,13 @@ class CursorPagingIT {
   private static final int WRITERS = 16;
   private static final int EACH = 20;
 
-  private static MailboxFixture domain;
+  private static TestDomain domain;
   private static List<TestPrincipal> writers;
   private static TestPrincipal reader;
 
   @BeforeAll
   static void makeWriters() {
-    domain = MailboxFixture.newDomain();
+    domain = TestDomain.newDomain();
     writers = Stream.generate(domain::sender).limit(WRITERS).toList();
     reader = domain.receiver();
   }

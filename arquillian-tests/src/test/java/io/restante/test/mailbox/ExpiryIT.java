@@ -5,6 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.restante.test.contract.OwnResources;
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.StoppedClock;
 import io.restante.test.harness.TestServer;
 import java.time.Duration;
@@ -19,7 +21,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Envelopes expire on time, even if the timer that deletes them has not run. */
 @ExtendWith(OwnResources.class)
-record ExpiryIT(MailboxFixture domain, RestMailbox mailbox, TestPrincipal sender) {
+record ExpiryIT(TestDomain domain, RestMailbox mailbox, TestPrincipal sender) {
 
   private static final Map<String, Integer> MINUTE = Map.of("ttlSeconds", 60);
   private static final byte[] BODY = {1, 2, 3};

@@ -3,6 +3,7 @@ package io.restante.test.mailbox;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.test.contract.OwnResources;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.Together;
 import java.util.ArrayList;
 import java.util.List;

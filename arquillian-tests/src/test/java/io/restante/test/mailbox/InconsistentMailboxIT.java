@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.restante.test.contract.OwnResources;
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
 import io.restante.test.harness.TestServer;
@@ -25,11 +27,11 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(OwnResources.class)
 class InconsistentMailboxIT {
 
-  private final MailboxFixture domain;
+  private final TestDomain domain;
   private final RestMailbox mailbox;
   private final TestPrincipal sender;
 
-  InconsistentMailboxIT(MailboxFixture domain, TestPrincipal sender) {
+  InconsistentMailboxIT(TestDomain domain, TestPrincipal sender) {
     this.domain = domain;
     this.sender = sender;
     mailbox = domain.mailbox(Map.of("retention", "UNTIL_FINALIZED"));

@@ -1,5 +1,6 @@
 package io.restante.test.mailbox;
 
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.InsideServer;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -19,7 +20,7 @@ public final class InsideMailboxArchive {
    * InsideFixture} of them.
    */
   public static WebArchive of(Class<?> test, int mailboxes, int senders, Class<?>... more) {
-    MailboxFixture domain = MailboxFixture.newDomain();
+    TestDomain domain = TestDomain.newDomain();
     String properties =
         String.join(
             "\n",

@@ -3,6 +3,7 @@ package io.restante.test.mailbox;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Reply;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -23,7 +24,7 @@ class LargePageIT {
 
   @BeforeEach
   void fillMailbox() {
-    mailbox = MailboxFixture.newDomain().mailbox(Map.of("maxEnvelopeBytes", LARGE));
+    mailbox = TestDomain.newDomain().mailbox(Map.of("maxEnvelopeBytes", LARGE));
     for (int i = 0; i < 6; i++) {
       mailbox.submit("m" + i, body(i)).expect(201);
     }

@@ -9,6 +9,8 @@ import io.restante.test.contract.OwnResources;
 import io.restante.test.contract.PrunedResource;
 import io.restante.test.contract.PruningContract;
 import io.restante.test.contract.ResourceUnderTest;
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.Reply;
 import io.restante.test.request.Rows;
 import java.nio.charset.StandardCharsets;
@@ -22,7 +24,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Mailboxes pass the contracts for resources that store messages. */
 @ExtendWith(OwnResources.class)
-record MailboxContractsIT(MailboxFixture domain, TestPrincipal sender)
+record MailboxContractsIT(TestDomain domain, TestPrincipal sender)
     implements CountersContract, EncryptionContract, PruningContract {
 
   @Override

@@ -2,6 +2,8 @@ package io.restante.test.mailbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.TestServer;
 import io.restante.test.harness.Together;
 import io.restante.test.request.Rows;
@@ -17,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 class MailboxDeletionIT {
 
-  private final MailboxFixture domain = MailboxFixture.newDomain();
+  private final TestDomain domain = TestDomain.newDomain();
 
   @AfterEach
   void resetClock() {

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.restante.test.contract.ListContract;
 import io.restante.test.contract.OwnResources;
 import io.restante.test.encryption.StoredBodies;
+import io.restante.test.fixture.TestDomain;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The list of mailboxes passes the contract for lists of resources. */
 @ExtendWith(OwnResources.class)
-record MailboxListIT(MailboxFixture domain) implements ListContract {
+record MailboxListIT(TestDomain domain) implements ListContract {
 
   @Override
   public String kind() {

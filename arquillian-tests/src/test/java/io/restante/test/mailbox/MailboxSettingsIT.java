@@ -3,6 +3,8 @@ package io.restante.test.mailbox;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.TestServer;
 import io.restante.test.harness.Together;
@@ -16,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class MailboxSettingsIT {
 
-  private final MailboxFixture domain = MailboxFixture.newDomain();
+  private final TestDomain domain = TestDomain.newDomain();
 
   @AfterEach
   void resetClock() {
@@ -48,7 +50,7 @@ class MailboxSettingsIT {
       assertThat(mailbox.get().json().path(setting).asLong()).isEqualTo(good);
     }
     for (long bad : List.of(least - 1, most + 1, -1L, Long.MAX_VALUE)) {
-      RestMailbox mailbox = domain.mailboxNamed(MailboxFixture.unique("bad"));
+      RestMailbox mailbox = domain.mailboxNamed(TestDomain.unique("bad"));
       Reply refused = mailbox.put(Map.of(setting, bad)).expect(400);
       assertThat(refused.code()).isEqualTo("VALIDATION_FAILED");
       assertThat(refused.text("detail")).contains(setting);
@@ -58,7 +60,7 @@ class MailboxSettingsIT {
 
   @Test
   void unknownSettingsAndInvalidValuesAreRefused() {
-    RestMailbox mailbox = domain.mailboxNamed(MailboxFixture.unique("bad"));
+    RestMailbox mailbox = domain.mailboxNamed(TestDomain.unique("bad"));
 
     assertThat(
             List.of(
@@ -112,7 +114,7 @@ class MailboxSettingsIT {
 
   @Test
   void concurrentRequestsCreateAMailboxOnce() {
-    RestMailbox mailbox = domain.mailboxNamed(MailboxFixture.unique("box"));
+    RestMailbox mailbox = domain.mailboxNamed(TestDomain.unique("box"));
 
     List<Integer> statuses =
         Together.call(16, i -> mailbox.put(Map.of("maxPendingCount", 1 + i)).status());

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.restante.test.contract.OwnResources;
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.Reply;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @ExtendWith(OwnResources.class)
-record PagingIT(MailboxFixture domain, RestMailbox mailbox) {
+record PagingIT(TestDomain domain, RestMailbox mailbox) {
 
   @Test
   void emptyPageHasACursorThatFindsLaterEnvelopes() {

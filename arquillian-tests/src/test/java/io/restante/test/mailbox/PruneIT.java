@@ -2,6 +2,8 @@ package io.restante.test.mailbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
 import io.restante.test.harness.StoppedClock;
@@ -16,14 +18,14 @@ import org.junit.jupiter.api.Test;
 
 class PruneIT {
 
-  private MailboxFixture domain;
+  private TestDomain domain;
   private RestMailbox mailbox;
   private TestPrincipal sender;
   private RestMailbox sending;
 
   @BeforeEach
   void makeMailbox() {
-    domain = MailboxFixture.newDomain();
+    domain = TestDomain.newDomain();
     mailbox = domain.mailbox(Map.of("retention", "UNTIL_FINALIZED"));
     sender = domain.sender();
     sending = mailbox.as(sender);

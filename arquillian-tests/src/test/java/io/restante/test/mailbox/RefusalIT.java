@@ -2,6 +2,8 @@ package io.restante.test.mailbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.Reply;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -17,7 +19,7 @@ class RefusalIT {
 
   @Test
   void refusedRequestsDoNotChangeTheMailbox() {
-    MailboxFixture domain = MailboxFixture.newDomain();
+    TestDomain domain = TestDomain.newDomain();
     TestPrincipal sender = domain.sender();
     RestMailbox mailbox = domain.mailbox(Map.of("maxPendingCount", 3, "maxEnvelopeBytes", 10));
     RestMailbox sending = mailbox.as(sender);
@@ -38,7 +40,7 @@ class RefusalIT {
   }
 
   private static Map<String, Supplier<Reply>> refusals(
-      MailboxFixture domain, RestMailbox mailbox, RestMailbox sending) {
+      TestDomain domain, RestMailbox mailbox, RestMailbox sending) {
     Map<String, Supplier<Reply>> refusals = new LinkedHashMap<>();
     refusals.put("full", () -> sending.submit("p4", BODY));
     refusals.put("conflict with pending", () -> sending.submit("pending", BODY));

@@ -1,6 +1,9 @@
 package io.restante.test.mailbox;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.restante.test.fixture.RestResource;
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
 import java.nio.charset.StandardCharsets;
@@ -12,57 +15,25 @@ import java.util.List;
 import java.util.Map;
 
 /** A mailbox that one caller uses over REST. Immutable. */
-public final class RestMailbox {
+public final class RestMailbox extends RestResource<RestMailbox> {
 
-  private final RestClient caller;
-  private final String domain;
-  private final String name;
-
-  RestMailbox(RestClient caller, String domain, String name) {
-    this.caller = caller;
-    this.domain = domain;
-    this.name = name;
+  private RestMailbox(RestClient caller, String domain, String name) {
+    super(caller, domain, name);
   }
 
-  /** Returns the same mailbox with another caller. */
+  /** Returns a mailbox, which may not exist. The caller is the administrator. */
+  public static RestMailbox named(TestDomain domain, String name) {
+    return new RestMailbox(domain.admin(), domain.domain(), name);
+  }
+
+  @Override
   public RestMailbox as(RestClient other) {
     return new RestMailbox(other, domain, name);
   }
 
-  /** Returns the same mailbox with the principal as its caller. */
-  public RestMailbox as(TestPrincipal principal) {
-    return as(principal.client());
-  }
-
-  public String domain() {
-    return domain;
-  }
-
-  public String name() {
-    return name;
-  }
-
-  /** Returns the path {@code /domains/…/mailboxes/…}. */
-  public String path() {
-    return "/domains/" + domain + "/mailboxes/" + name;
-  }
-
-  public RestClient caller() {
-    return caller;
-  }
-
-  /** Creates or changes the mailbox. */
-  public Reply put(Map<String, ?> settings) {
-    return caller.put(path(), settings);
-  }
-
-  /** Returns the settings and counters. */
-  public Reply get() {
-    return caller.get(path());
-  }
-
-  public Reply delete(boolean force) {
-    return caller.delete(path() + (force ? "?force=true" : ""));
+  @Override
+  public String resource() {
+    return "mailboxes/" + name;
   }
 
   /** Submits an envelope whose body is its id. */

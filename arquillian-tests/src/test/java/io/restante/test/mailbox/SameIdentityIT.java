@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.restante.test.contract.OwnResources;
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.Together;
 import io.restante.test.request.Rows;
@@ -14,7 +16,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The identity of an envelope: its mailbox, its sender and its message id. */
 @ExtendWith(OwnResources.class)
-record SameIdentityIT(MailboxFixture domain, RestMailbox mailbox, TestPrincipal sender) {
+record SameIdentityIT(TestDomain domain, RestMailbox mailbox, TestPrincipal sender) {
 
   private static final byte[] ONE = {1};
   private static final byte[] OTHER = {2};

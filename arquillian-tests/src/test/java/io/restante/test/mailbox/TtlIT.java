@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.restante.test.contract.OwnResources;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Reply;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -17,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The lifetime of an envelope. The sender requests it, or the mailbox has a default. */
 @ExtendWith(OwnResources.class)
-record TtlIT(MailboxFixture domain, RestMailbox mailbox) {
+record TtlIT(TestDomain domain, RestMailbox mailbox) {
 
   private static final long MAXIMUM = Duration.ofDays(30).toSeconds();
   private static final byte[] BODY = {1};
@@ -50,7 +51,7 @@ record TtlIT(MailboxFixture domain, RestMailbox mailbox) {
         .allSatisfy(
             ttl ->
                 assertRefused(
-                    mailbox.submit(MailboxFixture.unique("m"), BODY, Map.of("ttlSeconds", ttl))));
+                    mailbox.submit(TestDomain.unique("m"), BODY, Map.of("ttlSeconds", ttl))));
   }
 
   @Test
@@ -68,7 +69,7 @@ record TtlIT(MailboxFixture domain, RestMailbox mailbox) {
   void envelopeWithoutATtlUsesTheDefaultOfTheMailbox() {
     RestMailbox hour = domain.mailbox(Map.of("defaultTtlSeconds", 3_600));
 
-    assertThat(lifeOf(mailbox.submit(MailboxFixture.unique("m")))).isEqualTo(Duration.ofDays(7));
+    assertThat(lifeOf(mailbox.submit(TestDomain.unique("m")))).isEqualTo(Duration.ofDays(7));
     assertThat(lifeOf(hour.submit("m1"))).isEqualTo(Duration.ofHours(1));
     assertThat(lifeOf(hour.submit("m2", BODY, Map.of("ttlSeconds", 7_200))))
         .as("the sender may ask for more than the default")
@@ -97,7 +98,7 @@ record TtlIT(MailboxFixture domain, RestMailbox mailbox) {
   }
 
   private Reply submit(long ttlSeconds) {
-    return mailbox.submit(MailboxFixture.unique("m"), BODY, Map.of("ttlSeconds", ttlSeconds));
+    return mailbox.submit(TestDomain.unique("m"), BODY, Map.of("ttlSeconds", ttlSeconds));
   }
 
   private static Duration lifeOf(Reply submit) {

@@ -1,5 +1,2 @@
-/**
- * Tests of mailboxes over REST: submit, pull, finalize, expiry and quotas. {@link
- * io.restante.test.mailbox.MailboxFixture} creates the domains, mailboxes and principals of a test.
- */
+/** Tests of mailboxes over REST: submit, pull, finalize, expiry and quotas. */
 package io.restante.test.mailbox;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.OwnServer;
 import io.restante.test.harness.RestClient;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
-import io.restante.test.mailbox.TestPrincipal;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.sql.Connection;
@@ -38,7 +38,7 @@ final class AcknowledgedEnvelopes {
 
   AcknowledgedEnvelopes(OwnServer own) {
     this.own = own;
-    MailboxFixture domain = MailboxFixture.newDomain(own.admin(0));
+    TestDomain domain = TestDomain.newDomain(own.admin(0));
     held = domain.mailbox(Map.of("acknowledgements", "FINALIZED"));
     home = domain.mailbox();
     sender =

@@ -3,7 +3,7 @@ package io.restante.test.outbox;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.restante.test.mailbox.MailboxFixture;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.queue.RestQueue;
 import java.time.Duration;
 import java.util.List;
@@ -18,7 +18,7 @@ class DeadMessageIT {
   private static final Duration LIMIT = Duration.ofSeconds(30);
   private static final BrokerQueue DEAD_LETTERS = new BrokerQueue("restante.dlq.queue");
 
-  private final MailboxFixture domain = MailboxFixture.newDomain();
+  private final TestDomain domain = TestDomain.newDomain();
   private final RestQueue queue = RestQueue.in(domain, Map.of("maxAttempts", 1));
   private final String reference = "domain = '" + domain.domain() + "'";
 

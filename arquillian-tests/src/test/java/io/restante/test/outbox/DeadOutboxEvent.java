@@ -2,10 +2,10 @@ package io.restante.test.outbox;
 
 import static org.awaitility.Awaitility.await;
 
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.TestServer;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
-import io.restante.test.mailbox.TestPrincipal;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -22,7 +22,7 @@ public final class DeadOutboxEvent {
 
   private static final Duration LIMIT = Duration.ofMinutes(1);
 
-  private final MailboxFixture domain = MailboxFixture.newDomain();
+  private final TestDomain domain = TestDomain.newDomain();
   private final RestMailbox home = domain.mailbox(Map.of("maxPendingCount", 1));
 
   /** Creates the event. Waits until it is dead and has a reference. */
@@ -42,7 +42,7 @@ public final class DeadOutboxEvent {
     home.drain(1).expect(200);
   }
 
-  public MailboxFixture domain() {
+  public TestDomain domain() {
     return domain;
   }
 

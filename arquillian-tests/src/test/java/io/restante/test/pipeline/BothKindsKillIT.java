@@ -3,6 +3,7 @@ package io.restante.test.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.FaultServer;
 import io.restante.test.harness.InsideServer;
 import io.restante.test.harness.Management;
@@ -11,7 +12,6 @@ import io.restante.test.harness.OwnServer;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
 import io.restante.test.harness.Soak;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.pipeline.TransactionSteps.Beginning;
 import io.restante.test.queue.RestQueue;
@@ -80,7 +80,7 @@ class BothKindsKillIT {
   static void deployApplication() {
     own = FaultServer.running();
     steps = new TransactionSteps(directory);
-    MailboxFixture domain = MailboxFixture.newDomain(own.admin(0));
+    TestDomain domain = TestDomain.newDomain(own.admin(0));
     mailbox = domain.mailbox();
     queue = RestQueue.in(domain, Map.of());
     caller = own.admin(0).get("/whoami").expect(200).text("principalId");

@@ -2,9 +2,9 @@ package io.restante.test.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.TestServer;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.request.Rows;
@@ -37,7 +37,7 @@ class ContendedRowsIT {
       "SELECT m.id FROM mailbox m JOIN domain d ON d.id = m.domain_id"
           + " WHERE d.name = ? AND m.name = ? FOR UPDATE";
 
-  private final MailboxFixture fixture = MailboxFixture.newDomain();
+  private final TestDomain fixture = TestDomain.newDomain();
   private Connection holder;
 
   @BeforeEach

@@ -2,10 +2,10 @@ package io.restante.test.pipeline;
 
 import static org.awaitility.Awaitility.await;
 
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Management;
 import io.restante.test.harness.OwnServer;
 import io.restante.test.harness.RestClient;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.route.ScheduleCalls;
 import io.restante.test.start.Timers;
@@ -45,7 +45,7 @@ final class HotDueWork {
   private final RestClient admin;
   private final RestQueue target;
 
-  HotDueWork(OwnServer own, MailboxFixture fixture) {
+  HotDueWork(OwnServer own, TestDomain fixture) {
     this.own = own;
     admin = fixture.admin();
     target = RestQueue.in(fixture, Map.of());

@@ -1,6 +1,6 @@
 package io.restante.test.pipeline;
 
-import io.restante.test.mailbox.MailboxFixture;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.record.RestCollection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -22,7 +22,7 @@ final class HotRecords {
   private final RestCollection stock;
   private final RestCollection other;
 
-  HotRecords(MailboxFixture fixture) {
+  HotRecords(TestDomain fixture) {
     stock = RestCollection.in(fixture, Map.of("maxRecords", FILLING, "ttlSeconds", 86_400));
     other = RestCollection.in(fixture, Map.of());
   }

@@ -2,13 +2,13 @@ package io.restante.test.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.FaultServer;
 import io.restante.test.harness.Management;
 import io.restante.test.harness.OnFaultServer;
 import io.restante.test.harness.OwnServer;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
-import io.restante.test.mailbox.TestPrincipal;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.queue.RestQueue.Given;
 import io.restante.test.start.Timers;
@@ -130,7 +130,7 @@ class HotStatementsIT {
               "data-source",
               "RestanteDS"));
     }
-    MailboxFixture fixture = MailboxFixture.newDomain(own.admin(0));
+    TestDomain fixture = TestDomain.newDomain(own.admin(0));
     RestMailbox mailbox = fill(fixture);
     HotTopics topics = new HotTopics(fixture);
     HotRecords records = new HotRecords(fixture);
@@ -226,7 +226,7 @@ class HotStatementsIT {
         .isEmpty();
   }
 
-  private static RestMailbox fill(MailboxFixture fixture) {
+  private static RestMailbox fill(TestDomain fixture) {
     List<RestMailbox> mailboxes =
         IntStream.range(0, MAILBOXES).mapToObj(i -> fixture.mailbox()).toList();
     for (int from = 0; from < EACH; from += 100) {
@@ -238,7 +238,7 @@ class HotStatementsIT {
     return mailboxes.get(0);
   }
 
-  private static void submit(MailboxFixture fixture, RestMailbox mailbox, int from) {
+  private static void submit(TestDomain fixture, RestMailbox mailbox, int from) {
     List<Map<String, Object>> items = new ArrayList<>();
     for (int i = from; i < from + 100; i++) {
       items.add(
@@ -249,13 +249,13 @@ class HotStatementsIT {
     }
     fixture
         .admin()
-        .withKey(MailboxFixture.unique("key"))
+        .withKey(TestDomain.unique("key"))
         .post("/domains/" + fixture.domain() + "/envelopes", Map.of("items", items))
         .expect(200);
   }
 
   /** Acknowledges every second envelope. */
-  private static void acknowledge(MailboxFixture fixture, RestMailbox mailbox, int from) {
+  private static void acknowledge(TestDomain fixture, RestMailbox mailbox, int from) {
     String sender = fixture.admin().get("/whoami").expect(200).text("principalId");
     mailbox
         .acknowledge(
@@ -265,7 +265,7 @@ class HotStatementsIT {
         .expect(200);
   }
 
-  private static void use(MailboxFixture fixture, RestMailbox mailbox) {
+  private static void use(TestDomain fixture, RestMailbox mailbox) {
     TestPrincipal sender = fixture.sender();
     RestMailbox keyed = mailbox.as(sender.client().withKey("key-1"));
     keyed.submit("message-1").expect(201);
@@ -280,7 +280,7 @@ class HotStatementsIT {
     mailbox.drain(50).expect(200);
   }
 
-  private static void fillQueues(MailboxFixture fixture) {
+  private static void fillQueues(TestDomain fixture) {
     competing = RestQueue.in(fixture, Map.of("maxInFlightMessages", 10_000));
     strict = RestQueue.in(fixture, Map.of("ordering", "STRICT_PER_KEY", "maxAttempts", 1));
     empty = RestQueue.in(fixture, Map.of());

@@ -1,7 +1,7 @@
 package io.restante.test.pipeline;
 
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.group.RestGroup;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.topic.RestTopic;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -31,7 +31,7 @@ final class HotTopics {
   private final RestTopic topic;
   private final RestTopic withLatest;
 
-  HotTopics(MailboxFixture fixture) {
+  HotTopics(TestDomain fixture) {
     topic = RestTopic.in(fixture, Map.of());
     withLatest = RestTopic.in(fixture, Map.of("latestPerKey", true));
   }

@@ -3,6 +3,7 @@ package io.restante.test.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.test.durability.StoredMailbox;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.FaultServer;
 import io.restante.test.harness.Faults;
 import io.restante.test.harness.Faults.DbError;
@@ -12,7 +13,6 @@ import io.restante.test.harness.OnFaultServer;
 import io.restante.test.harness.OwnServer;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -54,7 +54,7 @@ class InjectedFailureIT {
   private static OwnServer own;
   private static Management management;
 
-  private final MailboxFixture fixture = MailboxFixture.newDomain(own.admin(0));
+  private final TestDomain fixture = TestDomain.newDomain(own.admin(0));
   private final RestMailbox mailbox = fixture.mailbox();
 
   @BeforeAll
@@ -178,7 +178,7 @@ class InjectedFailureIT {
   /** The damaged row is a stored answer, which cannot be decrypted. */
   @Test
   void damagedRowAffectsOnlyTheRequestThatNeedsIt() throws Exception {
-    RestClient keyed = mailbox.caller().withKey(MailboxFixture.unique("key"));
+    RestClient keyed = mailbox.caller().withKey(TestDomain.unique("key"));
     String drain = mailbox.path() + "/drain?limit=1";
     mailbox.submit("drained").expect(201);
     keyed.send("POST", drain, null).expect(200);

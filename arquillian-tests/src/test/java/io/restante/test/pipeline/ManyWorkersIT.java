@@ -2,13 +2,13 @@ package io.restante.test.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.FaultServer;
 import io.restante.test.harness.Metrics;
 import io.restante.test.harness.OnFaultServer;
 import io.restante.test.harness.OwnServer;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.queue.RestQueue.Given;
@@ -41,7 +41,7 @@ class ManyWorkersIT {
   }
 
   private void useSharedResources() {
-    MailboxFixture domain = MailboxFixture.newDomain(own.admin(0));
+    TestDomain domain = TestDomain.newDomain(own.admin(0));
     List<RestQueue> queues =
         IntStream.range(0, RESOURCES).mapToObj(i -> RestQueue.in(domain, Map.of())).toList();
     List<RestMailbox> mailboxes =

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.restante.test.durability.StoredMailbox;
 import io.restante.test.durability.StoredMailbox.Identity;
 import io.restante.test.durability.StoredMailbox.State;
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
-import io.restante.test.mailbox.TestPrincipal;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -47,7 +47,7 @@ final class MixedBatch {
   }
 
   /** Submits the envelopes that the requests need. */
-  static MixedBatch prepare(MailboxFixture fixture, RestMailbox mailbox) {
+  static MixedBatch prepare(TestDomain fixture, RestMailbox mailbox) {
     TestPrincipal sender = fixture.sender();
     mailbox.as(sender).submitAll(List.of("again", "conflict", "acknowledged", "discarded"));
     MixedBatch batch = new MixedBatch(mailbox, sender.id());
@@ -138,7 +138,7 @@ final class MixedBatch {
   private void add(RestClient caller, String path, Object body, int status, String outcome) {
     requests.add(
         new Request(
-            caller.withKey(MailboxFixture.unique("key")),
+            caller.withKey(TestDomain.unique("key")),
             mailbox.path() + path,
             body,
             status,

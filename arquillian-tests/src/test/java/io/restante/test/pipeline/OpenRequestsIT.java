@@ -4,11 +4,11 @@ import static io.restante.test.harness.Management.operation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Metrics;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
 import io.restante.test.harness.TestServer;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
 import java.sql.Connection;
 import java.sql.Statement;
@@ -30,7 +30,7 @@ class OpenRequestsIT {
 
   @Test
   void otherRequestsAreServedWhileTwoThousandSubmitsWaitForTheirCommit() throws Exception {
-    MailboxFixture domain = MailboxFixture.newDomain();
+    TestDomain domain = TestDomain.newDomain();
     RestMailbox mailbox = domain.mailbox();
     mailbox.put(Map.of("maxPendingCount", REQUESTS)).expect(200);
     RestMailbox other = domain.mailbox();

@@ -2,9 +2,9 @@ package io.restante.test.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.queue.RestQueue.Given;
 import java.util.ArrayList;
@@ -63,7 +63,7 @@ final class QueueBatch {
     batch.settle("ack", held.get(3), "STALE_LEASE");
     batch.add(
         "/receive",
-        Map.of("requestId", MailboxFixture.unique("receive"), "leaseSeconds", LEASE),
+        Map.of("requestId", TestDomain.unique("receive"), "leaseSeconds", LEASE),
         200,
         "waiting",
         false);
@@ -136,7 +136,7 @@ final class QueueBatch {
     RestClient caller = queue.caller();
     requests.add(
         new Request(
-            keyed ? caller.withKey(MailboxFixture.unique("key")) : caller,
+            keyed ? caller.withKey(TestDomain.unique("key")) : caller,
             queue.path() + path,
             body,
             status,

@@ -2,6 +2,7 @@ package io.restante.test.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.FaultServer;
 import io.restante.test.harness.Faults;
 import io.restante.test.harness.Faults.DbError;
@@ -11,7 +12,6 @@ import io.restante.test.harness.Metrics;
 import io.restante.test.harness.OnFaultServer;
 import io.restante.test.harness.OwnServer;
 import io.restante.test.harness.Reply;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.queue.QueueBooks;
 import io.restante.test.queue.RestQueue;
 import java.sql.Connection;
@@ -52,7 +52,7 @@ class QueueFailureIT {
   private static Faults faults;
   private static OwnServer own;
   private static Management management;
-  private static MailboxFixture domain;
+  private static TestDomain domain;
 
   private final RestQueue queue =
       RestQueue.in(
@@ -65,7 +65,7 @@ class QueueFailureIT {
     faults = new Faults("io.restante.command.CommandTransaction");
     own = FaultServer.running();
     management = own.management(0);
-    domain = MailboxFixture.newDomain(own.admin(0));
+    domain = TestDomain.newDomain(own.admin(0));
   }
 
   @AfterAll

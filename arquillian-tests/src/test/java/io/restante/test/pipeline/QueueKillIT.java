@@ -3,13 +3,13 @@ package io.restante.test.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.FaultServer;
 import io.restante.test.harness.OnFaultServer;
 import io.restante.test.harness.OwnServer;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
 import io.restante.test.harness.Soak;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.pipeline.QueueTransaction.Request;
 import io.restante.test.queue.RestQueue;
 import java.io.IOException;
@@ -42,13 +42,13 @@ class QueueKillIT {
 
   private static TransactionSteps steps;
   private static OwnServer own;
-  private static MailboxFixture domain;
+  private static TestDomain domain;
 
   @BeforeAll
   static void makeDomain() {
     own = FaultServer.running();
     steps = new TransactionSteps(directory);
-    domain = MailboxFixture.newDomain(own.admin(0));
+    domain = TestDomain.newDomain(own.admin(0));
   }
 
   static Stream<QueueTransaction> deeds() {
@@ -140,7 +140,7 @@ class QueueKillIT {
       this.requests = deed.requests(stock);
       for (Request request : requests) {
         RestClient caller = queue.caller();
-        callers.add(request.keyed() ? caller.withKey(MailboxFixture.unique("key")) : caller);
+        callers.add(request.keyed() ? caller.withKey(TestDomain.unique("key")) : caller);
       }
       this.remains = new QueueSnapshot(own, queue);
     }

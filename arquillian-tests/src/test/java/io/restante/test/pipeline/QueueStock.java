@@ -2,7 +2,7 @@ package io.restante.test.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.restante.test.mailbox.MailboxFixture;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.queue.RestQueue.Given;
 import java.util.List;
@@ -28,7 +28,7 @@ final class QueueStock {
     this.held = held;
   }
 
-  static QueueStock in(MailboxFixture domain) {
+  static QueueStock in(TestDomain domain) {
     RestQueue queue =
         RestQueue.in(
             domain,

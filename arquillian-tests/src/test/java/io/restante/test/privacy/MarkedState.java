@@ -1,8 +1,8 @@
 package io.restante.test.privacy;
 
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.record.RestCollection;
 import io.restante.test.route.ScheduleCalls;
@@ -13,7 +13,7 @@ import java.util.Map;
 final class MarkedState {
   private MarkedState() {}
 
-  static List<Reply> records(MailboxFixture fixture, String mark, String key) {
+  static List<Reply> records(TestDomain fixture, String mark, String key) {
     RestCollection stock =
         RestCollection.in(fixture, Map.of("maxRecords", 2, "maxRecordBytes", 99));
     stock.write("damaged", mark).expect(201);
@@ -27,7 +27,7 @@ final class MarkedState {
         stock.read("damaged").expect(500));
   }
 
-  static List<Reply> schedulesAndSagas(MailboxFixture fixture, String mark, String key) {
+  static List<Reply> schedulesAndSagas(TestDomain fixture, String mark, String key) {
     RestQueue target = RestQueue.in(fixture, Map.of("maxStoredMessages", 1));
     ScheduleCalls.create(target.as(fixture.admin().withKey(key)), mark);
     RestClient caller = fixture.admin().with("If-Match", "\"1\"");

@@ -6,13 +6,13 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.restante.test.encryption.StoredBodies;
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.Management;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
 import io.restante.test.harness.TestServer;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
-import io.restante.test.mailbox.TestPrincipal;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -60,24 +60,24 @@ class PrivacyIT {
 
   @TempDir private static Path directory;
 
-  private static final String BODY_MARK = MailboxFixture.unique("marked-encrypted-body");
-  private static final String CLEAR_MARK = MailboxFixture.unique("marked-unencrypted-body");
-  private static final String ID_MARK = MailboxFixture.unique("marked-message-id");
-  private static final String NAME_MARK = MailboxFixture.unique("marked-readable-name");
-  private static final String URL_MARK = MailboxFixture.unique("marked-url-of-a-webhook");
-  private static final String KEY_MARK = MailboxFixture.unique("marked-idempotency-key");
+  private static final String BODY_MARK = TestDomain.unique("marked-encrypted-body");
+  private static final String CLEAR_MARK = TestDomain.unique("marked-unencrypted-body");
+  private static final String ID_MARK = TestDomain.unique("marked-message-id");
+  private static final String NAME_MARK = TestDomain.unique("marked-readable-name");
+  private static final String URL_MARK = TestDomain.unique("marked-url-of-a-webhook");
+  private static final String KEY_MARK = TestDomain.unique("marked-idempotency-key");
 
   private static final List<Reply> replies = new ArrayList<>();
   private static Marks marks;
   private static long logBegin;
-  private static MailboxFixture fixture;
+  private static TestDomain fixture;
   private static RestMailbox mailbox;
   private static TestPrincipal principal;
   private static int keys;
 
   @BeforeAll
   static void sendMarkedData() throws IOException {
-    fixture = MailboxFixture.newDomain();
+    fixture = TestDomain.newDomain();
     logBegin = Files.size(TestServer.process().serverLog());
     level("DEBUG");
     ModelNode accessLog = operation("add", ACCESS_LOG);

@@ -1,12 +1,13 @@
 package io.restante.test.queue;
 
+import static io.restante.test.fixture.RestLeases.acks;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.restante.test.contract.OwnResources;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Reply;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.queue.RestQueue.Given;
 import io.restante.test.request.Refusals;
 import java.time.Duration;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Acknowledgements that consumers send with their next receive. */
 @ExtendWith(OwnResources.class)
-record AckWithReceiveIT(MailboxFixture domain, RestQueue queue) {
+record AckWithReceiveIT(TestDomain domain, RestQueue queue) {
 
   @AfterEach
   void requireConsistentQueue() {
@@ -39,34 +40,6 @@ record AckWithReceiveIT(MailboxFixture domain, RestQueue queue) {
     assertThat(acks(reply)).containsExactly("ACKED");
     assertThat(RestQueue.deliveries(reply)).extracting(Given::messageId).containsExactly("m2");
     assertThat(narrow.state("m1")).isEqualTo("ACKED");
-  }
-
-  @Test
-  void eachTokenHasItsOwnResult() {
-    queue.enqueueAll(List.of("m1", "m2"));
-    Given first = queue.take();
-    queue.result("release", first);
-    Given again = queue.take();
-
-    Reply reply = queue.receive(Map.of("ack", List.of(first.token(), "wrong", again.token())));
-
-    assertThat(acks(reply)).containsExactly("STALE_LEASE", "TOKEN_INVALID", "ACKED");
-    assertThat(reply.json().path("acks").get(1).path("detail").asText()).isNotBlank();
-    assertThat(RestQueue.deliveries(reply)).hasSize(1);
-  }
-
-  @Test
-  void deliveryIsAcknowledgedAlthoughTheReceiveIsRefused() {
-    queue.enqueue("m1").expect(201);
-    Given first = queue.take();
-    queue.caller().send("POST", queue.path() + "/pause", null).expect(200);
-
-    Reply reply = queue.receive(Map.of("ack", List.of(first.token())));
-
-    assertThat(reply.expect(409).code()).isEqualTo("DISPATCH_PAUSED");
-    assertThat(acks(reply)).containsExactly("ACKED");
-    assertThat(reply.header("Retry-After")).isPresent();
-    assertThat(queue.state("m1")).isEqualTo("ACKED");
   }
 
   @Test
@@ -103,20 +76,9 @@ record AckWithReceiveIT(MailboxFixture domain, RestQueue queue) {
     Refusals.require(queue.receive(withAck("r2", second, second)), 409, "CONFLICT");
   }
 
-  @Test
-  void requestHasOneToAHundredTokens() {
-    Refusals.requireInvalid(queue.receive(Map.of("ack", List.of())), "ack");
-    Refusals.requireInvalid(queue.receive(Map.of("ack", Collections.nCopies(101, "a"))), "ack");
-  }
-
   private static Map<String, Object> withAck(String requestId, Given... deliveries) {
     Map<String, Object> request = new HashMap<>(Map.of("requestId", requestId));
     request.put("ack", List.of(deliveries).stream().map(Given::token).toList());
     return request;
-  }
-
-  private static List<String> acks(Reply reply) {
-    JsonNode acks = reply.json().path("acks");
-    return acks.findValuesAsText("result");
   }
 }

@@ -2,10 +2,10 @@ package io.restante.test.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.Soak;
 import io.restante.test.harness.Together;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.queue.RestQueue.Given;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +20,7 @@ class CancelRaceIT {
 
   @Test
   void eitherTheCancelOrTheReceiveSucceeds() {
-    MailboxFixture domain = MailboxFixture.newDomain();
+    TestDomain domain = TestDomain.newDomain();
     List<RestQueue> queues =
         IntStream.range(0, PAIRS).mapToObj(i -> RestQueue.in(domain, Map.of())).toList();
 

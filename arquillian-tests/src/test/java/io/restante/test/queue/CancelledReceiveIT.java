@@ -2,10 +2,10 @@ package io.restante.test.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.RawHttp;
 import io.restante.test.harness.Soak;
 import io.restante.test.harness.TestServer;
-import io.restante.test.mailbox.MailboxFixture;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -28,7 +28,7 @@ class CancelledReceiveIT {
 
   private static final String RECEIVE = "{\"leaseSeconds\":300,\"waitSeconds\":20}";
 
-  private final RestQueue queue = RestQueue.in(MailboxFixture.newDomain(), Map.of());
+  private final RestQueue queue = RestQueue.in(TestDomain.newDomain(), Map.of());
 
   @Test
   void noMessageIsLeasedToAClosedConnection() {
@@ -75,7 +75,7 @@ class CancelledReceiveIT {
 
   private void assertNothingIsLeased() {
     queue.enqueueAll(
-        IntStream.range(0, RECEIVES).mapToObj(i -> MailboxFixture.unique("m")).toList());
+        IntStream.range(0, RECEIVES).mapToObj(i -> TestDomain.unique("m")).toList());
     int received = 0;
     while (received < RECEIVES) {
       int page = RestQueue.deliveries(queue.receive(Map.of("maxMessages", 100))).size();

@@ -5,9 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.restante.test.contract.OwnResources;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Soak;
 import io.restante.test.harness.Together;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.queue.RestQueue.Given;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -40,7 +40,7 @@ class CompetingConsumersIT {
   private static final List<String> LATE = List.of("ack", "nack", "renew", "release");
 
   @Test
-  void everyMessageIsAcknowledgedOnceOrBecomesADeadLetter(MailboxFixture domain) {
+  void everyMessageIsAcknowledgedOnceOrBecomesADeadLetter(TestDomain domain) {
     RestQueue queue =
         RestQueue.in(
             domain, Map.of("maxAttempts", ATTEMPTS, "retryBaseMillis", 1, "retryMaxMillis", 20));

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.restante.test.contract.OwnResources;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.TestServer;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.request.Refusals;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The REST routes that send messages: valid and invalid messages, payloads, ids and batches. */
 @ExtendWith(OwnResources.class)
-record EnqueueIT(MailboxFixture domain, RestQueue queue) {
+record EnqueueIT(TestDomain domain, RestQueue queue) {
 
   @ParameterizedTest
   @ValueSource(

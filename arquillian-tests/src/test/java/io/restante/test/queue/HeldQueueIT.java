@@ -2,9 +2,9 @@ package io.restante.test.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.TestServer;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.queue.RestQueue.Given;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,13 +18,13 @@ import org.junit.jupiter.api.Test;
 /** Requests that wait for the lock of a queue. They are decided for the time when they get it. */
 class HeldQueueIT {
 
-  private static MailboxFixture domain;
+  private static TestDomain domain;
 
   private final RestQueue queue = RestQueue.in(domain, Map.of("maxAttempts", 1));
 
   @BeforeAll
   static void makeDomain() {
-    domain = MailboxFixture.newDomain();
+    domain = TestDomain.newDomain();
   }
 
   @AfterEach

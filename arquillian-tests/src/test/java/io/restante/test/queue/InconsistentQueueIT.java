@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.restante.test.contract.OwnResources;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Metrics;
 import io.restante.test.harness.RestClient;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.request.Refusals;
 import io.restante.test.start.Timers;
 import java.util.Map;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * bodies in their own table. {@link QueueContractsIT} tests the counters.
  */
 @ExtendWith(OwnResources.class)
-record InconsistentQueueIT(MailboxFixture domain, RestQueue queue) {
+record InconsistentQueueIT(TestDomain domain, RestQueue queue) {
 
   @AfterEach
   void requireConsistentQueue() {

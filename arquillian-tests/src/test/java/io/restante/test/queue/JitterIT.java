@@ -2,8 +2,8 @@ package io.restante.test.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.StoppedClock;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.queue.RestQueue.Given;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,7 +25,7 @@ class JitterIT {
   private static final Duration DELAY = Duration.ofHours(1);
   private static final Duration LEASE = Duration.ofSeconds(30);
 
-  private static MailboxFixture domain;
+  private static TestDomain domain;
 
   private final Instant start = Instant.now().truncatedTo(ChronoUnit.MILLIS);
   private final RestQueue queue =
@@ -38,7 +38,7 @@ class JitterIT {
 
   @BeforeAll
   static void makeDomain() {
-    domain = MailboxFixture.newDomain();
+    domain = TestDomain.newDomain();
   }
 
   @AfterEach

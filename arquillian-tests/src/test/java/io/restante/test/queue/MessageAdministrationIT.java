@@ -3,11 +3,11 @@ package io.restante.test.queue;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
 import io.restante.test.harness.TestServer;
-import io.restante.test.mailbox.MailboxFixture;
-import io.restante.test.mailbox.TestPrincipal;
 import io.restante.test.queue.RestQueue.Given;
 import io.restante.test.request.Refusals;
 import java.time.Duration;
@@ -25,13 +25,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The REST routes by which administrators read and change messages. */
 class MessageAdministrationIT {
 
-  private static MailboxFixture domain;
+  private static TestDomain domain;
 
   private RestQueue queue;
 
   @BeforeAll
   static void makeDomain() {
-    domain = MailboxFixture.newDomain();
+    domain = TestDomain.newDomain();
   }
 
   @BeforeEach

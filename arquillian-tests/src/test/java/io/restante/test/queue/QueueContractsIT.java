@@ -7,9 +7,9 @@ import io.restante.test.contract.EncryptionContract;
 import io.restante.test.contract.OwnResources;
 import io.restante.test.contract.PrunedResource;
 import io.restante.test.contract.PruningContract;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.TestServer;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.queue.RestQueue.Given;
 import io.restante.test.request.Rows;
 import java.time.LocalDateTime;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The contracts of all resources that store messages, for queues. */
 @ExtendWith(OwnResources.class)
-record QueueContractsIT(MailboxFixture domain)
+record QueueContractsIT(TestDomain domain)
     implements CountersContract, EncryptionContract, PruningContract {
 
   @Override

@@ -3,11 +3,11 @@ package io.restante.test.queue;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
 import io.restante.test.harness.TestServer;
 import io.restante.test.harness.Together;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.queue.RestQueue.Given;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -21,13 +21,13 @@ import org.junit.jupiter.api.Test;
 /** The limits of a queue. A message counts in every state until it is finished. */
 class QueueLimitsIT {
 
-  private static MailboxFixture domain;
+  private static TestDomain domain;
 
   private RestQueue queue;
 
   @BeforeAll
   static void makeDomain() {
-    domain = MailboxFixture.newDomain();
+    domain = TestDomain.newDomain();
   }
 
   @AfterEach
@@ -189,7 +189,7 @@ class QueueLimitsIT {
         List.of(
             RestQueue.message("m1", Map.of("queue", queue.name())),
             RestQueue.message("m2", Map.of("queue", queue.name())));
-    RestClient keyed = queue.caller().withKey(MailboxFixture.unique("key"));
+    RestClient keyed = queue.caller().withKey(TestDomain.unique("key"));
     String path = "/domains/" + queue.domain() + "/messages";
 
     assertThat(statuses(keyed.post(path, Map.of("items", items)))).containsExactly(201, 429);

@@ -2,7 +2,7 @@ package io.restante.test.queue;
 
 import io.restante.test.contract.ListContract;
 import io.restante.test.contract.OwnResources;
-import io.restante.test.mailbox.MailboxFixture;
+import io.restante.test.fixture.TestDomain;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -10,7 +10,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The contract of all lists of resources, for queues. */
 @ExtendWith(OwnResources.class)
-record QueueListIT(MailboxFixture domain) implements ListContract {
+record QueueListIT(TestDomain domain) implements ListContract {
 
   @Override
   public String kind() {

@@ -3,11 +3,11 @@ package io.restante.test.queue;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.Soak;
 import io.restante.test.harness.StoppedClock;
 import io.restante.test.harness.TestServer;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.queue.RestQueue.Given;
 import io.restante.test.request.Rows;
 import io.restante.test.start.Timers;
@@ -43,11 +43,11 @@ class QueueModelIT {
   private static final Duration LEASE = Duration.ofSeconds(10);
   private static final List<String> KEYS = List.of("a", "b", "c");
 
-  private static MailboxFixture domain;
+  private static TestDomain domain;
 
   @BeforeAll
   static void makeDomain() {
-    domain = MailboxFixture.newDomain();
+    domain = TestDomain.newDomain();
   }
 
   /** Stops the timer, which would change messages between two comparisons. */

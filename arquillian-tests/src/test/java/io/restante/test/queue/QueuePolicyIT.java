@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.restante.test.contract.OwnResources;
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.TestServer;
 import io.restante.test.harness.Together;
-import io.restante.test.mailbox.MailboxFixture;
-import io.restante.test.mailbox.TestPrincipal;
 import io.restante.test.request.Refusals;
 import java.time.Duration;
 import java.util.List;
@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The REST routes that create, change, pause and delete queues. */
 @ExtendWith(OwnResources.class)
-record QueuePolicyIT(MailboxFixture domain) {
+record QueuePolicyIT(TestDomain domain) {
 
   @AfterEach
   void resetClock() {
@@ -32,7 +32,7 @@ record QueuePolicyIT(MailboxFixture domain) {
   }
 
   private RestQueue absent() {
-    return RestQueue.named(domain, MailboxFixture.unique("queue"));
+    return RestQueue.named(domain, TestDomain.unique("queue"));
   }
 
   @Test

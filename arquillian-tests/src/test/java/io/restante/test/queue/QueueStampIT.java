@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.restante.test.contract.OwnResources;
-import io.restante.test.mailbox.MailboxFixture;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.queue.RestQueue.Given;
 import io.restante.test.request.Rows;
 import java.time.Duration;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * remembers from before.
  */
 @ExtendWith(OwnResources.class)
-record QueueStampIT(MailboxFixture domain) {
+record QueueStampIT(TestDomain domain) {
 
   private static final List<String> TABLES =
       List.of(

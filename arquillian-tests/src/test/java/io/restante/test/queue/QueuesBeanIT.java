@@ -16,8 +16,8 @@ import io.restante.queue.QueueAddress;
 import io.restante.queue.Queues;
 import io.restante.queue.ReceiveRequest;
 import io.restante.queue.Settlement;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.InsideServer;
-import io.restante.test.mailbox.MailboxFixture;
 import jakarta.annotation.Resource;
 import jakarta.ejb.EJB;
 import jakarta.transaction.Status;
@@ -55,7 +55,7 @@ class QueuesBeanIT {
 
   @Deployment
   static WebArchive deployment() {
-    MailboxFixture domain = MailboxFixture.newDomain();
+    TestDomain domain = TestDomain.newDomain();
     RestQueue queue = RestQueue.in(domain, Map.of());
     String properties =
         String.join(

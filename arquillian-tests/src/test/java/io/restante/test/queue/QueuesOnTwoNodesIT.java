@@ -3,6 +3,7 @@ package io.restante.test.queue;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.OnTwoNodes;
 import io.restante.test.harness.OwnServer;
 import io.restante.test.harness.Reply;
@@ -10,7 +11,6 @@ import io.restante.test.harness.ServerLog;
 import io.restante.test.harness.Soak;
 import io.restante.test.harness.Together;
 import io.restante.test.harness.TwoNodes;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.queue.RestQueue.Given;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -45,12 +45,12 @@ class QueuesOnTwoNodesIT {
   private static final Duration LIMIT = Duration.ofMinutes(Soak.size(3, 10));
 
   private static OwnServer own;
-  private static MailboxFixture domain;
+  private static TestDomain domain;
 
   @BeforeAll
   static void start() {
     own = TwoNodes.running();
-    domain = MailboxFixture.newDomain(own.admin(0));
+    domain = TestDomain.newDomain(own.admin(0));
   }
 
   @Test

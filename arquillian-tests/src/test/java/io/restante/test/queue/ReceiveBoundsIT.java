@@ -3,10 +3,11 @@ package io.restante.test.queue;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.harness.Metrics;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RowsRead;
 import io.restante.test.harness.TestServer;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.queue.RestQueue.Given;
 import io.restante.test.request.Rows;
 import io.restante.test.start.Timers;
@@ -35,7 +36,7 @@ class ReceiveBoundsIT {
   /** The most expired or damaged messages that a transaction sets aside. */
   private static final int ASIDE = 256;
 
-  private static MailboxFixture domain;
+  private static TestDomain domain;
 
   private RestQueue queue;
   private long rows;
@@ -43,7 +44,7 @@ class ReceiveBoundsIT {
 
   @BeforeAll
   static void makeDomain() {
-    domain = MailboxFixture.newDomain();
+    domain = TestDomain.newDomain();
   }
 
   /** Stops the timer, which would read messages, too. */
@@ -182,7 +183,7 @@ class ReceiveBoundsIT {
       for (int i = 0; i < 3; i++) {
         receives.add(receive(8));
       }
-      await().during(Duration.ofMillis(500)).until(() -> true);
+      await().atMost(Duration.ofSeconds(20)).until(() -> Metrics.ofPipeline("queue", "waiting_requests") >= 3);
     }
 
     List<String> given = new ArrayList<>();

@@ -5,11 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.restante.test.contract.OwnResources;
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.RawHttp;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.TestServer;
-import io.restante.test.mailbox.MailboxFixture;
-import io.restante.test.mailbox.TestPrincipal;
 import io.restante.test.queue.RestQueue.Given;
 import io.restante.test.request.Refusals;
 import java.time.Duration;
@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The REST route that receives messages: its answers, its limits, and how it waits. */
 @ExtendWith(OwnResources.class)
-record ReceiveIT(MailboxFixture domain, RestQueue queue) {
+record ReceiveIT(TestDomain domain, RestQueue queue) {
 
   @Test
   void deliveryHasThePayloadHeadersAttemptAndLease() {
@@ -46,34 +46,6 @@ record ReceiveIT(MailboxFixture domain, RestQueue queue) {
         .isBetween(Duration.ofSeconds(30), Duration.ofSeconds(61));
   }
 
-  @ParameterizedTest
-  @CsvSource({
-    "maxMessages, 0",
-    "maxMessages, 101",
-    "maxBytes, 0",
-    "maxBytes, 16777217",
-    "leaseSeconds, 0",
-    "leaseSeconds, 301",
-    "waitSeconds, -1",
-    "waitSeconds, 26",
-    "requestId, 'not an id'"
-  })
-  void invalidFieldIsRefusedAndNothingIsLeased(String field, String bad) {
-    queue.enqueue("m1").expect(201);
-    Object value = field.equals("requestId") ? bad : Integer.valueOf(bad);
-
-    Refusals.requireInvalid(queue.receive(Map.of(field, value)), field);
-
-    assertThat(queue.take().attempt()).isEqualTo(1);
-  }
-
-  @Test
-  void unknownFieldAndIdempotencyKeyAreRefused() {
-    Refusals.require(queue.receive(Map.of("colour", 1)), 400, "VALIDATION_FAILED");
-    Refusals.requireInvalid(
-        queue.as(domain.admin().withKey("k1")).receive(Map.of()), "Idempotency-Key");
-  }
-
   @Test
   void repeatedRequestIdReturnsTheSameDeliveriesUntilTheyAreSettled() {
     queue.enqueueAll(List.of("m1", "m2", "m3"));
@@ -93,14 +65,6 @@ record ReceiveIT(MailboxFixture domain, RestQueue queue) {
     assertThat(queue.result("ack", second.get(0))).isEqualTo("ACKED");
     Refusals.require(queue.receive(request), 409, "STALE_LEASE");
     assertThat(queue.take().messageId()).isEqualTo("m3");
-  }
-
-  @Test
-  void emptyAnswerIsNotStoredForItsRequestId() {
-    assertThat(RestQueue.deliveries(queue.receive(Map.of("requestId", "r1")))).isEmpty();
-    queue.enqueue("m1").expect(201);
-
-    assertThat(RestQueue.deliveries(queue.receive(Map.of("requestId", "r1")))).hasSize(1);
   }
 
   @Test
@@ -129,21 +93,9 @@ record ReceiveIT(MailboxFixture domain, RestQueue queue) {
   }
 
   @Test
-  void waitingConsumerGetsAnEmptyAnswerAfterWaitSeconds() {
-    long begun = System.nanoTime();
-
-    Reply reply = queue.receive(Map.of("waitSeconds", 1));
-
-    assertThat(RestQueue.deliveries(reply)).isEmpty();
-    assertThat(Duration.ofNanos(System.nanoTime() - begun))
-        .isBetween(Duration.ofMillis(950), Duration.ofSeconds(20));
-  }
-
-  @Test
   void noMessageIsLeasedToADisconnectedConsumer() {
     for (boolean abruptly : List.of(true, false)) {
       RawHttp connection = poll();
-      await().during(Duration.ofMillis(500)).until(() -> true);
       if (abruptly) {
         connection.cut();
       } else {
@@ -167,7 +119,6 @@ record ReceiveIT(MailboxFixture domain, RestQueue queue) {
   void secondRequestOnAConnectionIsServedAfterTheWaitingOne() {
     try (RawHttp connection = poll()) {
       connection.send(request("{\"maxMessages\":2}"));
-      await().during(Duration.ofMillis(500)).until(() -> true);
 
       queue.enqueueAll(List.of("m1", "m2", "m3"));
 
@@ -192,8 +143,14 @@ record ReceiveIT(MailboxFixture domain, RestQueue queue) {
     assertThat(queue.take().attempt()).isEqualTo(1);
   }
 
+  /** Starts a receive that waits. Its acknowledgement shows that the request has arrived. */
   private RawHttp poll() {
-    return RawHttp.connect(TestServer.baseUri()).send(request("{\"waitSeconds\":25}"));
+    String earlier = TestDomain.unique("earlier");
+    queue.enqueue(earlier).expect(201);
+    String body = "{\"ack\":[\"%s\"],\"waitSeconds\":25}".formatted(queue.take().token());
+    RawHttp connection = RawHttp.connect(TestServer.baseUri()).send(request(body));
+    await().atMost(Duration.ofSeconds(20)).until(() -> queue.state(earlier).equals("ACKED"));
+    return connection;
   }
 
   private String request(String body) {

@@ -6,12 +6,12 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.restante.test.contract.OwnResources;
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.RawHttp;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
 import io.restante.test.harness.TestServer;
-import io.restante.test.mailbox.MailboxFixture;
-import io.restante.test.mailbox.TestPrincipal;
 import io.restante.test.queue.RestQueue.Given;
 import io.restante.test.request.Refusals;
 import io.restante.test.request.Rows;
@@ -31,7 +31,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Receives from several queues in one request. Each queue is a lane with its own outcome. */
 @ExtendWith(OwnResources.class)
-record ReceiveLanesIT(MailboxFixture domain, RestQueue queue, RestQueue second) {
+record ReceiveLanesIT(TestDomain domain, RestQueue queue, RestQueue second) {
 
   private static final Duration LIMIT = Duration.ofSeconds(20);
   private static final ObjectMapper JSON = new ObjectMapper();

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.restante.test.contract.OwnResources;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.TestServer;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.request.Refusals;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * and every other one with its id is a conflict. Neither changes the queue.
  */
 @ExtendWith(OwnResources.class)
-record RepeatedMessageIT(MailboxFixture domain, RestQueue queue) {
+record RepeatedMessageIT(TestDomain domain, RestQueue queue) {
 
   @Test
   void repeatedMessageIsADuplicateInEveryState() {

@@ -1,10 +1,12 @@
 package io.restante.test.queue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.restante.test.fixture.Lease;
+import io.restante.test.fixture.RestLeases;
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
-import io.restante.test.mailbox.MailboxFixture;
-import io.restante.test.mailbox.TestPrincipal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -13,69 +15,32 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /** A queue that one caller uses over REST. Immutable. */
-public final class RestQueue {
-
-  private final RestClient caller;
-  private final String domain;
-  private final String name;
+public final class RestQueue extends RestLeases<RestQueue, RestQueue.Given> {
 
   private RestQueue(RestClient caller, String domain, String name) {
-    this.caller = caller;
-    this.domain = domain;
-    this.name = name;
+    super(caller, domain, name);
   }
 
   /** Creates a queue with this policy. The caller is the administrator. */
-  public static RestQueue in(MailboxFixture domain, Map<String, ?> policy) {
-    RestQueue queue = named(domain, MailboxFixture.unique("queue"));
+  public static RestQueue in(TestDomain domain, Map<String, ?> policy) {
+    RestQueue queue = named(domain, TestDomain.unique("queue"));
     queue.put(policy).expect(201);
     return queue;
   }
 
   /** Returns a queue, which may not exist. The caller is the administrator. */
-  public static RestQueue named(MailboxFixture domain, String name) {
+  public static RestQueue named(TestDomain domain, String name) {
     return new RestQueue(domain.admin(), domain.domain(), name);
   }
 
-  /** Returns the same queue for another caller. */
+  @Override
   public RestQueue as(RestClient other) {
     return new RestQueue(other, domain, name);
   }
 
-  public RestQueue as(TestPrincipal principal) {
-    return as(principal.client());
-  }
-
-  public String domain() {
-    return domain;
-  }
-
-  public String name() {
-    return name;
-  }
-
-  /** Returns {@code /domains/…/queues/…}. */
-  public String path() {
-    return "/domains/" + domain + "/queues/" + name;
-  }
-
-  public RestClient caller() {
-    return caller;
-  }
-
-  /** Creates or changes the queue. */
-  public Reply put(Map<String, ?> policy) {
-    return caller.put(path(), policy);
-  }
-
-  /** Reads the policy and the counters. */
-  public Reply get() {
-    return caller.get(path());
-  }
-
-  /** Returns a counter, or -1 if the answer lacks it. */
-  public long counter(String field) {
-    return get().expect(200).json().path(field).asLong(-1);
+  @Override
+  public String resource() {
+    return "queues/" + name;
   }
 
   /** Sends a message with a small payload. */
@@ -128,14 +93,9 @@ public final class RestQueue {
     return receive(Map.of());
   }
 
-  /** Leases messages. The fields are those of the request. */
-  public Reply receive(Map<String, ?> fields) {
-    return caller.post(path() + "/receive", fields);
-  }
-
-  /** Leases messages, without waiting for the answer. */
-  public CompletableFuture<Reply> receiveAsync(Map<String, ?> fields) {
-    return caller.sendAsync("POST", path() + "/receive", fields);
+  @Override
+  public List<Given> deliveriesOf(Reply reply) {
+    return deliveries(reply);
   }
 
   /** Returns the deliveries of an answer. */
@@ -143,21 +103,6 @@ public final class RestQueue {
     List<Given> given = new ArrayList<>();
     reply.expect(200).json().path("deliveries").forEach(json -> given.add(Given.of(json)));
     return given;
-  }
-
-  /** Leases one message. Fails if there is none. */
-  public Given take() {
-    return take(Map.of());
-  }
-
-  /** Leases one message. Fails unless the answer has exactly one. */
-  public Given take(Map<String, ?> fields) {
-    Reply reply = receive(fields);
-    List<Given> given = deliveries(reply);
-    if (given.size() != 1) {
-      throw new AssertionError("Expected one delivery but " + reply);
-    }
-    return given.get(0);
   }
 
   /** Receives and acknowledges all messages. Returns their ids in order. */
@@ -171,34 +116,6 @@ public final class RestQueue {
       page.forEach(delivery -> ids.add(delivery.messageId()));
       settle("ack", page.toArray(Given[]::new)).expect(200);
     }
-  }
-
-  /** Settles deliveries by {@code ack}, {@code nack}, {@code renew} or {@code release}. */
-  public Reply settle(String how, Given... deliveries) {
-    return settle(how, Arrays.stream(deliveries).map(Given::token).toList(), Map.of());
-  }
-
-  /** Settles deliveries. The fields are added to each item of the request. */
-  public Reply settle(String how, List<String> tokens, Map<String, ?> fields) {
-    List<Map<String, Object>> items = new ArrayList<>();
-    for (String token : tokens) {
-      Map<String, Object> item = new LinkedHashMap<>(fields);
-      item.put("token", token);
-      items.add(item);
-    }
-    return caller.post(path() + "/deliveries/" + how, Map.of("items", items));
-  }
-
-  /** Settles one delivery. Returns the new state of its message, or an error code. */
-  public String result(String how, Given delivery) {
-    return results(settle(how, delivery)).get(0);
-  }
-
-  /** Returns the results of a settlement: new states or error codes. */
-  public static List<String> results(Reply reply) {
-    List<String> results = new ArrayList<>();
-    reply.expect(200).json().path("items").forEach(i -> results.add(i.path("result").asText()));
-    return results;
   }
 
   public Reply inspect(String messageId) {
@@ -227,7 +144,14 @@ public final class RestQueue {
       long fence,
       int attempt,
       String leaseUntil,
-      int generation) {
+      int generation)
+      implements Lease {
+
+    @Override
+    public String id() {
+      return messageId;
+    }
+
     static Given of(JsonNode json) {
       return new Given(
           json.path("messageId").asText(),

@@ -2,8 +2,8 @@ package io.restante.test.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Together;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.queue.RestQueue.Given;
 import java.util.HashMap;
 import java.util.List;
@@ -16,13 +16,13 @@ import org.junit.jupiter.api.Test;
 /** Queues in strict order. Only the oldest unfinished message of each key can be leased. */
 class StrictOrderIT {
 
-  private static MailboxFixture domain;
+  private static TestDomain domain;
 
   private RestQueue queue;
 
   @BeforeAll
   static void makeDomain() {
-    domain = MailboxFixture.newDomain();
+    domain = TestDomain.newDomain();
   }
 
   @BeforeEach

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.restante.test.contract.OwnResources;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.Soak;
 import io.restante.test.harness.Together;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.queue.RestQueue.Given;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Consumers that wait. Each message that becomes available is leased to one of them. */
 @ExtendWith(OwnResources.class)
-record WaitingConsumersIT(MailboxFixture domain) {
+record WaitingConsumersIT(TestDomain domain) {
 
   private static final int ROUNDS = Soak.size(8, 100);
 

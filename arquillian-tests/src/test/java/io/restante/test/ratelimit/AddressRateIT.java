@@ -2,12 +2,12 @@ package io.restante.test.ratelimit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.RawHttp;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
 import io.restante.test.harness.TestServer;
-import io.restante.test.mailbox.MailboxFixture;
-import io.restante.test.mailbox.TestPrincipal;
 import io.restante.test.request.Rows;
 import java.net.InetAddress;
 import java.net.URI;
@@ -55,7 +55,7 @@ class AddressRateIT {
 
   @Test
   void invalidTokensAreLimitedWithoutLimitingKnownCallersOfTheAddress() {
-    MailboxFixture fixture = MailboxFixture.newDomain();
+    TestDomain fixture = TestDomain.newDomain();
     TestPrincipal neighbour = fixture.principal();
     TestPrincipal newcomer = fixture.principal();
     String shared = address();
@@ -106,7 +106,7 @@ class AddressRateIT {
 
   @Test
   void validTokensDoNotCountForTheLimitOfInvalidOnes() {
-    TestPrincipal caller = MailboxFixture.newDomain().principal();
+    TestPrincipal caller = TestDomain.newDomain().principal();
     String shared = address();
     limited("unauthenticated", 1, 1);
     for (int i = 0; i < 5; i++) {

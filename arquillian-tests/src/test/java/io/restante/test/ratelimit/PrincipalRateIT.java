@@ -2,12 +2,12 @@ package io.restante.test.ratelimit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.Metrics;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.TestServer;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
-import io.restante.test.mailbox.TestPrincipal;
 import io.restante.test.request.Rows;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 /** Rate limits of principals. */
 class PrincipalRateIT {
 
-  private final MailboxFixture fixture = MailboxFixture.newDomain();
+  private final TestDomain fixture = TestDomain.newDomain();
   private final Rates rates = new Rates();
 
   @AfterEach
@@ -100,7 +100,7 @@ class PrincipalRateIT {
     rates.limit("submit", 1, 1);
     mailbox.as(sender).submit("first").expect(201);
     Map<String, Object> before = Rows.mailbox(mailbox.domain(), mailbox.name());
-    RestMailbox withKey = mailbox.as(sender.client().withKey(MailboxFixture.unique("key")));
+    RestMailbox withKey = mailbox.as(sender.client().withKey(TestDomain.unique("key")));
 
     Duration pause = Rates.requireLimited(withKey.submit("second"));
 
@@ -113,7 +113,7 @@ class PrincipalRateIT {
   @Test
   void readsWritesSubmitsAndAdministrationHaveSeparateLimits() {
     RestMailbox mailbox = fixture.mailbox();
-    TestPrincipal caller = fixture.principal(new MailboxFixture.Grant("*", "admin", "*"));
+    TestPrincipal caller = fixture.principal(new TestDomain.Grant("*", "admin", "*"));
     for (String limit : List.of("read", "write", "submit", "administration")) {
       rates.limit(limit, 1, 1);
     }
@@ -220,7 +220,7 @@ class PrincipalRateIT {
   private static Map<String, Object> batch(String mailbox, int size) {
     return Map.of(
         "items",
-        IntStream.range(0, size).mapToObj(i -> item(mailbox, MailboxFixture.unique("m"))).toList());
+        IntStream.range(0, size).mapToObj(i -> item(mailbox, TestDomain.unique("m"))).toList());
   }
 
   private static Map<String, Object> item(String mailbox, String messageId) {

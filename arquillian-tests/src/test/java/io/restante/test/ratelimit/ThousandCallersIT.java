@@ -2,12 +2,12 @@ package io.restante.test.ratelimit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.RestClient;
 import io.restante.test.harness.TestServer;
 import io.restante.test.harness.Together;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
-import io.restante.test.mailbox.TestPrincipal;
 import io.restante.test.request.Rows;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -39,7 +39,7 @@ class ThousandCallersIT {
   private static final int OTHERS = 4;
   private static final int SUBMITS = 50;
 
-  private static MailboxFixture fixture;
+  private static TestDomain fixture;
   private static List<RestClient> principals;
 
   private final Rates rates = new Rates();
@@ -52,8 +52,8 @@ class ThousandCallersIT {
   /** Inserts the principals into the database. Over the API, this would take half a minute. */
   @BeforeAll
   static void createPrincipals() throws SQLException {
-    fixture = MailboxFixture.newDomain();
-    String prefix = MailboxFixture.unique("flood");
+    fixture = TestDomain.newDomain();
+    String prefix = TestDomain.unique("flood");
     try (Connection database = TestServer.openDatabase()) {
       insert(
           database,

@@ -6,8 +6,8 @@ import io.restante.test.contract.CountersContract;
 import io.restante.test.contract.EncryptionContract;
 import io.restante.test.contract.OwnResources;
 import io.restante.test.contract.ResourceUnderTest;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Reply;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.start.Timers;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The contracts of counters and encryption, for collections. */
 @ExtendWith(OwnResources.class)
-record CollectionContractsIT(MailboxFixture domain)
+record CollectionContractsIT(TestDomain domain)
     implements CountersContract, EncryptionContract {
   @Override
   public ResourceUnderTest newResource() {

@@ -2,14 +2,14 @@ package io.restante.test.record;
 
 import io.restante.test.contract.ListContract;
 import io.restante.test.contract.OwnResources;
-import io.restante.test.mailbox.MailboxFixture;
+import io.restante.test.fixture.TestDomain;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The contract of all lists of resources, for collections. */
 @ExtendWith(OwnResources.class)
-record CollectionListIT(MailboxFixture domain) implements ListContract {
+record CollectionListIT(TestDomain domain) implements ListContract {
   @Override
   public String kind() {
     return "collection";

@@ -6,9 +6,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.restante.test.contract.OwnResources;
 import io.restante.test.contract.ResourceRows;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.Together;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.request.Refusals;
 import io.restante.test.request.Rows;
 import java.io.IOException;
@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Creating, changing and deleting collections. */
 @ExtendWith(OwnResources.class)
-record CollectionSettingsIT(MailboxFixture domain, RestCollection stock) {
+record CollectionSettingsIT(TestDomain domain, RestCollection stock) {
   @Test
   void newCollectionHasTheDefaults() throws IOException {
     Reply created = RestCollection.named(domain, "new").put(Map.of()).expect(201);

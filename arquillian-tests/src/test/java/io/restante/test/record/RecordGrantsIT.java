@@ -3,8 +3,8 @@ package io.restante.test.record;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.test.contract.OwnResources;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Reply;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.request.Refusals;
 import io.restante.test.route.ApiCalls;
 import io.restante.test.route.RecordCalls;
@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The routes of a collection, for callers with the needed grant and for callers with others. */
 @ExtendWith(OwnResources.class)
-record RecordGrantsIT(MailboxFixture domain) {
+record RecordGrantsIT(TestDomain domain) {
   static Stream<Route> routes() {
     return ApiCalls.routes().stream().filter(route -> route.template().contains("{collection}"));
   }
@@ -28,11 +28,11 @@ record RecordGrantsIT(MailboxFixture domain) {
   void routeNeedsItsCapabilityOnTheCollection(Route route) {
     RestCollection stock = RecordCalls.collectionFor(route, domain);
     String needed = ApiCalls.capability(route);
-    MailboxFixture.Grant[] others =
+    TestDomain.Grant[] others =
         Stream.of("record:read", "record:write", "record:manage")
             .filter(capability -> !capability.equals(needed))
             .map(capability -> domain.grant(capability, "collections/*"))
-            .toArray(MailboxFixture.Grant[]::new);
+            .toArray(TestDomain.Grant[]::new);
     List<String> before = stock.rows().all();
 
     Refusals.require(send(route, stock.name(), others), 403, "FORBIDDEN");
@@ -46,7 +46,7 @@ record RecordGrantsIT(MailboxFixture domain) {
     assertThat(granted.status()).as(granted.toString()).isBetween(200, 204);
   }
 
-  private Reply send(Route route, String collection, MailboxFixture.Grant... grants) {
+  private Reply send(Route route, String collection, TestDomain.Grant... grants) {
     return ApiCalls.send(
         domain.principal(grants).client(),
         route,

@@ -11,9 +11,9 @@ import io.restante.record.RecordAddress;
 import io.restante.record.Records;
 import io.restante.record.StoredRecord;
 import io.restante.record.WriteOptions;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.InsideServer;
 import io.restante.test.harness.Together;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.shop.Bookings;
 import jakarta.annotation.Resource;
 import jakarta.ejb.EJB;
@@ -60,7 +60,7 @@ class RecordsBeanIT {
 
   @Deployment
   static WebArchive deployment() {
-    MailboxFixture domain = MailboxFixture.newDomain();
+    TestDomain domain = TestDomain.newDomain();
     RestCollection.named(domain, "stock").put(Map.of()).expect(201);
     RestCollection.named(domain, "small").put(Map.of("maxRecords", 3)).expect(201);
     RestCollection.named(domain, "stock").write("remote", Map.of("left", 12)).expect(201);

@@ -3,30 +3,35 @@ package io.restante.test.record;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.test.contract.ResourceRows;
+import io.restante.test.fixture.RestResource;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.request.Rows;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 
-/** A collection that one caller uses over REST. */
-public record RestCollection(RestClient caller, String domain, String name) {
+/** A collection that one caller uses over REST. Immutable. */
+public final class RestCollection extends RestResource<RestCollection> {
+
+  private RestCollection(RestClient caller, String domain, String name) {
+    super(caller, domain, name);
+  }
 
   /** Creates a collection with these settings. The caller is the administrator. */
-  public static RestCollection in(MailboxFixture domain, Map<String, ?> settings) {
-    RestCollection collection = named(domain, MailboxFixture.unique("collection"));
+  public static RestCollection in(TestDomain domain, Map<String, ?> settings) {
+    RestCollection collection = named(domain, TestDomain.unique("collection"));
     collection.put(settings).expect(201);
     return collection;
   }
 
   /** Returns a collection, which may not exist. The caller is the administrator. */
-  public static RestCollection named(MailboxFixture domain, String name) {
+  public static RestCollection named(TestDomain domain, String name) {
     return new RestCollection(domain.admin(), domain.domain(), name);
   }
 
-  /** Returns the same collection for another caller. */
+  @Override
   public RestCollection as(RestClient other) {
     return new RestCollection(other, domain, name);
   }
@@ -41,31 +46,13 @@ public record RestCollection(RestClient caller, String domain, String name) {
     return as(caller.with("If-None-Match", "*"));
   }
 
-  public String path() {
-    return "/domains/" + domain + "/collections/" + name;
+  @Override
+  public String resource() {
+    return "collections/" + name;
   }
 
   public String path(String key) {
     return path() + "/records/" + key;
-  }
-
-  /** Creates or changes the collection. */
-  public Reply put(Map<String, ?> settings) {
-    return caller.put(path(), settings);
-  }
-
-  /** Reads the settings and the counters. */
-  public Reply get() {
-    return caller.get(path());
-  }
-
-  /** Returns a counter, or -1 if the answer lacks it. */
-  public long counter(String field) {
-    return get().expect(200).json().path(field).asLong(-1);
-  }
-
-  public Reply delete(boolean force) {
-    return caller.delete(path() + (force ? "?force=true" : ""));
   }
 
   public Reply write(String key, Object value) {

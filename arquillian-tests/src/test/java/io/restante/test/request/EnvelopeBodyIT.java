@@ -2,8 +2,8 @@ package io.restante.test.request;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Reply;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
 import java.util.Base64;
 import java.util.Map;
@@ -18,7 +18,7 @@ class EnvelopeBodyIT {
   private static final int DEFAULT_LIMIT = 262_144;
   private static final int HIGHEST_LIMIT = 4 << 20;
 
-  private final MailboxFixture fixture = MailboxFixture.newDomain();
+  private final TestDomain fixture = TestDomain.newDomain();
   private final RestMailbox mailbox = fixture.mailbox();
 
   private static byte[] random(int size) {

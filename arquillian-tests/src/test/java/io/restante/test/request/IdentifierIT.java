@@ -2,10 +2,10 @@ package io.restante.test.request;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.Reply;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
-import io.restante.test.mailbox.TestPrincipal;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class IdentifierIT {
 
-  private final MailboxFixture fixture = MailboxFixture.newDomain();
+  private final TestDomain fixture = TestDomain.newDomain();
 
   @Test
   void messageIdsThatDifferByCaseAreDistinct() {
@@ -53,7 +53,7 @@ class IdentifierIT {
 
   @Test
   void domainsThatDifferByCaseAreDistinct() {
-    String lower = MailboxFixture.unique("anna");
+    String lower = TestDomain.unique("anna");
     String upper = lower.toUpperCase(Locale.ROOT);
     fixture.admin().put("/domains/" + lower, "{}").expect(201);
     fixture.admin().put("/domains/" + upper, "{}").expect(201);

@@ -2,9 +2,9 @@ package io.restante.test.request;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -25,7 +25,7 @@ class JsonBodyIT {
 
   private static final String SECRET = "do-not-repeat-me";
 
-  private final MailboxFixture fixture = MailboxFixture.newDomain();
+  private final TestDomain fixture = TestDomain.newDomain();
   private final RestMailbox mailbox = fixture.mailbox();
   private final RestClient admin = fixture.admin();
   private final String submits = mailbox.path() + "/envelopes";

@@ -2,8 +2,8 @@ package io.restante.test.request;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.RestClient;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
@@ -20,13 +20,13 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class JsonTypesIT {
 
-  private static MailboxFixture fixture;
+  private static TestDomain fixture;
   private static RestMailbox mailbox;
   private static RestClient admin;
 
   @BeforeAll
   static void createMailbox() {
-    fixture = MailboxFixture.newDomain();
+    fixture = TestDomain.newDomain();
     mailbox = fixture.mailbox();
     admin = fixture.admin();
   }

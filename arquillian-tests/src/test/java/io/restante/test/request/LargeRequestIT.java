@@ -3,11 +3,11 @@ package io.restante.test.request;
 import static io.restante.test.harness.Management.operation;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.RawHttp;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
 import io.restante.test.harness.TestServer;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -31,7 +31,7 @@ class LargeRequestIT {
 
   private static final String CREDENTIALS = "Authorization: Bearer " + TestServer.adminToken();
 
-  private final MailboxFixture fixture = MailboxFixture.newDomain();
+  private final TestDomain fixture = TestDomain.newDomain();
   private final RestMailbox mailbox = fixture.mailbox();
 
   private RawHttp open(String method, String path, String credentials, String length) {
@@ -65,7 +65,7 @@ class LargeRequestIT {
   }
 
   private void assertStillServes() {
-    mailbox.submit(MailboxFixture.unique("after")).expect(201);
+    mailbox.submit(TestDomain.unique("after")).expect(201);
   }
 
   @Test

@@ -2,11 +2,11 @@ package io.restante.test.request;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.RawHttp;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
 import io.restante.test.harness.TestServer;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
 import java.net.URI;
 import org.junit.jupiter.api.Test;
@@ -21,7 +21,7 @@ class RefusedFormIT {
 
   private static final String BODY = "{\"messageId\":\"m\",\"body\":\"\"}";
 
-  private final MailboxFixture fixture = MailboxFixture.newDomain();
+  private final TestDomain fixture = TestDomain.newDomain();
   private final RestMailbox mailbox = fixture.mailbox();
   private final RestClient admin = fixture.admin();
   private final String submits = mailbox.path() + "/envelopes";

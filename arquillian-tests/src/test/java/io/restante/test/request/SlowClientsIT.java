@@ -3,10 +3,10 @@ package io.restante.test.request;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.RawHttp;
 import io.restante.test.harness.Soak;
 import io.restante.test.harness.TestServer;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.queue.RestQueue;
 import java.io.IOException;
@@ -31,11 +31,11 @@ class SlowClientsIT {
       "Authorization: Bearer " + TestServer.adminToken() + "\r\n";
 
   private final List<RawHttp> clients = new ArrayList<>();
-  private MailboxFixture domain;
+  private TestDomain domain;
 
   @BeforeEach
   void createDomain() {
-    domain = MailboxFixture.newDomain();
+    domain = TestDomain.newDomain();
   }
 
   @AfterEach

@@ -2,8 +2,8 @@ package io.restante.test.request;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Reply;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,7 +18,7 @@ class TtlNumbersIT {
 
   private static final long MAXIMUM = Duration.ofDays(30).toSeconds();
 
-  private final MailboxFixture fixture = MailboxFixture.newDomain();
+  private final TestDomain fixture = TestDomain.newDomain();
   private final RestMailbox mailbox = fixture.mailbox();
 
   private Reply submit(String ttlSeconds) {

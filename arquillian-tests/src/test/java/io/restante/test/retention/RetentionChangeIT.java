@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.TestServer;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
-import io.restante.test.mailbox.TestPrincipal;
 import io.restante.test.request.Refusals;
 import io.restante.test.request.Rows;
 import java.time.Duration;
@@ -26,13 +26,13 @@ class RetentionChangeIT {
 
   private static final long HOUR = 3_600;
 
-  private MailboxFixture fixture;
+  private TestDomain fixture;
   private Changes changes;
   private String admin;
 
   @BeforeEach
   void makeDomain() {
-    fixture = MailboxFixture.newDomain();
+    fixture = TestDomain.newDomain();
     changes = new Changes(fixture.admin());
     admin = fixture.admin().get("/whoami").text("principalId");
   }
@@ -153,7 +153,7 @@ class RetentionChangeIT {
     JsonNode preview = changes.preview(fixture.domain(), "*", HOUR);
     JsonNode another = changes.preview(fixture.domain(), "*", HOUR);
     String token = preview.path("confirmationToken").asText();
-    TestPrincipal colleague = fixture.principal(new MailboxFixture.Grant("*", "admin", "*"));
+    TestPrincipal colleague = fixture.principal(new TestDomain.Grant("*", "admin", "*"));
 
     for (String wrong :
         List.of(

@@ -5,10 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.restante.test.durability.StoredMailbox;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.FaultServer;
 import io.restante.test.harness.OnFaultServer;
 import io.restante.test.harness.OwnServer;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -30,7 +30,7 @@ class RetentionKillIT {
   @Test
   void runContinuesAfterItsNodeWasKilled() throws SQLException {
     OwnServer own = FaultServer.running();
-    MailboxFixture fixture = MailboxFixture.newDomain(own.admin(0));
+    TestDomain fixture = TestDomain.newDomain(own.admin(0));
     Changes changes = new Changes(own.admin(0));
     RestMailbox mailbox = fixture.mailbox(Map.of("maxPendingCount", 2 * ENVELOPES));
     Changes.submit(mailbox, "old", ENVELOPES, Map.of());

@@ -3,9 +3,9 @@ package io.restante.test.retention;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.TestServer;
 import io.restante.test.harness.Together;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.request.Rows;
 import java.time.Duration;
@@ -35,7 +35,7 @@ class RetentionTrafficIT {
 
   @Test
   void removedAndAlreadyGoneEnvelopesAddUpToThePreview() {
-    MailboxFixture fixture = MailboxFixture.newDomain();
+    TestDomain fixture = TestDomain.newDomain();
     Changes changes = new Changes(fixture.admin());
     RestMailbox mailbox = fixture.mailbox(Map.of("maxPendingCount", 10_000));
     List<String> old = Changes.submit(mailbox, "old", OLD, Map.of());

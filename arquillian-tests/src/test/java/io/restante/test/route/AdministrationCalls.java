@@ -1,8 +1,8 @@
 package io.restante.test.route;
 
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.outbox.DeadEvent;
 import java.util.HashMap;
 import java.util.List;
@@ -76,7 +76,7 @@ public final class AdministrationCalls {
    * {@code stays}, previews a retention change as the caller, and stores a dead outbox event.
    */
   public static Map<String, String> parameters(
-      MailboxFixture fixture, RestClient caller, Map<String, String> own) {
+      TestDomain fixture, RestClient caller, Map<String, String> own) {
     fixture.mailboxNamed("stays").put(Map.of());
     Reply previewed =
         caller

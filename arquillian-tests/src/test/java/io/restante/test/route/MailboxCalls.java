@@ -1,7 +1,7 @@
 package io.restante.test.route;
 
 import io.restante.test.encryption.StoredBodies;
-import io.restante.test.mailbox.MailboxFixture;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.mailbox.RestMailbox;
 import java.util.List;
 
@@ -56,7 +56,7 @@ public final class MailboxCalls {
    * Creates a mailbox in which the route succeeds. It has an envelope {@code mail}, unless the
    * route deletes the mailbox.
    */
-  public static RestMailbox mailboxFor(Route route, MailboxFixture fixture) {
+  public static RestMailbox mailboxFor(Route route, TestDomain fixture) {
     RestMailbox mailbox = fixture.mailbox();
     if (!route.equals(new Route("DELETE", MAILBOX))) {
       mailbox.submit("mail").expect(201);

@@ -1,6 +1,6 @@
 package io.restante.test.route;
 
-import io.restante.test.mailbox.MailboxFixture;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.request.Rows;
 import java.util.List;
@@ -67,7 +67,7 @@ public final class QueueCalls {
    * Creates a queue in which the route succeeds. Returns its name as {@code queue}. If the route is
    * for a message, also returns the {@code version} of the message {@code mail}.
    */
-  public static Map<String, String> queueFor(Route route, MailboxFixture fixture) {
+  public static Map<String, String> queueFor(Route route, TestDomain fixture) {
     String act = route.template().substring(route.template().lastIndexOf('/') + 1);
     if (act.equals("forward")) {
       return Map.of("queue", forwarded(fixture).name());
@@ -101,7 +101,7 @@ public final class QueueCalls {
     }
   }
 
-  private static RestQueue forwarded(MailboxFixture fixture) {
+  private static RestQueue forwarded(TestDomain fixture) {
     RestQueue source = RestQueue.in(fixture, Map.of());
     fixture.admin().put("/domains/" + fixture.domain() + "/queues/target", Map.of());
     fixture

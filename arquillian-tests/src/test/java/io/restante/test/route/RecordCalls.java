@@ -1,6 +1,6 @@
 package io.restante.test.route;
 
-import io.restante.test.mailbox.MailboxFixture;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.record.RestCollection;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +31,7 @@ public final class RecordCalls {
    * Creates a collection in which the route succeeds. It has a record, unless the route deletes the
    * collection.
    */
-  public static RestCollection collectionFor(Route route, MailboxFixture fixture) {
+  public static RestCollection collectionFor(Route route, TestDomain fixture) {
     RestCollection collection = RestCollection.in(fixture, Map.of());
     if (!route.equals(new Route("DELETE", COLLECTION))) {
       collection.write("order-17", 1).expect(201);

@@ -1,7 +1,7 @@
 package io.restante.test.route;
 
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Reply;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.queue.RestQueue;
 import java.util.List;
 import java.util.Map;
@@ -71,7 +71,7 @@ public final class ScheduleCalls {
   }
 
   /** Does the same as {@link #create(RestQueue, String)} for a new queue. */
-  public static Map<String, String> create(MailboxFixture fixture) {
+  public static Map<String, String> create(TestDomain fixture) {
     return create(RestQueue.in(fixture, Map.of()), "text");
   }
 

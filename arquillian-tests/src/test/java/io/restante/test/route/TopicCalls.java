@@ -1,7 +1,7 @@
 package io.restante.test.route;
 
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.group.RestGroup;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.topic.RestTopic;
 import java.util.List;
 import java.util.Map;
@@ -70,7 +70,7 @@ public final class TopicCalls {
    * an event, unless the route deletes it. If the route is for a group, also returns the name of a
    * {@code group}, in which this event is a dead letter.
    */
-  public static Map<String, String> topicFor(Route route, MailboxFixture fixture) {
+  public static Map<String, String> topicFor(Route route, TestDomain fixture) {
     if (route.template().startsWith(TOPIC + "/latest")) {
       return Map.of("topic", RestTopic.withLatest(fixture, "order-17").name());
     }

@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.restante.test.contract.OwnResources;
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.StoppedClock;
 import io.restante.test.harness.Together;
-import io.restante.test.mailbox.MailboxFixture;
-import io.restante.test.mailbox.TestPrincipal;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.request.Refusals;
 import io.restante.test.start.Timers;
@@ -28,10 +28,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(OwnResources.class)
 class DeadlineIT {
   private final Instant at = Instant.now().plusSeconds(600).truncatedTo(ChronoUnit.SECONDS);
-  private final MailboxFixture domain;
+  private final TestDomain domain;
   private final RestQueue queue;
 
-  DeadlineIT(MailboxFixture domain, RestQueue queue) {
+  DeadlineIT(TestDomain domain, RestQueue queue) {
     this.domain = domain;
     this.queue = queue;
   }
@@ -61,8 +61,8 @@ class DeadlineIT {
 
   @Test
   void refusedDeadlineIsTriedAgainAsThePrincipalsOfItsItems() {
-    MailboxFixture.Grant manage = domain.grant("saga:manage", "sagas/*");
-    MailboxFixture.Grant send = domain.grant("queue:enqueue", "queues/*");
+    TestDomain.Grant manage = domain.grant("saga:manage", "sagas/*");
+    TestDomain.Grant send = domain.grant("queue:enqueue", "queues/*");
     TestPrincipal worker = domain.principal(manage, send);
     RestSaga saga = RestSaga.named(domain, "order");
     saga.as(worker.client()).put(0, steps(queue, 1, 2)).expect(201);

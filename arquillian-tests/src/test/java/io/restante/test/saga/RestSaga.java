@@ -2,9 +2,9 @@ package io.restante.test.saga;
 
 import static org.awaitility.Awaitility.await;
 
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.queue.RestQueue;
 import java.time.Duration;
 import java.util.HashMap;
@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 
 /** A saga that one caller uses over REST. */
 record RestSaga(RestClient caller, String domain, String name) {
-  static RestSaga named(MailboxFixture domain, String name) {
+  static RestSaga named(TestDomain domain, String name) {
     return new RestSaga(domain.admin(), domain.domain(), name);
   }
 

@@ -6,10 +6,10 @@ import static io.restante.test.saga.RestSaga.steps;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.test.contract.OwnResources;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
 import io.restante.test.harness.Together;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.request.Refusals;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The requests for sagas, alone and in atomic commands. */
 @ExtendWith(OwnResources.class)
-record SagaIT(MailboxFixture domain, RestQueue queue) {
+record SagaIT(TestDomain domain, RestQueue queue) {
   @Test
   void eachTransitionNeedsTheCurrentRevision() {
     RestSaga saga = saga();
@@ -59,7 +59,7 @@ record SagaIT(MailboxFixture domain, RestQueue queue) {
                     step("mail", Map.of("mailbox", mailbox.name(), "body", "AA==")),
                     step("event", Map.of("topic", topic.name(), "type", "undone", "payload", 1)))))
         .expect(200);
-    RestSaga keyed = saga.as(domain.admin().withKey(MailboxFixture.unique("key")));
+    RestSaga keyed = saga.as(domain.admin().withKey(TestDomain.unique("key")));
     Refusals.require(keyed.end("cancel", 2), 429, "RESOURCE_EXHAUSTED");
     assertThat(mailbox.pendingIds()).isEmpty();
     assertThat(topic.counter("storedEvents") + ordered.counter("storedMessages")).isZero();

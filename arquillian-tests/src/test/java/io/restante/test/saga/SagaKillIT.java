@@ -3,12 +3,12 @@ package io.restante.test.saga;
 import static io.restante.test.saga.RestSaga.steps;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.FaultServer;
 import io.restante.test.harness.OnFaultServer;
 import io.restante.test.harness.OwnServer;
 import io.restante.test.harness.Soak;
 import io.restante.test.harness.Together;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.request.Refusals;
 import java.io.UncheckedIOException;
@@ -30,7 +30,7 @@ class SagaKillIT {
   private static final int STEPS = 20;
 
   private final OwnServer own = FaultServer.running();
-  private final MailboxFixture domain = MailboxFixture.newDomain(own.admin(0));
+  private final TestDomain domain = TestDomain.newDomain(own.admin(0));
   private final RestQueue queue = RestQueue.in(domain, Map.of());
 
   @Test
@@ -60,7 +60,7 @@ class SagaKillIT {
   }
 
   private RestSaga begin() {
-    RestSaga saga = RestSaga.named(domain, MailboxFixture.unique("order"));
+    RestSaga saga = RestSaga.named(domain, TestDomain.unique("order"));
     saga.put(0, steps(queue, 1, STEPS / 2)).expect(201);
     saga.put(1, steps(queue, STEPS / 2 + 1, STEPS)).expect(200);
     return saga;

@@ -12,8 +12,8 @@ import io.restante.queue.ReceiveRequest;
 import io.restante.saga.SagaAddress;
 import io.restante.saga.SagaChange;
 import io.restante.saga.Sagas;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.InsideServer;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.queue.RestQueue;
 import jakarta.annotation.Resource;
 import jakarta.ejb.EJB;
@@ -52,7 +52,7 @@ class SagasBeanIT {
 
   @Deployment
   static WebArchive deployment() {
-    MailboxFixture domain = MailboxFixture.newDomain();
+    TestDomain domain = TestDomain.newDomain();
     RestQueue.named(domain, "undo").put(Map.of()).expect(201);
     String properties =
         "domain="

@@ -2,9 +2,9 @@ package io.restante.test.schedule;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.restante.test.contract.ResourceRows;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
-import io.restante.test.mailbox.TestPrincipal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

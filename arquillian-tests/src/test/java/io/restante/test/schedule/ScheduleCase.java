@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.StoppedClock;
 import io.restante.test.harness.TestServer;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
-import io.restante.test.mailbox.TestPrincipal;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.request.Rows;
 import io.restante.test.topic.RestTopic;
@@ -37,7 +37,7 @@ abstract class ScheduleCase {
   private static final String OF_DOMAIN =
       " FROM schedule s JOIN domain d ON d.id = s.domain_id WHERE d.name = ?";
 
-  final MailboxFixture domain = MailboxFixture.newDomain();
+  final TestDomain domain = TestDomain.newDomain();
   final RestQueue queue = RestQueue.in(domain, Map.of());
 
   private final Instant start = TestServer.now().truncatedTo(ChronoUnit.HOURS).plusSeconds(3_600);
@@ -106,10 +106,10 @@ abstract class ScheduleCase {
     return domain.principal(grants(capabilities));
   }
 
-  MailboxFixture.Grant[] grants(String... capabilities) {
+  TestDomain.Grant[] grants(String... capabilities) {
     return Stream.concat(Stream.of("schedule:manage"), Stream.of(capabilities))
         .map(capability -> domain.grant(capability, "*"))
-        .toArray(MailboxFixture.Grant[]::new);
+        .toArray(TestDomain.Grant[]::new);
   }
 
   String id(RestSchedule schedule, long second) {

@@ -3,7 +3,7 @@ package io.restante.test.schedule;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.restante.test.mailbox.TestPrincipal;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.topic.RestTopic;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.restante.test.contract.ResourceRows;
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.LiveSettings;
 import io.restante.test.harness.ServerLog;
 import io.restante.test.harness.StoppedClock;
 import io.restante.test.harness.TestServer;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
-import io.restante.test.mailbox.TestPrincipal;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.request.Rows;
 import io.restante.test.topic.RestTopic;
@@ -59,7 +59,7 @@ class ScheduleRefusalIT extends ScheduleCase {
     RestQueue inconsistent = RestQueue.in(domain, Map.of());
     List<RestSchedule> all =
         Stream.of(to(queue), to(mailbox), to(topic), to(full), to(inconsistent))
-            .map(item -> create(MailboxFixture.unique("s"), Map.of("send", item)))
+            .map(item -> create(TestDomain.unique("s"), Map.of("send", item)))
             .toList();
     delete(queue);
     mailbox.delete(true).expect(204);

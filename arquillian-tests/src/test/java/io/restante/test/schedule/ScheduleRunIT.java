@@ -3,9 +3,9 @@ package io.restante.test.schedule;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.Together;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.request.Refusals;
 import io.restante.test.topic.RestTopic;
@@ -43,9 +43,9 @@ class ScheduleRunIT extends ScheduleCase {
     RestTopic topic = RestTopic.in(domain, Map.of());
 
     for (Map<String, Object> item : List.of(to(queue), to(mailbox), to(topic))) {
-      RestSchedule schedule = create(MailboxFixture.unique("s"), with(EACH_MINUTE, "send", item));
-      RestSchedule run = schedule.with("Idempotency-Key", MailboxFixture.unique("run"));
-      RestSchedule backfill = schedule.with("Idempotency-Key", MailboxFixture.unique("backfill"));
+      RestSchedule schedule = create(TestDomain.unique("s"), with(EACH_MINUTE, "send", item));
+      RestSchedule run = schedule.with("Idempotency-Key", TestDomain.unique("run"));
+      RestSchedule backfill = schedule.with("Idempotency-Key", TestDomain.unique("backfill"));
       JsonNode first = run.run().expect(201).json();
       assertThat(run.run().json()).isEqualTo(first);
       for (int i = 0; i < 2; i++) {

@@ -2,8 +2,8 @@ package io.restante.test.schedule;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.mailbox.RestMailbox;
-import io.restante.test.mailbox.TestPrincipal;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.topic.RestTopic;
 import java.nio.charset.StandardCharsets;

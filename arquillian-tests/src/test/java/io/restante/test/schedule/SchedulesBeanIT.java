@@ -17,9 +17,9 @@ import io.restante.schedule.ScheduleChange;
 import io.restante.schedule.ScheduleDetails;
 import io.restante.schedule.SchedulePlan;
 import io.restante.schedule.Schedules;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.InsideServer;
 import io.restante.test.harness.Together;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.shop.Bookings;
 import jakarta.annotation.Resource;
@@ -71,7 +71,7 @@ class SchedulesBeanIT {
 
   @Deployment
   static WebArchive deployment() {
-    MailboxFixture domain = MailboxFixture.newDomain();
+    TestDomain domain = TestDomain.newDomain();
     RestQueue.named(domain, "reports").put(Map.of()).expect(201);
     String properties =
         String.join(

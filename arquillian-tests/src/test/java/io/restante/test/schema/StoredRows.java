@@ -1,10 +1,10 @@
 package io.restante.test.schema;
 
 import io.restante.test.encryption.StoredBodies;
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.group.RestGroup;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
-import io.restante.test.mailbox.TestPrincipal;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.record.RestCollection;
 import io.restante.test.request.Rows;
@@ -31,7 +31,7 @@ final class StoredRows {
   private final long topicId;
 
   StoredRows() {
-    MailboxFixture fixture = MailboxFixture.newDomain();
+    TestDomain fixture = TestDomain.newDomain();
     TestPrincipal sender = fixture.sender();
     RestMailbox mailbox = fixture.mailbox();
     RestQueue queue = RestQueue.in(fixture, Map.of("ordering", "STRICT_PER_KEY", "maxAttempts", 1));
@@ -72,7 +72,7 @@ final class StoredRows {
   }
 
   private static void fillMailbox(RestMailbox mailbox, TestPrincipal sender) {
-    mailbox.as(sender.client().withKey(MailboxFixture.unique("key"))).submit("damaged").expect(201);
+    mailbox.as(sender.client().withKey(TestDomain.unique("key"))).submit("damaged").expect(201);
     mailbox.as(sender).submitAll(List.of("discarded", "pending"));
     mailbox.discard(sender.id(), "discarded", "OTHER").expect(200);
     StoredBodies.of(mailbox).flip(1, 20);

@@ -3,12 +3,12 @@ package io.restante.test.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.LiveSettings;
 import io.restante.test.harness.OnTwoNodes;
 import io.restante.test.harness.OwnServer;
 import io.restante.test.harness.RestClient;
 import io.restante.test.harness.TwoNodes;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.queue.RestQueue;
 import java.time.Duration;
 import java.util.List;
@@ -41,7 +41,7 @@ class KillIT {
             .set("restante.ratelimit.refused.burst", "2")
             .apply();
       }
-      MailboxFixture domain = MailboxFixture.newDomain(own.admin(1));
+      TestDomain domain = TestDomain.newDomain(own.admin(1));
       RestQueue queue = RestQueue.in(domain, RETRIES_WITH_JITTER);
       List<String> retryTimes = createRetries(queue);
       String token = domain.principal().token();

@@ -3,9 +3,9 @@ package io.restante.test.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Metrics;
 import io.restante.test.harness.TestServer;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.record.RestCollection;
 import io.restante.test.request.Rows;
@@ -19,7 +19,7 @@ class MetricsIT {
 
   @Test
   void pipelineCountsItsRequests() {
-    MailboxFixture fixture = MailboxFixture.newDomain();
+    TestDomain fixture = TestDomain.newDomain();
     double before = value("batch_requests_sum");
     for (int i = 0; i < 3; i++) {
       fixture.mailbox().submit("message-" + i).expect(201);
@@ -35,7 +35,7 @@ class MetricsIT {
 
   @Test
   void collectionsHaveTheirOwnPipeline() {
-    RestCollection stock = RestCollection.in(MailboxFixture.newDomain(), Map.of());
+    RestCollection stock = RestCollection.in(TestDomain.newDomain(), Map.of());
     double before = Metrics.ofPipeline("collection", "batch_requests_sum");
 
     stock.write("lamp", 1).expect(201);
@@ -45,7 +45,7 @@ class MetricsIT {
 
   @Test
   void sagasHaveTheirOwnPipeline() {
-    MailboxFixture domain = MailboxFixture.newDomain();
+    TestDomain domain = TestDomain.newDomain();
     double before = Metrics.ofPipeline("saga", "batch_requests_sum");
 
     ScheduleCalls.create(domain);
@@ -55,7 +55,7 @@ class MetricsIT {
 
   @Test
   void occurrencesAndDeadlinesAreCountedByTheirOutcomes() {
-    RestQueue target = RestQueue.in(MailboxFixture.newDomain(), Map.of("maxStoredMessages", 1));
+    RestQueue target = RestQueue.in(TestDomain.newDomain(), Map.of("maxStoredMessages", 1));
     ScheduleCalls.create(target, "text");
     String due = "UPDATE saga SET deadline_at = '2026-01-01', due_at = deadline_at WHERE name = ?";
 

@@ -3,12 +3,12 @@ package io.restante.test.start;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.FaultServer;
 import io.restante.test.harness.LiveSettings;
 import io.restante.test.harness.Metrics;
 import io.restante.test.harness.OnFaultServer;
 import io.restante.test.harness.OwnServer;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.request.Refusals;
 import java.time.Duration;
@@ -64,7 +64,7 @@ class ChangedSettingsIT {
   }
 
   private void fillAndExpire(LiveSettings clock) {
-    MailboxFixture domain = MailboxFixture.newDomain(own.admin(0));
+    TestDomain domain = TestDomain.newDomain(own.admin(0));
     mailbox = domain.mailbox(Map.of("defaultTtlSeconds", 3_600));
     assertThat(domain.mailbox().get().expect(200).json().path("defaultTtlSeconds").asLong())
         .as("default TTL of a mailbox, reduced from 7 days to the maximum")
@@ -79,7 +79,7 @@ class ChangedSettingsIT {
     assertThat(mailbox.pendingIds()).isEmpty();
   }
 
-  private static void assertTokensEndAfterThirtyDays(MailboxFixture domain) {
+  private static void assertTokensEndAfterThirtyDays(TestDomain domain) {
     String path = "/principals/" + domain.principal().id() + "/tokens";
     Instant now = Instant.now();
     Refusals.requireInvalid(

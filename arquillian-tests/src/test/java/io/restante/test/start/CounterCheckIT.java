@@ -2,9 +2,9 @@ package io.restante.test.start;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Metrics;
 import io.restante.test.harness.TestServer;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.request.Refusals;
 import java.sql.Connection;
@@ -18,7 +18,7 @@ class CounterCheckIT {
 
   @Test
   void timerMarksInconsistentResourcesInAllDomains() throws SQLException {
-    MailboxFixture domain = MailboxFixture.newDomain();
+    TestDomain domain = TestDomain.newDomain();
     RestMailbox inconsistent = domain.mailbox();
     RestMailbox sound = domain.mailbox();
     try (Connection database = TestServer.openDatabase();

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.restante.test.mailbox.MailboxFixture;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.request.Rows;
@@ -53,11 +53,11 @@ class TimersBesideInconsistencyIT {
   private static final List<String> QUEUE_TABLES =
       List.of("queue_counter", "queue_message", "queue_body", "queue_timer");
 
-  private MailboxFixture domain;
+  private TestDomain domain;
 
   @BeforeEach
   void createDomain() {
-    domain = MailboxFixture.newDomain();
+    domain = TestDomain.newDomain();
   }
 
   @Test

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.restante.test.contract.OwnResources;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.Soak;
 import io.restante.test.harness.Together;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.topic.Publisher.Published;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Many threads publish to one topic at the same time. */
 @ExtendWith(OwnResources.class)
-record ConcurrentPublishIT(MailboxFixture domain, RestTopic topic) {
+record ConcurrentPublishIT(TestDomain domain, RestTopic topic) {
 
   private static final int PUBLISHERS = 16;
   private static final int EACH = Soak.size(25, 1_000);

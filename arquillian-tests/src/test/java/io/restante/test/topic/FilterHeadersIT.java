@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.test.contract.OwnResources;
 import io.restante.test.contract.ResourceRows;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.group.RestGroup;
 import io.restante.test.harness.Reply;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.request.Refusals;
 import java.util.Collections;
 import java.util.List;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Headers that a topic stores unencrypted, and groups that filter by them. */
 @ExtendWith(OwnResources.class)
-record FilterHeadersIT(MailboxFixture domain) {
+record FilterHeadersIT(TestDomain domain) {
 
   private static final Map<String, ?> EUROPE = filter(Map.of("region", List.of("eu")));
 

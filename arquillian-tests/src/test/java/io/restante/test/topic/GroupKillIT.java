@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.restante.test.durability.Retries;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.group.RestGroup;
 import io.restante.test.group.RestGroup.Delivery;
 import io.restante.test.harness.FaultServer;
@@ -11,7 +12,6 @@ import io.restante.test.harness.OnFaultServer;
 import io.restante.test.harness.OwnServer;
 import io.restante.test.harness.Soak;
 import io.restante.test.harness.Together;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.topic.Publisher.Published;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -51,7 +51,7 @@ class GroupKillIT {
 
   private final OwnServer own = FaultServer.running();
   private final RestTopic topic =
-      RestTopic.in(MailboxFixture.newDomain(own.admin(0)), Map.of("maxEvents", EVENTS));
+      RestTopic.in(TestDomain.newDomain(own.admin(0)), Map.of("maxEvents", EVENTS));
   private final List<Consumers> groups =
       IntStream.range(0, GROUPS).mapToObj(Consumers::new).toList();
   private final Consumers stuck = groups.get(4);

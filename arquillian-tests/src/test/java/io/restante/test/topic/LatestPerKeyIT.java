@@ -6,10 +6,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import io.restante.test.contract.OwnResources;
 import io.restante.test.contract.ResourceRows;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.group.RestGroup;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.TestServer;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.request.Refusals;
 import java.time.Duration;
 import java.util.List;
@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * first letter of its id.
  */
 @ExtendWith(OwnResources.class)
-record LatestPerKeyIT(MailboxFixture domain) {
+record LatestPerKeyIT(TestDomain domain) {
 
   @AfterEach
   void resetClock() {

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.restante.test.contract.OwnResources;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.request.Refusals;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The REST route that publishes events to several topics. Each event is decided by itself. */
 @ExtendWith(OwnResources.class)
-record PublishBatchIT(MailboxFixture domain, RestTopic topic) {
+record PublishBatchIT(TestDomain domain, RestTopic topic) {
 
   @Test
   void eachEventOfABatchHasItsOwnStatus() {
@@ -98,7 +98,7 @@ record PublishBatchIT(MailboxFixture domain, RestTopic topic) {
     for (int i = 1; i <= 4; i++) {
       items.add(small.item("e" + i, Map.of()));
     }
-    RestClient keyed = domain.admin().withKey(MailboxFixture.unique("key"));
+    RestClient keyed = domain.admin().withKey(TestDomain.unique("key"));
 
     assertThat(RestTopic.statuses(small.as(keyed).publishBatch(items)))
         .containsExactly(201, 201, 429, 429);

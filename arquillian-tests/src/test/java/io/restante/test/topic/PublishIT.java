@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.restante.test.contract.OwnResources;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.TestServer;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.request.Refusals;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The REST route that publishes one event: positions, valid events, duplicates and retries. */
 @ExtendWith(OwnResources.class)
-record PublishIT(MailboxFixture domain, RestTopic topic) {
+record PublishIT(TestDomain domain, RestTopic topic) {
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -303,7 +303,7 @@ record PublishIT(MailboxFixture domain, RestTopic topic) {
 
   @Test
   void repeatedIdempotencyKeyReturnsTheFirstAnswer() {
-    RestTopic retried = topic.as(domain.admin().withKey(MailboxFixture.unique("key")));
+    RestTopic retried = topic.as(domain.admin().withKey(TestDomain.unique("key")));
 
     Reply first = retried.publish("e1").expect(201);
     Reply second = retried.publish("e1").expect(201);

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.restante.test.contract.OwnResources;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Reply;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.request.Refusals;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +14,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The limits of a topic in events and bytes. A refused event changes nothing. */
 @ExtendWith(OwnResources.class)
-record PublishLimitsIT(MailboxFixture domain) {
+record PublishLimitsIT(TestDomain domain) {
 
   @Test
   void topicCanBeFilledToItsLastByte() {

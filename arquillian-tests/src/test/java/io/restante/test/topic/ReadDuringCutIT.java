@@ -3,9 +3,9 @@ package io.restante.test.topic;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.test.contract.OwnResources;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.TestServer;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.request.Refusals;
 import io.restante.test.request.Rows;
 import java.sql.Connection;
@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * rows are deleted.
  */
 @ExtendWith(OwnResources.class)
-record ReadDuringCutIT(MailboxFixture domain) {
+record ReadDuringCutIT(TestDomain domain) {
 
   private static final String WAITING_READS =
       "SELECT COUNT(*) FROM information_schema.processlist WHERE state LIKE 'Waiting for table%'"

@@ -1,10 +1,11 @@
 package io.restante.test.topic;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.restante.test.fixture.RestResource;
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
-import io.restante.test.mailbox.MailboxFixture;
-import io.restante.test.mailbox.TestPrincipal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,30 +13,24 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /** A topic that one caller uses over REST. Immutable. */
-public final class RestTopic {
+public final class RestTopic extends RestResource<RestTopic> {
 
   /** The bytes of an event with a text as payload, besides its letters. */
   private static final int FRAME = 6;
 
-  private final RestClient caller;
-  private final String domain;
-  private final String name;
-
   private RestTopic(RestClient caller, String domain, String name) {
-    this.caller = caller;
-    this.domain = domain;
-    this.name = name;
+    super(caller, domain, name);
   }
 
   /** Creates a topic with these settings. The caller is the administrator. */
-  public static RestTopic in(MailboxFixture domain, Map<String, ?> settings) {
-    RestTopic topic = named(domain, MailboxFixture.unique("topic"));
+  public static RestTopic in(TestDomain domain, Map<String, ?> settings) {
+    RestTopic topic = named(domain, TestDomain.unique("topic"));
     topic.put(settings).expect(201);
     return topic;
   }
 
   /** Creates a topic whose first event is removed, and kept as the latest one of a key. */
-  public static RestTopic withLatest(MailboxFixture domain, String key) {
+  public static RestTopic withLatest(TestDomain domain, String key) {
     RestTopic topic = in(domain, Map.of("latestPerKey", true));
     topic.publish("latest", Map.of("key", key)).expect(201);
     topic.purge(1).expect(200);
@@ -43,53 +38,18 @@ public final class RestTopic {
   }
 
   /** Returns a topic, which may not exist. The caller is the administrator. */
-  public static RestTopic named(MailboxFixture domain, String name) {
+  public static RestTopic named(TestDomain domain, String name) {
     return new RestTopic(domain.admin(), domain.domain(), name);
   }
 
-  /** Returns the same topic for another caller. */
+  @Override
   public RestTopic as(RestClient other) {
     return new RestTopic(other, domain, name);
   }
 
-  public RestTopic as(TestPrincipal principal) {
-    return as(principal.client());
-  }
-
-  public String domain() {
-    return domain;
-  }
-
-  public String name() {
-    return name;
-  }
-
-  /** Returns {@code /domains/…/topics/…}. */
-  public String path() {
-    return "/domains/" + domain + "/topics/" + name;
-  }
-
-  public RestClient caller() {
-    return caller;
-  }
-
-  /** Creates or changes the topic. */
-  public Reply put(Map<String, ?> settings) {
-    return caller.put(path(), settings);
-  }
-
-  /** Reads the settings and the counters. */
-  public Reply get() {
-    return caller.get(path());
-  }
-
-  /** Returns a counter, or -1 if the answer lacks it. */
-  public long counter(String field) {
-    return get().expect(200).json().path(field).asLong(-1);
-  }
-
-  public Reply delete(boolean force) {
-    return caller.delete(path() + (force ? "?force=true" : ""));
+  @Override
+  public String resource() {
+    return "topics/" + name;
   }
 
   public Reply pause() {

@@ -7,9 +7,9 @@ import io.restante.test.contract.CountersContract;
 import io.restante.test.contract.EncryptionContract;
 import io.restante.test.contract.OwnResources;
 import io.restante.test.contract.ResourceUnderTest;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.TestServer;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.request.Rows;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The contracts of all resources that store messages, for topics. */
 @ExtendWith(OwnResources.class)
-record TopicContractsIT(MailboxFixture domain) implements CountersContract, EncryptionContract {
+record TopicContractsIT(TestDomain domain) implements CountersContract, EncryptionContract {
 
   @Override
   public ResourceUnderTest newResource() {

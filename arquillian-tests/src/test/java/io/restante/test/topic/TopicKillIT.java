@@ -2,12 +2,12 @@ package io.restante.test.topic;
 
 import static org.awaitility.Awaitility.await;
 
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.FaultServer;
 import io.restante.test.harness.OnFaultServer;
 import io.restante.test.harness.OwnServer;
 import io.restante.test.harness.Soak;
 import io.restante.test.harness.Together;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.topic.Publisher.Published;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -61,7 +61,7 @@ class TopicKillIT {
 
   private void publishDuring(Runnable kill) throws SQLException {
     own.node(0).awaitReady();
-    RestTopic topic = RestTopic.in(MailboxFixture.newDomain(own.admin(0)), Map.of());
+    RestTopic topic = RestTopic.in(TestDomain.newDomain(own.admin(0)), Map.of());
     AtomicBoolean over = new AtomicBoolean();
     List<Callable<List<Published>>> works = new ArrayList<>();
     for (int i = 0; i < PUBLISHERS; i++) {

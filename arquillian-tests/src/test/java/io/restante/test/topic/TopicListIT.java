@@ -2,14 +2,14 @@ package io.restante.test.topic;
 
 import io.restante.test.contract.ListContract;
 import io.restante.test.contract.OwnResources;
-import io.restante.test.mailbox.MailboxFixture;
+import io.restante.test.fixture.TestDomain;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The contract of all lists of resources, for topics. */
 @ExtendWith(OwnResources.class)
-record TopicListIT(MailboxFixture domain) implements ListContract {
+record TopicListIT(TestDomain domain) implements ListContract {
 
   @Override
   public String kind() {

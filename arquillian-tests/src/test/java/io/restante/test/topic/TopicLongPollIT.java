@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.restante.test.contract.OwnResources;
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.Reply;
-import io.restante.test.mailbox.MailboxFixture;
-import io.restante.test.mailbox.TestPrincipal;
 import io.restante.test.request.Refusals;
 import java.time.Duration;
 import java.util.List;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Reads with {@code waitSeconds}, which wait for the next event. */
 @ExtendWith(OwnResources.class)
-record TopicLongPollIT(MailboxFixture domain, RestTopic topic) {
+record TopicLongPollIT(TestDomain domain, RestTopic topic) {
 
   private static final Duration SOON = Duration.ofSeconds(10);
   private static final int READERS = 200;

@@ -3,10 +3,10 @@ package io.restante.test.topic;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.Soak;
 import io.restante.test.harness.StoppedClock;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.topic.ModelTopic.Content;
 import io.restante.test.topic.ModelTopic.Event;
 import io.restante.test.topic.ModelTopic.Expected;
@@ -40,11 +40,11 @@ class TopicModelIT {
   private static final List<String> TYPES = List.of("added", "changed");
   private static final List<String> KEYS = Arrays.asList("a", "b", "c", null);
 
-  private static MailboxFixture domain;
+  private static TestDomain domain;
 
   @BeforeAll
   static void makeDomain() {
-    domain = MailboxFixture.newDomain();
+    domain = TestDomain.newDomain();
   }
 
   @AfterAll

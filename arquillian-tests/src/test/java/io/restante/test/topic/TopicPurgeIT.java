@@ -5,10 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.restante.test.contract.OwnResources;
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.TestServer;
-import io.restante.test.mailbox.MailboxFixture;
-import io.restante.test.mailbox.TestPrincipal;
 import io.restante.test.request.Refusals;
 import java.time.Duration;
 import java.util.List;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The REST route that removes old events, and what remains of them. */
 @ExtendWith(OwnResources.class)
-record TopicPurgeIT(MailboxFixture domain, RestTopic topic) {
+record TopicPurgeIT(TestDomain domain, RestTopic topic) {
 
   /** The default of {@code restante.topic.id.max-age}. */
   private static final Duration MAX_AGE = Duration.ofDays(30);
@@ -164,8 +164,8 @@ record TopicPurgeIT(MailboxFixture domain, RestTopic topic) {
   @Test
   void retryOfAPurgeGetsTheStoredAnswerOnlyWithBothGrants() {
     topic.publishAll(List.of("e1", "e2"));
-    MailboxFixture.Grant manage = domain.grant("topic:manage", "topics/*");
-    MailboxFixture.Grant read = domain.grant("topic:read", "topics/*");
+    TestDomain.Grant manage = domain.grant("topic:manage", "topics/*");
+    TestDomain.Grant read = domain.grant("topic:read", "topics/*");
     TestPrincipal caller = domain.principal(manage, read);
     RestTopic retried = topic.as(caller.client().withKey("purge"));
     Reply first = retried.purge(1).expect(200);

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.restante.test.contract.OwnResources;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.TestServer;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.request.Refusals;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The REST routes that read events without a group. */
 @ExtendWith(OwnResources.class)
-record TopicReadIT(MailboxFixture domain, RestTopic topic) {
+record TopicReadIT(TestDomain domain, RestTopic topic) {
 
   private static final int LARGEST_PAGE = 16 << 20;
   private static final int LARGEST_EVENT = 1 << 20;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.restante.test.contract.OwnResources;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.TestServer;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.request.Refusals;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Events that are removed because the topic is full, or because they are too old. */
 @ExtendWith(OwnResources.class)
-record TopicRetentionIT(MailboxFixture domain) {
+record TopicRetentionIT(TestDomain domain) {
 
   private static final List<String> TWENTY =
       IntStream.rangeClosed(1, 20).mapToObj(i -> "e" + i).toList();

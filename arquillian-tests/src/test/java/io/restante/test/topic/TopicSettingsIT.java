@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.restante.test.contract.OwnResources;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Together;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.request.Refusals;
 import java.util.List;
 import java.util.Map;
@@ -16,12 +16,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The REST routes that create, change, pause and delete topics. */
 @ExtendWith(OwnResources.class)
-record TopicSettingsIT(MailboxFixture domain) {
+record TopicSettingsIT(TestDomain domain) {
 
   private static final int LONGEST_NAME = 60;
 
   private RestTopic absent() {
-    return RestTopic.named(domain, MailboxFixture.unique("topic"));
+    return RestTopic.named(domain, TestDomain.unique("topic"));
   }
 
   @Test

@@ -9,10 +9,10 @@ import io.restante.error.RestanteException;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.ReceiveRequest;
 import io.restante.queue.Settlement;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.group.RestGroup;
 import io.restante.test.harness.InsideServer;
 import io.restante.test.harness.Together;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.shop.Bookings;
 import io.restante.topic.EventDetails;
 import io.restante.topic.EventQuery;
@@ -74,7 +74,7 @@ class TopicsBeanIT {
 
   @Deployment
   static WebArchive deployment() {
-    MailboxFixture domain = MailboxFixture.newDomain();
+    TestDomain domain = TestDomain.newDomain();
     for (int i = 0; i < TOPICS; i++) {
       RestTopic.named(domain, "topic" + i).put(Map.of()).expect(201);
       RestGroup.named(RestTopic.named(domain, "topic" + i), "billing").put(Map.of()).expect(201);

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.OnTwoNodes;
 import io.restante.test.harness.OwnServer;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.Soak;
 import io.restante.test.harness.Together;
 import io.restante.test.harness.TwoNodes;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.topic.Publisher.Published;
 import io.restante.test.webhook.EventStream;
 import java.net.URI;
@@ -33,12 +33,12 @@ class TopicsOnTwoNodesIT {
   private static final int EACH = Soak.size(25, 2_000);
 
   private static OwnServer own;
-  private static MailboxFixture domain;
+  private static TestDomain domain;
 
   @BeforeAll
   static void start() {
     own = TwoNodes.running();
-    domain = MailboxFixture.newDomain(own.admin(0));
+    domain = TestDomain.newDomain(own.admin(0));
   }
 
   @Test

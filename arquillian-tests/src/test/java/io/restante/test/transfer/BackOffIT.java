@@ -3,10 +3,10 @@ package io.restante.test.transfer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.test.contract.ResourceRows;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.Metrics;
 import io.restante.test.harness.StoppedClock;
 import io.restante.test.harness.TestServer;
-import io.restante.test.mailbox.TestPrincipal;
 import io.restante.test.queue.QueueBooks;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

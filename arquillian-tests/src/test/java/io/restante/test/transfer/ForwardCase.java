@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.queue.RestQueue;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,8 +23,8 @@ abstract class ForwardCase {
 
   static final Map<String, String> STRICT = Map.of("ordering", "STRICT_PER_KEY");
 
-  final MailboxFixture paris;
-  final MailboxFixture berlin;
+  final TestDomain paris;
+  final TestDomain berlin;
   final RestQueue source;
   final RestQueue target;
   private final List<RestQueue> sources = new ArrayList<>();
@@ -35,8 +35,8 @@ abstract class ForwardCase {
 
   /** Gives the source one attempt, so that a wrongly counted attempt parks the message. */
   ForwardCase(RestClient admin) {
-    paris = MailboxFixture.newDomain(admin);
-    berlin = MailboxFixture.newDomain(admin);
+    paris = TestDomain.newDomain(admin);
+    berlin = TestDomain.newDomain(admin);
     source = RestQueue.in(paris, Map.of("maxAttempts", 1));
     target = RestQueue.in(berlin, Map.of());
   }
@@ -71,7 +71,7 @@ abstract class ForwardCase {
   }
 
   /** Returns the grants for a forward from Paris to Berlin, except for these capabilities. */
-  MailboxFixture.Grant[] grants(String... without) {
+  TestDomain.Grant[] grants(String... without) {
     return Stream.of(
             paris.grant("transfer:operate", "queues/*"),
             paris.grant("queue:consume", "queues/*"),
@@ -79,7 +79,7 @@ abstract class ForwardCase {
             // Without any grant in a domain, a refusal is NOT_FOUND.
             berlin.grant("queue:inspect", "queues/*"))
         .filter(grant -> !List.of(without).contains(grant.capability()))
-        .toArray(MailboxFixture.Grant[]::new);
+        .toArray(TestDomain.Grant[]::new);
   }
 
   /**

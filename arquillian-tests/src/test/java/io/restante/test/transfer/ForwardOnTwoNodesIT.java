@@ -2,11 +2,11 @@ package io.restante.test.transfer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Metrics;
 import io.restante.test.harness.OnTwoNodes;
 import io.restante.test.harness.OwnServer;
 import io.restante.test.harness.TwoNodes;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.queue.RestQueue;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +33,7 @@ class ForwardOnTwoNodesIT extends ForwardCase {
     eventually(
         () -> {
           for (int node = 0; node < 2; node++) {
-            List<String> ids = ids(MailboxFixture.unique("m"), 100);
+            List<String> ids = ids(TestDomain.unique("m"), 100);
             sent.addAll(ids);
             source.as(nodes.admin(node)).enqueueAll(ids);
           }

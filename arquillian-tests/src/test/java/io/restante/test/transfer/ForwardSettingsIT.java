@@ -2,8 +2,8 @@ package io.restante.test.transfer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.Reply;
-import io.restante.test.mailbox.TestPrincipal;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.request.Refusals;
 import java.util.List;

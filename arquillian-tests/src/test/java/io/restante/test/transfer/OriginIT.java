@@ -3,8 +3,8 @@ package io.restante.test.transfer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.test.contract.OwnResources;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Reply;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.request.Refusals;
 import java.util.List;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The origin, by which a queue recognizes a repeated message of a forward. */
 @ExtendWith(OwnResources.class)
-record OriginIT(MailboxFixture domain, RestQueue queue) {
+record OriginIT(TestDomain domain, RestQueue queue) {
 
   private static final Map<String, String> ORIGIN = Map.of("id", "first");
   private static final Map<String, Object> FIRST = Map.of("origin", ORIGIN);

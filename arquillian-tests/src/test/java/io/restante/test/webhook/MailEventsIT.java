@@ -3,12 +3,12 @@ package io.restante.test.webhook;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.LiveSettings;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.TestServer;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
-import io.restante.test.mailbox.TestPrincipal;
 import io.restante.test.request.Refusals;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,14 +22,14 @@ class MailEventsIT {
 
   private final List<EventStream> streams = new ArrayList<>();
   private final LiveSettings settings = TestServer.settings();
-  private MailboxFixture domain;
+  private TestDomain domain;
   private RestMailbox mailbox;
   private TestPrincipal receiver;
 
   @BeforeEach
   void createMailbox() {
     settings.set("restante.stream.heartbeat", "PT1S").apply();
-    domain = MailboxFixture.newDomain();
+    domain = TestDomain.newDomain();
     mailbox = domain.mailbox();
     receiver = domain.receiver();
   }

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.LiveSettings;
 import io.restante.test.harness.TestServer;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
-import io.restante.test.mailbox.TestPrincipal;
 import io.restante.test.request.Rows;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,12 +25,12 @@ class WebhookDeliveryIT {
   private static final Duration LIMIT = Duration.ofMinutes(1);
 
   private final WebhookReceiver receiver = WebhookReceiver.start();
-  private MailboxFixture domain;
+  private TestDomain domain;
   private RestMailbox mailbox;
 
   @BeforeEach
   void createMailbox() {
-    domain = MailboxFixture.newDomain();
+    domain = TestDomain.newDomain();
     mailbox = domain.mailbox();
   }
 

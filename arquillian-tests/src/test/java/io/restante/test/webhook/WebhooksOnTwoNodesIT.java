@@ -3,11 +3,11 @@ package io.restante.test.webhook;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.OnTwoNodes;
 import io.restante.test.harness.OwnServer;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.TwoNodes;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.queue.RestQueue.Given;
@@ -35,7 +35,7 @@ class WebhooksOnTwoNodesIT {
   private static final Duration SOON = Duration.ofSeconds(5);
 
   private final OwnServer nodes = TwoNodes.running();
-  private final MailboxFixture domain = MailboxFixture.newDomain(nodes.admin(0));
+  private final TestDomain domain = TestDomain.newDomain(nodes.admin(0));
   private final List<Duration> waits = new ArrayList<>();
 
   @Test

@@ -12,8 +12,8 @@ import io.restante.client.outbox.OutboxState;
 import io.restante.client.worker.ReceivedMessage;
 import io.restante.queue.OutgoingMessage;
 import io.restante.queue.QueueAddress;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.TestServer;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.queue.RestQueue;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -28,7 +28,7 @@ import org.sqlite.SQLiteDataSource;
 
 /** Runs the examples of the section "Outbox" in the README of the client. */
 class OutboxExamplesIT {
-  private final RestQueue queue = RestQueue.named(MailboxFixture.newDomain(), "shipping");
+  private final RestQueue queue = RestQueue.named(TestDomain.newDomain(), "shipping");
   private final QueueAddress shipping = new QueueAddress(queue.domain(), queue.name());
   private final SQLiteDataSource database = new SQLiteDataSource();
   private final RestanteClient client =

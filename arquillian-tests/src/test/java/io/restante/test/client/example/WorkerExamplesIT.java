@@ -12,8 +12,8 @@ import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.Submission;
 import io.restante.queue.OutgoingMessage;
 import io.restante.queue.QueueAddress;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.TestServer;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.topic.RestTopic;
 import io.restante.topic.PublishedEvent;
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 
 /** Runs the examples of the section "Workers" in the README of the client. */
 class WorkerExamplesIT {
-  private final MailboxFixture domain = MailboxFixture.newDomain();
+  private final TestDomain domain = TestDomain.newDomain();
   private final RestQueue queue = RestQueue.in(domain, Map.of());
   private final QueueAddress orders = new QueueAddress(queue.domain(), queue.name());
   private final RestanteClient client =

@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.group.RestGroup;
 import io.restante.test.harness.OwnServer;
 import io.restante.test.harness.Reply;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.topic.RestTopic;
@@ -28,7 +28,7 @@ abstract class ConnectorContract {
 
   private final OwnServer server;
   private final ShopRuntime runtime;
-  private MailboxFixture domain;
+  private TestDomain domain;
   private AutoCloseable shop;
 
   ConnectorContract(OwnServer server, ShopRuntime runtime) {
@@ -41,7 +41,7 @@ abstract class ConnectorContract {
     server.administerDatabase("CREATE OR REPLACE DATABASE shop");
     server.administerDatabase(
         "CREATE TABLE shop.orders (id VARCHAR(99) CHECK (id NOT LIKE 'bad%'))");
-    domain = MailboxFixture.newDomain(server.admin(0));
+    domain = TestDomain.newDomain(server.admin(0));
     for (String name : List.of("orders", "placements", "parcels", "archive", "health")) {
       queue(name).put(Map.of()).expect(201);
     }

@@ -7,9 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.client.RestanteClient;
 import io.restante.client.outbox.Outbox;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.FaultServer;
 import io.restante.test.harness.OwnServer;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.topic.RestTopic;
 import java.io.IOException;
@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 /** The processes of one application, which share a database and a file for their output. */
 final class Application implements AutoCloseable {
   private final OwnServer server = FaultServer.running();
-  private final MailboxFixture domain = MailboxFixture.newDomain(server.admin(0));
+  private final TestDomain domain = TestDomain.newDomain(server.admin(0));
   private final RestQueue queue = RestQueue.named(domain, SendingProcess.TARGET);
   private final RestTopic topic = RestTopic.named(domain, SendingProcess.TARGET);
   private final List<Process> processes = new ArrayList<>();

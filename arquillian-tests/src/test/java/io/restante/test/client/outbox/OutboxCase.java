@@ -11,8 +11,8 @@ import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.Submission;
 import io.restante.queue.OutgoingMessage;
 import io.restante.queue.QueueAddress;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.TestServer;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.proxy.FaultProxy;
 import io.restante.test.queue.RestQueue;
@@ -29,7 +29,7 @@ abstract class OutboxCase {
   /** No test lasts until such a wait ends. */
   static final Duration FOREVER = Duration.ofMinutes(5);
 
-  final MailboxFixture domain = MailboxFixture.newDomain();
+  final TestDomain domain = TestDomain.newDomain();
   final RestQueue queue = RestQueue.in(domain, Map.of());
   ApplicationDatabase database;
   FaultProxy proxy;

@@ -8,7 +8,7 @@ import io.restante.client.json.JsonObject;
 import io.restante.client.request.AdminRequests;
 import io.restante.client.request.InboxRequests;
 import io.restante.client.request.PrincipalRequests;
-import io.restante.test.mailbox.MailboxFixture;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.outbox.DeadEvent;
 import java.time.Duration;
 import java.util.List;
@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.function.Executable;
 
 /** Calls each route of administrators, for {@link EveryRouteIT}. */
-record AdminScenarios(RestanteClient client, MailboxFixture fixture) {
+record AdminScenarios(RestanteClient client, TestDomain fixture) {
   Stream<Executable> all() {
     return Stream.of(
         this::principals, this::inspect, this::maintain, this::changeRetention, this::inbox);
@@ -24,7 +24,7 @@ record AdminScenarios(RestanteClient client, MailboxFixture fixture) {
 
   private void principals() {
     PrincipalRequests principals = client.principals();
-    String name = MailboxFixture.unique("client");
+    String name = TestDomain.unique("client");
     String id =
         principals.create(JsonObject.of("name", name).with("kind", "DEVICE")).text("principalId");
     assertThat(principals.list())

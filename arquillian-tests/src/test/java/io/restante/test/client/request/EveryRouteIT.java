@@ -8,8 +8,8 @@ import io.restante.client.error.RestanteClientException;
 import io.restante.client.monitor.ClientListener;
 import io.restante.test.access.ApiDocument;
 import io.restante.test.contract.OwnResources;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.TestServer;
-import io.restante.test.mailbox.MailboxFixture;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** If this test misses a new route, add a method to the client and call it in a scenario. */
 @ExtendWith(OwnResources.class)
-record EveryRouteIT(MailboxFixture fixture) {
+record EveryRouteIT(TestDomain fixture) {
   @Test
   void theClientCallsExactlyTheRoutesOfTheOpenApiDocument() {
     Set<String> called = ConcurrentHashMap.newKeySet();

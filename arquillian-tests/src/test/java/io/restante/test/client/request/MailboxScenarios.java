@@ -16,7 +16,7 @@ import io.restante.mailbox.PullQuery;
 import io.restante.mailbox.Retention;
 import io.restante.mailbox.Submission;
 import io.restante.test.encryption.StoredBodies;
-import io.restante.test.mailbox.MailboxFixture;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.mailbox.RestMailbox;
 import java.time.Duration;
 import java.util.List;
@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.function.Executable;
 
 /** Calls each route of mailboxes, for {@link EveryRouteIT}. */
-record MailboxScenarios(RestanteClient client, MailboxFixture fixture) {
+record MailboxScenarios(RestanteClient client, TestDomain fixture) {
   Stream<Executable> all() {
     return Stream.of(this::manage, this::submitAndFinalize, this::quarantine);
   }

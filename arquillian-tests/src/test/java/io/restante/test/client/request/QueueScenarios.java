@@ -20,7 +20,7 @@ import io.restante.queue.QueueState;
 import io.restante.queue.ReceiveRequest;
 import io.restante.queue.RetryJitter;
 import io.restante.queue.Settlement;
-import io.restante.test.mailbox.MailboxFixture;
+import io.restante.test.fixture.TestDomain;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.function.Executable;
 
 /** Calls each route of queues, for {@link EveryRouteIT}. */
-record QueueScenarios(RestanteClient client, MailboxFixture fixture) {
+record QueueScenarios(RestanteClient client, TestDomain fixture) {
   Stream<Executable> all() {
     return Stream.of(
         this::manage, this::sendAndSettle, this::listAndPurge, this::redrive, this::forward);

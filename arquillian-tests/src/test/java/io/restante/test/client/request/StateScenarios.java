@@ -25,8 +25,8 @@ import io.restante.schedule.ScheduleDetails;
 import io.restante.schedule.SchedulePlan;
 import io.restante.schedule.SchedulePolicy;
 import io.restante.schedule.ScheduleState;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.TestServer;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.topic.RestTopic;
 import io.restante.topic.EventDetails;
@@ -37,7 +37,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.function.Executable;
 
 /** Calls each route of records, schedules, sagas and atomic commands, for {@link EveryRouteIT}. */
-record StateScenarios(RestanteClient client, MailboxFixture fixture) {
+record StateScenarios(RestanteClient client, TestDomain fixture) {
   Stream<Executable> all() {
     return Stream.of(this::records, this::schedules, this::sagas, this::sagasInCommands);
   }

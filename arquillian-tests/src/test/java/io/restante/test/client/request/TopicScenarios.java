@@ -14,7 +14,7 @@ import io.restante.queue.ReceiveRequest;
 import io.restante.queue.RetryJitter;
 import io.restante.queue.RetryPolicy;
 import io.restante.queue.Settlement;
-import io.restante.test.mailbox.MailboxFixture;
+import io.restante.test.fixture.TestDomain;
 import io.restante.topic.EventFilter;
 import io.restante.topic.EventPage;
 import io.restante.topic.EventQuery;
@@ -39,7 +39,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.function.Executable;
 
 /** Calls each route of topics and groups, for {@link EveryRouteIT}. */
-record TopicScenarios(RestanteClient client, MailboxFixture fixture) {
+record TopicScenarios(RestanteClient client, TestDomain fixture) {
   Stream<Executable> all() {
     return Stream.of(this::manage, this::readAndStream, this::manageGroup, this::consume);
   }

@@ -11,9 +11,9 @@ import io.restante.client.session.SecureMessageClient;
 import io.restante.client.session.SessionListener;
 import io.restante.client.session.key.StorageKeys;
 import io.restante.mailbox.EnvelopeIdentity;
-import io.restante.test.mailbox.MailboxFixture;
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.mailbox.RestMailbox;
-import io.restante.test.mailbox.TestPrincipal;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -36,7 +36,7 @@ final class Device implements AutoCloseable, SessionListener {
 
   private final RestanteClient client;
 
-  Device(MailboxFixture domain, URI endpoint) {
+  Device(TestDomain domain, URI endpoint) {
     principal =
         domain.principal(
             domain.grant("mailbox:submit", "mailboxes/*"),

@@ -1,7 +1,7 @@
 package io.restante.test.client.session;
 
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.TestServer;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.proxy.Fault;
 import io.restante.test.proxy.FaultProxy;
 import java.io.IOException;
@@ -16,7 +16,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 
 /** The devices of one test, in a domain of their own. */
 final class Devices implements AutoCloseable {
-  private final MailboxFixture domain = MailboxFixture.newDomain();
+  private final TestDomain domain = TestDomain.newDomain();
   private final Map<String, Device> all = new ConcurrentHashMap<>();
   private final List<FaultProxy> proxies = new ArrayList<>();
 

@@ -13,10 +13,10 @@ import io.restante.client.session.store.StoreException;
 import io.restante.mailbox.DiscardReason;
 import io.restante.mailbox.MailboxSettings;
 import io.restante.test.client.example.Chat;
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.RestClient;
 import io.restante.test.harness.TestServer;
-import io.restante.test.mailbox.MailboxFixture;
-import io.restante.test.mailbox.TestPrincipal;
 import io.restante.test.proxy.Fault;
 import io.restante.test.proxy.ProxiedRequest;
 import java.io.IOException;
@@ -204,10 +204,10 @@ class SecureMessagesIT {
   @Test
   void exampleOfTheReadmeRuns() {
     TestPrincipal self =
-        MailboxFixture.newDomain()
+        TestDomain.newDomain()
             .principal(
-                new MailboxFixture.Grant("main", "mailbox:submit", "mailboxes/*"),
-                new MailboxFixture.Grant("main", "mailbox:receive", "mailboxes/*"));
+                new TestDomain.Grant("main", "mailbox:submit", "mailboxes/*"),
+                new TestDomain.Grant("main", "mailbox:receive", "mailboxes/*"));
     String mailbox = "/domains/main/mailboxes/" + self.id();
     RestClient.admin().put(mailbox, Map.of("acknowledgements", "FINALIZED")).expect(201);
     try (RestanteClient client =

@@ -11,9 +11,9 @@ import io.restante.client.worker.Worker;
 import io.restante.client.worker.WorkerState;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.queue.QueueAddress;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.group.RestGroup;
 import io.restante.test.harness.TestServer;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.proxy.Fault;
 import io.restante.test.proxy.FaultProxy;
@@ -41,7 +41,7 @@ abstract class WorkerCase {
   /** No test lasts until such a lease is renewed or expires. */
   static final Duration LONG_LEASE = Duration.ofMinutes(5);
 
-  final MailboxFixture domain = MailboxFixture.newDomain();
+  final TestDomain domain = TestDomain.newDomain();
   final Events events = new Events();
   private final Deque<AutoCloseable> opened = new ArrayDeque<>();
   final RestanteClient client = open(clientOf(TestServer.baseUri()).build());

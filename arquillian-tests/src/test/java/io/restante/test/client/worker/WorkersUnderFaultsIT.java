@@ -6,11 +6,11 @@ import static org.awaitility.Awaitility.await;
 import io.restante.client.RestanteClient;
 import io.restante.client.request.AtomicCommand;
 import io.restante.client.worker.ReceivedMessage;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.FaultServer;
 import io.restante.test.harness.OnFaultServer;
 import io.restante.test.harness.OwnServer;
 import io.restante.test.harness.Soak;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.proxy.Fault;
 import io.restante.test.proxy.FaultProxy;
 import io.restante.test.queue.RestQueue;
@@ -40,7 +40,7 @@ class WorkersUnderFaultsIT {
           Fault.cutAndDelay(Duration.ofMillis(100)));
 
   private final OwnServer server = FaultServer.running();
-  private final MailboxFixture domain = MailboxFixture.newDomain(server.admin(0));
+  private final TestDomain domain = TestDomain.newDomain(server.admin(0));
   private final RestQueue queue = RestQueue.in(domain, Map.of("maxAttempts", 1_000));
   private final RestTopic effects = RestTopic.in(domain, Map.of());
   private final AtomicInteger runs = new AtomicInteger();

@@ -3,9 +3,9 @@ package io.restante.test.schedule.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.OnOwnServer;
 import io.restante.test.harness.OwnServer;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.queue.RestQueue;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -43,7 +43,7 @@ class ClockSetBackIT {
             // With this fix of libfaketime, timed waits of the JVM return at once.
             .environment("FAKETIME_FORCE_MONOTONIC_FIX", "0")
             .start()) {
-      MailboxFixture domain = MailboxFixture.newDomain(own.admin(0));
+      TestDomain domain = TestDomain.newDomain(own.admin(0));
       SteadySchedule older = eachSecond(domain);
       older.awaitSent(older.first().plusSeconds(1));
 
@@ -63,12 +63,12 @@ class ClockSetBackIT {
     }
   }
 
-  private static SteadySchedule eachSecond(MailboxFixture domain) {
+  private static SteadySchedule eachSecond(TestDomain domain) {
     return SteadySchedule.create(
         RestQueue.in(domain, Map.of()), Duration.ofSeconds(1), Map.of("every", "PT1S"));
   }
 
-  private static Instant serverTime(MailboxFixture domain) {
+  private static Instant serverTime(TestDomain domain) {
     return Instant.parse(
         RestQueue.in(domain, Map.of()).enqueue("now").expect(201).text("enqueuedAt"));
   }

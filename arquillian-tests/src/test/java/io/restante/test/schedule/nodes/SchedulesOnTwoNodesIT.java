@@ -1,10 +1,10 @@
 package io.restante.test.schedule.nodes;
 
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.OnTwoNodes;
 import io.restante.test.harness.OwnServer;
 import io.restante.test.harness.Soak;
 import io.restante.test.harness.TwoNodes;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.queue.RestQueue;
 import java.time.Clock;
 import java.time.Duration;
@@ -42,7 +42,7 @@ class SchedulesOnTwoNodesIT {
   void eachOccurrenceIsSentOnceAndNotEarly() {
     RestQueue queue =
         RestQueue.in(
-            MailboxFixture.newDomain(own.admin(0)), Map.of("maxStoredMessages", 1_000_000));
+            TestDomain.newDomain(own.admin(0)), Map.of("maxStoredMessages", 1_000_000));
     // The plans begin in the past, so that the short form need not wait for a full minute.
     Instant from = fasterClock.instant().truncatedTo(ChronoUnit.MINUTES);
     setClocks(Duration.ofMinutes(-5), Duration.ofMinutes(-5));

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.RestClient;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.queue.RestQueue;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,7 +23,7 @@ record SteadySchedule(RestQueue queue, String name, Instant first, Duration peri
   private static final Duration LIMIT = Duration.ofMinutes(2);
 
   static SteadySchedule create(RestQueue queue, Duration period, Map<String, String> plan) {
-    String name = MailboxFixture.unique("steady");
+    String name = TestDomain.unique("steady");
     Map<String, Object> body = new HashMap<>(plan);
     body.put("graceSeconds", 86_400);
     body.put("send", Map.of("queue", queue.name(), "payload", "tick"));

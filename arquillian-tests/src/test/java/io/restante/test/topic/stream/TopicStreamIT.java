@@ -3,14 +3,14 @@ package io.restante.test.topic.stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.LiveSettings;
 import io.restante.test.harness.RawHttp;
 import io.restante.test.harness.RestClient;
 import io.restante.test.harness.RowsRead;
 import io.restante.test.harness.TestServer;
 import io.restante.test.harness.Together;
-import io.restante.test.mailbox.MailboxFixture;
-import io.restante.test.mailbox.TestPrincipal;
 import io.restante.test.request.Refusals;
 import io.restante.test.topic.RestTopic;
 import io.restante.test.webhook.EventStream;
@@ -31,7 +31,7 @@ class TopicStreamIT {
 
   private final List<EventStream> streams = new ArrayList<>();
   private final LiveSettings settings = TestServer.settings();
-  private final MailboxFixture domain = MailboxFixture.newDomain();
+  private final TestDomain domain = TestDomain.newDomain();
   private final RestTopic topic = RestTopic.in(domain, Map.of());
   private final TestPrincipal reader =
       domain.principal(

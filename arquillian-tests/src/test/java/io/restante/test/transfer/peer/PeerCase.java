@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Metrics;
 import io.restante.test.harness.ServerLog;
 import io.restante.test.harness.TestServer;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.proxy.FaultProxy;
 import io.restante.test.proxy.TestCertificate;
 import java.util.ArrayList;
@@ -20,11 +20,11 @@ import org.junit.jupiter.api.AfterEach;
  */
 abstract class PeerCase {
   private final ServerLog log = ServerLog.fromNow();
-  private final MailboxFixture targetDomain = MailboxFixture.newDomain();
+  private final TestDomain targetDomain = TestDomain.newDomain();
   private final List<String> shown = new ArrayList<>();
 
   final Transfer transfer =
-      new Transfer(MailboxFixture.newDomain(), targetDomain, Transfer.COMPETING, 60);
+      new Transfer(TestDomain.newDomain(), targetDomain, Transfer.COMPETING, 60);
   FaultProxy proxy;
   PeerSettings peer;
 

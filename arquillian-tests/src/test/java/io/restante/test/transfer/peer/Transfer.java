@@ -6,9 +6,9 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.restante.test.durability.Retries;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.Soak;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.queue.RestQueue.Given;
 import java.time.Duration;
@@ -33,7 +33,7 @@ final class Transfer implements AutoCloseable {
   private int sent;
   private int consumed;
 
-  Transfer(MailboxFixture from, MailboxFixture to, String ordering, int leaseSeconds) {
+  Transfer(TestDomain from, TestDomain to, String ordering, int leaseSeconds) {
     source =
         RestQueue.in(
             from, Map.of("ordering", ordering, "maxAttempts", 20, "maxLeaseSeconds", leaseSeconds));

@@ -3,11 +3,11 @@ package io.restante.test.transfer.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.FaultServer;
 import io.restante.test.harness.OnFaultServer;
 import io.restante.test.harness.OwnServer;
 import io.restante.test.harness.Soak;
-import io.restante.test.mailbox.MailboxFixture;
 import io.restante.test.proxy.Fault;
 import io.restante.test.proxy.FaultProxy;
 import io.restante.test.queue.QueueBooks;
@@ -106,7 +106,7 @@ class TransferKillIT {
 
   @Test
   void messagesReachAnotherDomainOnceAndInOrder() throws Exception {
-    createQueues(MailboxFixture.newDomain(source.admin(0)));
+    createQueues(TestDomain.newDomain(source.admin(0)));
     ordered.forwardLocally();
     competing.forwardLocally();
     List<Point> points =
@@ -159,15 +159,15 @@ class TransferKillIT {
   private void forwardToAnotherInstallation() throws IOException {
     target = closeLater(OwnServer.start());
     proxy = closeLater(FaultProxy.to(target.baseUri(0)));
-    MailboxFixture domain = MailboxFixture.newDomain(target.admin(0));
+    TestDomain domain = TestDomain.newDomain(target.admin(0));
     PeerSettings peer = closeLater(PeerSettings.of(source.settings(0), proxy.uri(), domain));
     createQueues(domain);
     ordered.forwardTo(peer);
     competing.forwardTo(peer);
   }
 
-  private void createQueues(MailboxFixture to) {
-    MailboxFixture from = MailboxFixture.newDomain(source.admin(0));
+  private void createQueues(TestDomain to) {
+    TestDomain from = TestDomain.newDomain(source.admin(0));
     ordered = closeLater(new Transfer(from, to, Transfer.STRICT, LEASE_SECONDS));
     competing = closeLater(new Transfer(from, to, Transfer.COMPETING, LEASE_SECONDS));
   }
