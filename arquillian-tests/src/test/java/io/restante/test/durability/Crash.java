@@ -5,38 +5,31 @@ import io.restante.test.harness.OwnServer;
 /** A {@code kill -9} during traffic, and the restart of the killed processes. */
 enum Crash {
   /** WildFly alone. */
-  SERVER {
-    @Override
-    void inject(OwnServer own, Traffic traffic) {
-      traffic.observations().serverGoes();
-      own.node(0).kill();
-      own.node(0).start().awaitReady();
-      traffic.observations().serverIsBack();
-    }
-  },
+  SERVER,
 
   /** MariaDB alone. WildFly refuses requests until MariaDB is back, and recovers by itself. */
-  DATABASE {
-    @Override
-    void inject(OwnServer own, Traffic traffic) {
-      own.database().kill();
-      traffic.awaitRefusals();
-      own.database().start();
-    }
-  },
+  DATABASE,
 
   /** Both at the same moment, as if the machine failed. */
-  BOTH {
-    @Override
-    void inject(OwnServer own, Traffic traffic) {
-      traffic.observations().serverGoes();
-      own.node(0).kill();
-      own.database().kill();
-      own.database().start();
-      own.node(0).start().awaitReady();
-      traffic.observations().serverIsBack();
-    }
-  };
+  BOTH;
 
-  abstract void inject(OwnServer own, Traffic traffic);
+  void kill(OwnServer own) {
+    if (this != DATABASE) {
+      own.node(0).kill();
+    }
+    if (this != SERVER) {
+      own.database().kill();
+    }
+  }
+
+  /** Starts the killed processes, and waits until the node is ready. */
+  void recover(OwnServer own) {
+    if (this != SERVER) {
+      own.database().start();
+    }
+    if (this != DATABASE) {
+      own.node(0).start();
+    }
+    own.node(0).awaitReady();
+  }
 }

@@ -2,7 +2,10 @@ package io.restante.test.durability;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import io.restante.test.atomic.AtomicWorkload;
+import io.restante.test.client.worker.WorkerWorkload;
 import io.restante.test.harness.FaultServer;
 import io.restante.test.harness.OnFaultServer;
 import io.restante.test.harness.OwnServer;
@@ -10,21 +13,28 @@ import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
 import io.restante.test.harness.ServerLog;
 import io.restante.test.harness.Soak;
+import io.restante.test.inbox.InboxWorkload;
+import io.restante.test.saga.SagaWorkload;
+import io.restante.test.topic.GroupWorkload;
+import io.restante.test.topic.TopicWorkload;
 import java.net.URI;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 
 /**
- * The answers of the server stay true after kills and stops of WildFly and MariaDB. With {@code
- * -Psoak}, the test kills them 200 times.
+ * The answers of the server stay true after kills and stops of WildFly and MariaDB. All workloads
+ * share two kills with the traffic of mailboxes. With {@code -Psoak}, that traffic meets 200 more.
  */
 @OnFaultServer
 class DurabilityIT {
 
-  private static final int ROUNDS = Soak.size(1, 200);
+  private static final int MORE_ROUNDS = Soak.size(0, 200);
 
   /** MariaDB restarts in one second and WildFly in ten, so MariaDB is killed more often. */
   private static final List<Crash> CRASHES =
@@ -53,21 +63,55 @@ class DurabilityIT {
     own.node(0).awaitReady();
   }
 
-  @Test
-  void answersStayTrueAfterADatabaseOutageKillsAndARestart() throws SQLException {
+  @TestFactory
+  Stream<DynamicTest> answersStayTrueAfterADatabaseOutageKillsAndARestart() {
     try (Traffic traffic = Traffic.on(own)) {
       traffic.awaitProgress();
       stopDatabaseForAWhile(traffic);
-      for (int round = 0; round < ROUNDS; round++) {
-        CRASHES.get(round % CRASHES.size()).inject(own, traffic);
-        traffic.awaitProgress();
+      Stream<DynamicTest> workloads = killDuringAllWorkloads(traffic);
+      for (int round = 0; round < MORE_ROUNDS; round++) {
+        inject(CRASHES.get(round % CRASHES.size()), traffic);
       }
       stopServer(traffic);
       traffic.awaitProgress();
       traffic.finish();
 
-      traffic.assertNothingLost(own);
+      return Stream.concat(
+          workloads, Stream.of(dynamicTest("Traffic", () -> traffic.assertNothingLost(own))));
     }
+  }
+
+  private Stream<DynamicTest> killDuringAllWorkloads(Traffic traffic) {
+    try (Workloads workloads =
+        new Workloads(
+            new AtomicWorkload(own),
+            new WorkerWorkload(own, 70),
+            new InboxWorkload(own),
+            new TopicWorkload(own),
+            new SagaWorkload(own),
+            new GroupWorkload(own))) {
+      workloads.start();
+      for (Crash crash : List.of(Crash.DATABASE, Crash.BOTH)) {
+        workloads.awaitProgress();
+        inject(crash, traffic);
+      }
+      workloads.verify();
+      return workloads.results();
+    }
+  }
+
+  private void inject(Crash crash, Traffic traffic) {
+    if (crash == Crash.DATABASE) {
+      crash.kill(own);
+      traffic.awaitRefusals();
+      crash.recover(own);
+    } else {
+      traffic.observations().serverGoes();
+      crash.kill(own);
+      crash.recover(own);
+      traffic.observations().serverIsBack();
+    }
+    traffic.awaitProgress();
   }
 
   /**

@@ -13,7 +13,8 @@ public final class Retries {
   /** Longer than any restart takes on a busy machine. */
   private static final Duration PATIENCE = Duration.ofMinutes(4);
 
-  private static final Duration PAUSE = Duration.ofMillis(100);
+  /** More than 100 clients retry at a time, and must leave the processor to the restart. */
+  private static final Duration PAUSE = Duration.ofMillis(250);
 
   private Retries() {}
 
@@ -26,5 +27,11 @@ public final class Retries {
         .atMost(PATIENCE)
         .ignoreExceptionsInstanceOf(UncheckedIOException.class)
         .until(request, condition);
+  }
+
+  /** Repeats a request until all of it has succeeded. */
+  public static Reply untilSuccess(Callable<Reply> request) {
+    return until(
+        request, reply -> reply.status() < 300 && reply.json().findValue("problem") == null);
   }
 }

@@ -29,16 +29,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * A guarded message-driven bean that handles each message once although the server is killed: at
- * three critical places, and under load. With {@code -Psoak}, the server is killed five times under
- * load.
+ * A guarded message-driven bean that handles each message once although the server is killed at
+ * three critical places. {@link InboxWorkload} has the kills under load.
  */
 @OnFaultServer
 class InboxKillIT {
 
   private static final Duration LIMIT = Duration.ofMinutes(2);
-  private static final int KILLS = Soak.size(1, 5);
-  private static final int ORDERS = 1_000;
 
   /** The rule for one of three places. The server dies when a thread has reached each of them. */
   private static final String CRASH =
@@ -64,27 +61,23 @@ class InboxKillIT {
               "ENTRY");
 
   private static OwnServer own;
+  private static DeployedShop shop;
 
   @BeforeAll
   static void deployShop() {
     own = FaultServer.running();
-    try (Management management = own.management(0)) {
-      ShopArchive.prepare(management);
-      management.deploy(ShopArchive.alone());
-    }
+    shop = DeployedShop.on(own);
   }
 
   @AfterAll
   static void undeployShop() {
-    try (Management management = FaultServer.running().management(0)) {
-      management.execute(Management.operation("remove", "deployment", "shop.war"));
-    }
+    FaultServer.running();
+    shop.undeploy();
   }
 
-  /** Waits for the shop, which starts after Restante. */
   @BeforeEach
   void awaitShop() {
-    Awaitility.await().atMost(LIMIT).until(InboxKillIT::shopAnswers);
+    shop.awaitReady();
   }
 
   @Test
@@ -105,17 +98,18 @@ class InboxKillIT {
               assertHandled(committed, 1);
             });
 
-    restart();
-    awaitEmpty();
+    own.node(0).start().awaitReady();
+    shop.awaitReady();
+    shop.awaitEmpty();
     assertThat(lost).allSatisfy(order -> assertHandled(order, 1));
     assertHandled(committed, 1);
   }
 
   private static void assertHandled(String order, int times) {
     assertThat(bookings(order)).as("bookings of %s", order).isEqualTo(times);
-    assertThat(count("restante.inbox WHERE message_id = '" + order + "'")).isEqualTo(times);
+    assertThat(shop.count("restante.inbox WHERE message_id = '" + order + "'")).isEqualTo(times);
     assertThat(
-            count(
+            shop.count(
                 "restante.inbox WHERE completed_at IS NOT NULL AND attempts = 0 AND message_id = '"
                     + order
                     + "'"))
@@ -127,62 +121,26 @@ class InboxKillIT {
     RestClient admin = own.admin(0);
     String path = "/domains/main/inbox/orders";
     order("order=poison&trouble=always");
-    awaitEmpty();
+    shop.awaitEmpty();
 
     JsonNode dead = admin.get(path + "/dead").expect(200).json().path("messages").path(0);
     assertThat(dead.path("messageId").asText()).isEqualTo("poison");
     assertThat(dead.path("attempts").asInt()).isEqualTo(5);
     assertThat(dead.path("lastError").asText()).contains("OrderRefusedException").endsWith("[cut]");
-    assertThat(shop().get("/orders?order=poison").expect(200).bytes())
+    assertThat(shop.client().get("/orders?order=poison").expect(200).bytes())
         .isEqualTo("5".getBytes(US_ASCII));
 
     admin.post(path + "/dead/retry", Map.of("ids", List.of("poison"))).expect(200);
-    shop().delete("/orders?order=poison").expect(200);
+    shop.client().delete("/orders?order=poison").expect(200);
     order("order=poison&trouble=always");
-    awaitEmpty();
+    shop.awaitEmpty();
     assertThat(admin.get(path + "/messages/poison").expect(200).text("state"))
         .isEqualTo("COMPLETED");
     assertThat(bookings("poison")).isEqualTo(1);
   }
 
-  @Test
-  void ordersThatAreSentThreeTimesAreBookedOnceDespiteKills() {
-    order("order=k&trouble=sometimes&times=3&count=" + ORDERS);
-    for (int kill = 1; kill <= KILLS; kill++) {
-      long enough = (long) ORDERS * kill / (KILLS + 1);
-      Awaitility.await()
-          .pollInterval(Duration.ofMillis(10))
-          .atMost(LIMIT)
-          .until(() -> count("shop.booking WHERE order_id LIKE 'k-%'") >= enough);
-      own.node(0).kill();
-      restart();
-    }
-    awaitEmpty();
-
-    assertThat(count("shop.booking WHERE order_id LIKE 'k-%'")).isEqualTo(ORDERS);
-    assertThat(
-            count("(SELECT DISTINCT order_id FROM shop.booking WHERE order_id LIKE 'k-%') booked"))
-        .isEqualTo(ORDERS);
-    assertThat(count("restante.inbox WHERE completed_at IS NOT NULL AND message_id LIKE 'k-%'"))
-        .isEqualTo(ORDERS);
-  }
-
-  private static void restart() {
-    own.node(0).start().awaitReady();
-    Awaitility.await().atMost(LIMIT).until(InboxKillIT::shopAnswers);
-  }
-
-  private static boolean shopAnswers() {
-    try {
-      return shop().get("/orders?order=none").status() == 200;
-    } catch (UncheckedIOException e) {
-      return false;
-    }
-  }
-
   private static void order(String query) {
-    Reply reply = shop().post("/orders?" + query, null);
-    assertThat(reply.status()).isEqualTo(200);
+    shop.order(query).expect(200);
   }
 
   /** Sends an order whose consumer kills the node, possibly before the node answers. */
@@ -194,32 +152,7 @@ class InboxKillIT {
     }
   }
 
-  private static RestClient shop() {
-    return RestClient.at(own.rootUri(0).resolve("/shop"));
-  }
-
-  /** Waits until the queue is empty. Messages in prepared transactions count, too. */
-  private static void awaitEmpty() {
-    try (Management management = own.management(0)) {
-      Awaitility.await()
-          .during(Trouble.REDELIVERY)
-          .atMost(LIMIT)
-          .until(() -> ShopArchive.waiting(management) == 0);
-    }
-  }
-
   private static long bookings(String order) {
-    return count("shop.booking WHERE order_id = '" + order + "'");
-  }
-
-  private static long count(String from) {
-    try (Connection database = own.openDatabase();
-        Statement statement = database.createStatement();
-        ResultSet row = statement.executeQuery("SELECT COUNT(*) FROM " + from)) {
-      row.next();
-      return row.getLong(1);
-    } catch (SQLException e) {
-      throw new IllegalStateException(e);
-    }
+    return shop.count("shop.booking WHERE order_id = '" + order + "'");
   }
 }

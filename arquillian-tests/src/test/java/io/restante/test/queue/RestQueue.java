@@ -66,19 +66,18 @@ public final class RestQueue extends RestLeases<RestQueue, RestQueue.Given> {
     return body;
   }
 
+  /** Sends up to 100 messages with small payloads in one request. */
+  public Reply enqueueBatch(List<String> messageIds) {
+    List<Map<String, Object>> items =
+        messageIds.stream().map(id -> message(id, Map.of("queue", name))).toList();
+    return caller.post("/domains/" + domain + "/messages", Map.of("items", items));
+  }
+
   /** Sends messages with small payloads, 100 in a request. */
   public void enqueueAll(List<String> messageIds) {
     for (int from = 0; from < messageIds.size(); from += 100) {
-      List<Map<String, Object>> items = new ArrayList<>();
-      for (String id : messageIds.subList(from, Math.min(messageIds.size(), from + 100))) {
-        items.add(message(id, Map.of("queue", name)));
-      }
-      JsonNode answers =
-          caller
-              .post("/domains/" + domain + "/messages", Map.of("items", items))
-              .expect(200)
-              .json()
-              .path("items");
+      List<String> batch = messageIds.subList(from, Math.min(messageIds.size(), from + 100));
+      JsonNode answers = enqueueBatch(batch).expect(200).json().path("items");
       answers.forEach(
           answer -> {
             if (answer.path("status").asInt() != 201) {

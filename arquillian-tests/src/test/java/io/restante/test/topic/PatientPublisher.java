@@ -30,16 +30,11 @@ record PatientPublisher(RestTopic topic, int number) {
     while (condition.getAsBoolean()) {
       int first = published.size();
       int events = 1 + random.nextInt(4);
-      JsonNode answer = repeat(() -> publish(first, events)).json();
+      JsonNode answer = Retries.untilSuccess(() -> publish(first, events)).json();
       (events == 1 ? List.of(answer) : answer.path("items"))
           .forEach(event -> published.add(Published.of(event)));
     }
     return published;
-  }
-
-  /** Repeats a request until all of it has succeeded. */
-  static Reply repeat(Callable<Reply> request) {
-    return Retries.until(request, PatientPublisher::isPublished);
   }
 
   private Reply publish(int first, int events) {
@@ -50,10 +45,6 @@ record PatientPublisher(RestTopic topic, int number) {
             IntStream.range(first, first + events)
                 .mapToObj(event -> topic.item(id(event), key))
                 .toList());
-  }
-
-  private static boolean isPublished(Reply reply) {
-    return reply.status() < 300 && reply.json().findValue("problem") == null;
   }
 
   private String id(int event) {

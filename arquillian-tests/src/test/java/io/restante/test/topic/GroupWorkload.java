@@ -3,7 +3,9 @@ package io.restante.test.topic;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.restante.test.durability.Clients;
 import io.restante.test.durability.Retries;
+import io.restante.test.durability.Workload;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.group.RestGroup;
 import io.restante.test.group.RestGroup.Delivery;
@@ -33,46 +35,78 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /**
- * The node and its database are killed while 16 clients publish and 20 groups consume, with purges
- * and seeks. Afterwards, each group has acknowledged each event that it selects exactly once. With
- * {@code -Psoak}, the test kills each of them ten times.
+ * 16 clients publish and 20 groups consume, with purges and seeks. Afterwards, each group has
+ * acknowledged each event that it selects exactly once.
+ *
+ * <p>The topic is full soon after {@link #awaitProgress()}. So if several workloads share a kill,
+ * the test waits for this one last.
  */
-@OnFaultServer
-class GroupKillIT {
+public final class GroupWorkload implements Workload {
 
   private static final int PUBLISHERS = 16;
   private static final int GROUPS = 20;
-  private static final int KILLS = Soak.size(2, 20);
 
   /** Each round raises the limit of the topic by this number, so that the groups can keep up. */
   private static final int EVENTS = 250;
 
-  private static final Duration LIMIT = Duration.ofMinutes(4);
-
-  private final OwnServer own = FaultServer.running();
-  private final RestTopic topic =
-      RestTopic.in(TestDomain.newDomain(own.admin(0)), Map.of("maxEvents", EVENTS));
-  private final List<Consumers> groups =
-      IntStream.range(0, GROUPS).mapToObj(Consumers::new).toList();
-  private final Consumers stuck = groups.get(4);
-  private final Consumers paused = groups.get(1);
-  private final Consumers moved = groups.get(2);
+  private final OwnServer own;
+  private final RestTopic topic;
+  private final List<Consumers> groups;
+  private final Consumers stuck;
+  private final Consumers paused;
+  private final Consumers moved;
   private final List<Published> published = Collections.synchronizedList(new ArrayList<>());
-  private final CountDownLatch publishers = new CountDownLatch(PUBLISHERS);
+  private final Clients publishers = new Clients();
+  private final Clients consumers = new Clients();
 
-  private volatile boolean publishing = true;
-  private volatile boolean consuming = true;
+  private int round;
+  private long lastBeforeTheKill;
 
-  @Test
-  void eachGroupFinishesEachOfItsEventsOnce() throws SQLException {
-    List<Callable<Object>> works = new ArrayList<>();
-    IntStream.range(0, PUBLISHERS)
-        .forEach(number -> works.add(Executors.callable(() -> publish(number))));
-    groups.forEach(
-        group -> works.addAll(Collections.nCopies(2, Executors.callable(group::consume))));
-    works.add(Executors.callable(this::administer));
+  public GroupWorkload(OwnServer own) {
+    this.own = own;
+    topic = RestTopic.in(TestDomain.newDomain(own.admin(0)), Map.of("maxEvents", EVENTS));
+    groups = IntStream.range(0, GROUPS).mapToObj(Consumers::new).toList();
+    stuck = groups.get(4);
+    paused = groups.get(1);
+    moved = groups.get(2);
+  }
 
-    Together.call(works);
+  @Override
+  public void start() {
+    for (int i = 0; i < PUBLISHERS; i++) {
+      PatientPublisher publisher = new PatientPublisher(topic, i);
+      publishers.start(() -> published.addAll(publisher.publishWhile(publishers::areRunning)));
+    }
+    for (Consumers group : groups) {
+      consumers.repeat(group::consume);
+      consumers.repeat(group::consume);
+    }
+  }
+
+  @Override
+  public void awaitProgress() {
+    catchUp();
+    long through = topic.counter("firstPosition") + 20;
+    awaitCheckpoints(through);
+    topic.purge(through).expect(200);
+    paused.group.pause().expect(200);
+    stuck.ignoresFirstPublisher = true;
+    moved.group.seek("BEGINNING").expect(200);
+    moved.group.resume().expect(200);
+    lastBeforeTheKill = topic.counter("lastPosition");
+    round++;
+    topic.put(Map.of("maxEvents", EVENTS * (round + 1))).expect(200);
+    publishers.await(() -> topic.counter("lastPosition") > lastBeforeTheKill + EVENTS / 5);
+  }
+
+  @Override
+  public void verify() throws SQLException {
+    catchUp();
+    publishers.stop();
+    topic.put(Map.of("maxEvents", 1_000_000)).expect(200);
+    publishers.finish();
+    awaitCheckpoints(topic.counter("lastPosition"));
+    consumers.finish();
 
     assertThat(published.stream().map(Published::position).sorted())
         .isEqualTo(LongStream.rangeClosed(1, topic.counter("lastPosition")).boxed().toList());
@@ -84,48 +118,17 @@ class GroupKillIT {
     }
   }
 
-  private void publish(int number) {
-    published.addAll(new PatientPublisher(topic, number).publishWhile(() -> publishing));
-    publishers.countDown();
+  @Override
+  public void close() {
+    publishers.close();
+    consumers.close();
   }
 
-  private void administer() {
-    try {
-      for (int round = 1; round <= KILLS; round++) {
-        disturb(round);
-      }
-      publishing = false;
-      topic.put(Map.of("maxEvents", 1_000_000)).expect(200);
-      await().atMost(LIMIT).until(() -> publishers.getCount() == 0);
-      awaitCheckpoints(topic.counter("lastPosition"));
-    } finally {
-      publishing = false;
-      consuming = false;
-    }
-  }
-
-  private void disturb(int round) {
-    long through = topic.counter("firstPosition") + 20;
-    awaitCheckpoints(through);
-    topic.purge(through).expect(200);
-    paused.group.pause().expect(200);
-    stuck.ignoresFirstPublisher = true;
-    moved.group.seek("BEGINNING").expect(200);
-    moved.group.resume().expect(200);
-    long last = topic.counter("lastPosition");
-    topic.put(Map.of("maxEvents", EVENTS * (round + 1))).expect(200);
-    await().atMost(LIMIT).until(() -> topic.counter("lastPosition") > last + EVENTS / 5);
-    if (round % 2 == 0) {
-      own.node(0).kill();
-      own.node(0).start();
-    } else {
-      own.database().kill();
-      own.database().start();
-    }
-    own.node(0).awaitReady();
-    PatientPublisher.repeat(paused.group::resume);
+  /** Lets the paused group and the stuck one finish the events from before the last kill. */
+  private void catchUp() {
+    Retries.untilSuccess(paused.group::resume);
     stuck.ignoresFirstPublisher = false;
-    awaitCheckpoints(last);
+    awaitCheckpoints(lastBeforeTheKill);
   }
 
   private void awaitCheckpoints(long position) {
@@ -163,26 +166,22 @@ class GroupKillIT {
     }
 
     private void consume() {
-      while (consuming) {
-        List<Delivery> page =
-            RestGroup.deliveries(
-                PatientPublisher.repeat(
-                    () ->
-                        group.receive(
-                            Map.of("maxEvents", 50, "leaseSeconds", 5, "waitSeconds", 1))));
-        page.forEach(event -> received.add(new Published(event.eventId(), event.position())));
-        acknowledge(
-            page.stream()
-                .filter(event -> !(ignoresFirstPublisher && event.eventId().startsWith("0-")))
-                .toArray(Delivery[]::new));
-      }
+      List<Delivery> page =
+          RestGroup.deliveries(
+              Retries.untilSuccess(
+                  () -> group.receive(Map.of("maxEvents", 50, "leaseSeconds", 5, "waitSeconds", 1))));
+      page.forEach(event -> received.add(new Published(event.eventId(), event.position())));
+      acknowledge(
+          page.stream()
+              .filter(event -> !(ignoresFirstPublisher && event.eventId().startsWith("0-")))
+              .toArray(Delivery[]::new));
     }
 
     private void acknowledge(Delivery[] page) {
       if (page.length > 0) {
         RestGroup retried = group.as(group.caller().withKey(UUID.randomUUID().toString()));
         List<String> results =
-            RestGroup.results(PatientPublisher.repeat(() -> retried.settle("ack", page)));
+            RestGroup.results(Retries.untilSuccess(() -> retried.settle("ack", page)));
         IntStream.range(0, page.length)
             .filter(i -> results.get(i).equals("ACKED"))
             .forEach(i -> acknowledged.add(page[i].position()));

@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 import io.restante.client.RestanteClient;
 import io.restante.client.request.AtomicCommand;
 import io.restante.client.worker.ReceivedMessage;
+import io.restante.test.durability.Supply;
+import io.restante.test.durability.Workload;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.FaultServer;
 import io.restante.test.harness.OnFaultServer;
@@ -25,11 +27,12 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** Sixteen workers, with a server that is killed and a proxy that delays, repeats and cuts. */
-@OnFaultServer
-class WorkersUnderFaultsIT {
+/**
+ * Sixteen workers of the Java client, behind a proxy that delays, repeats and cuts. Afterwards, the
+ * effect of each message has happened once.
+ */
+public final class WorkerWorkload implements Workload {
   private static final int WORKERS = 16;
-  private static final int MESSAGES = Soak.size(200, 10_000);
   private static final Duration PATIENCE = Duration.ofMinutes(Soak.size(4, 15));
   private static final List<Fault> FAULTS =
       List.of(
@@ -39,57 +42,77 @@ class WorkersUnderFaultsIT {
           Fault.delay(Duration.ofMillis(100)),
           Fault.cutAndDelay(Duration.ofMillis(100)));
 
-  private final OwnServer server = FaultServer.running();
-  private final TestDomain domain = TestDomain.newDomain(server.admin(0));
-  private final RestQueue queue = RestQueue.in(domain, Map.of("maxAttempts", 1_000));
-  private final RestTopic effects = RestTopic.in(domain, Map.of());
+  private final OwnServer server;
+  private final int runsBeforeAKill;
+  private final RestQueue queue;
+  private final RestTopic effects;
+  private final Supply supply;
   private final AtomicInteger runs = new AtomicInteger();
-  private final CountDownLatch killed = new CountDownLatch(1);
+  private FaultProxy proxy;
+  private RestanteClient client;
 
-  @Test
-  void eachEffectHappensOnce() throws IOException {
-    queue.enqueueAll(WorkerCase.ids(MESSAGES));
-    try (FaultProxy proxy = FaultProxy.to(server.baseUri(0));
-        RestanteClient client =
-            RestanteClient.builder()
-                .endpoint(proxy.uri().toString())
-                .token(server::adminToken)
-                .build()) {
-      proxy.always(request -> randomFault().apply(request));
-      for (int i = 0; i < WORKERS; i++) {
-        client
-            .worker(WorkerCase.address(queue))
-            .concurrency(2)
-            .leaseDuration(Duration.ofSeconds(6))
-            .commandHandler(this::effectOf)
-            .start();
-      }
+  public WorkerWorkload(OwnServer server, int runsBeforeAKill) {
+    this.server = server;
+    this.runsBeforeAKill = runsBeforeAKill;
+    TestDomain domain = TestDomain.newDomain(server.admin(0));
+    queue = RestQueue.in(domain, Map.of("maxAttempts", 1_000));
+    effects = RestTopic.in(domain, Map.of());
+    supply = new Supply(queue);
+  }
 
-      await().atMost(PATIENCE).until(() -> runs.get() > MESSAGES / 3);
-      server.node(0).kill();
-      killed.countDown();
-      server.node(0).start().awaitReady();
-
-      await()
-          .atMost(PATIENCE)
-          .ignoreExceptions()
-          .untilAsserted(() -> assertThat(queue.counter("storedMessages")).isZero());
+  @Override
+  public void start() throws IOException {
+    supply.start();
+    proxy = FaultProxy.to(server.baseUri(0));
+    proxy.always(request -> randomFault().apply(request));
+    client =
+        RestanteClient.builder().endpoint(proxy.uri().toString()).token(server::adminToken).build();
+    for (int i = 0; i < WORKERS; i++) {
+      client
+          .worker(WorkerCase.address(queue))
+          .concurrency(2)
+          .leaseDuration(Duration.ofSeconds(6))
+          .commandHandler(this::effectOf)
+          .start();
     }
+  }
+
+  @Override
+  public void awaitProgress() {
+    int enough = runs.get() + runsBeforeAKill;
+    await().atMost(PATIENCE).until(() -> runs.get() >= enough);
+  }
+
+  @Override
+  public void verify() {
+    List<String> sent = supply.finish();
+    await()
+        .atMost(PATIENCE)
+        .ignoreExceptions()
+        .untilAsserted(() -> assertThat(queue.counter("storedMessages")).isZero());
+    close();
 
     assertThat(
             effects.readAll(1_000).stream()
                 .map(event -> event.path("key").asText())
                 .sorted()
                 .toList())
-        .isEqualTo(WorkerCase.ids(MESSAGES).stream().sorted().toList());
+        .isEqualTo(sent.stream().sorted().toList());
+  }
+
+  @Override
+  public void close() {
+    supply.close();
+    if (client != null) {
+      client.close();
+      proxy.close();
+      client = null;
+    }
   }
 
   /** Each run has its own event id, so that the topic cannot hide a second effect. */
-  private AtomicCommand effectOf(ReceivedMessage message) throws InterruptedException {
+  private AtomicCommand effectOf(ReceivedMessage message) {
     int run = runs.incrementAndGet();
-    if (run > MESSAGES * 2 / 3) {
-      killed.await();
-    }
     return AtomicCommand.create()
         .publish(
             OutgoingEvent.of(

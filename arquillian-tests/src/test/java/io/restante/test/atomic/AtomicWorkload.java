@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.restante.test.durability.Clients;
 import io.restante.test.durability.Retries;
+import io.restante.test.durability.Supply;
+import io.restante.test.durability.Workload;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.FaultServer;
 import io.restante.test.harness.OnFaultServer;
@@ -27,33 +30,48 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /**
- * 32 workers complete deliveries by atomic commands, which count in a record and send outputs.
- * Answers are lost, and the node and its database are killed. With {@code -Psoak}, the test kills
- * each of them ten times.
+ * 32 workers complete deliveries by atomic commands, which count in a record and send outputs. Some
+ * answers are lost. Afterwards, each input is counted once and has one output of each kind.
  */
-@OnFaultServer
-class AtomicKillIT {
+public final class AtomicWorkload implements Workload {
   private static final int WORKERS = 32;
-  private static final int KILLS = Soak.size(2, 20);
-  private static final int INPUTS_PER_KILL = 48;
-  private static final Duration LIMIT = Duration.ofMinutes(2);
+  private static final int COMPLETIONS_BEFORE_A_KILL = 6;
 
-  private final OwnServer own = FaultServer.running();
-  private final TestDomain domain = TestDomain.newDomain(own.admin(0));
-  private final Workspace work = Workspace.in(domain);
-  private final RestQueue input = RestQueue.in(domain, Map.of("maxAttempts", 1_000));
-  private final List<String> inputs = new ArrayList<>();
+  private final TestDomain domain;
+  private final Workspace work;
+  private final RestQueue input;
+  private final Supply supply;
+  private final Clients workers = new Clients();
   private final List<String> completed = new CopyOnWriteArrayList<>();
-  private volatile boolean working = true;
 
-  @Test
-  void eachInputIsCountedOnceAndHasOneOutput() {
-    List<Callable<Object>> tasks = new ArrayList<>();
-    IntStream.range(0, WORKERS)
-        .forEach(number -> tasks.add(Executors.callable(() -> consume(number))));
-    tasks.add(Executors.callable(this::sendAndKill));
+  public AtomicWorkload(OwnServer own) {
+    domain = TestDomain.newDomain(own.admin(0));
+    work = Workspace.in(domain);
+    work.mailbox().put(Map.of("maxPendingCount", 1_000_000)).expect(200);
+    input = RestQueue.in(domain, Map.of("maxAttempts", 1_000));
+    supply = new Supply(input);
+  }
 
-    Together.call(tasks);
+  @Override
+  public void start() {
+    supply.start();
+    for (int worker = 0; worker < WORKERS; worker++) {
+      Random random = new Random(worker);
+      workers.repeat(() -> consume(random));
+    }
+  }
+
+  @Override
+  public void awaitProgress() {
+    int enough = completed.size() + COMPLETIONS_BEFORE_A_KILL;
+    workers.await(() -> completed.size() >= enough);
+  }
+
+  @Override
+  public void verify() {
+    List<String> inputs = supply.finish();
+    workers.await(() -> completed.size() >= inputs.size());
+    workers.finish();
 
     assertThat(completed).containsExactlyInAnyOrderElementsOf(inputs);
     assertThat(work.read("count").expect(200).json().path("value").asInt())
@@ -62,38 +80,15 @@ class AtomicKillIT {
     work.requireOutputs(inputs);
   }
 
-  private void sendAndKill() {
-    try {
-      for (int round = 0; round < KILLS; round++) {
-        int before = inputs.size();
-        IntStream.range(before, before + INPUTS_PER_KILL).forEach(i -> inputs.add("order-" + i));
-        input.enqueueAll(inputs.subList(before, inputs.size()));
-        awaitCompleted(before + INPUTS_PER_KILL / 8);
-        if (round % 2 == 0) {
-          own.database().kill();
-          own.database().start();
-        } else {
-          own.node(0).kill();
-          own.node(0).start();
-        }
-        own.node(0).awaitReady();
-        awaitCompleted(inputs.size());
-      }
-    } finally {
-      working = false;
-    }
+  @Override
+  public void close() {
+    supply.close();
+    workers.close();
   }
 
-  private void awaitCompleted(int count) {
-    await().pollInterval(Duration.ofMillis(5)).atMost(LIMIT).until(() -> completed.size() >= count);
-  }
-
-  private void consume(int worker) {
-    Random random = new Random(worker);
-    while (working) {
-      Reply received = decided(() -> input.receive(Map.of("leaseSeconds", 5, "waitSeconds", 1)));
-      RestQueue.deliveries(received).forEach(delivery -> complete(delivery, random));
-    }
+  private void consume(Random random) {
+    Reply received = decided(() -> input.receive(Map.of("leaseSeconds", 5, "waitSeconds", 1)));
+    RestQueue.deliveries(received).forEach(delivery -> complete(delivery, random));
   }
 
   private void complete(Given delivery, Random random) {

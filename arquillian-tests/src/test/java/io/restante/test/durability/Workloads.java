@@ -1,0 +1,66 @@
+package io.restante.test.durability;
+
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
+
+import io.restante.test.harness.Together;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.function.ThrowingConsumer;
+
+/** Workloads that share kills. If one fails, the others go on, and each has its own result. */
+final class Workloads implements AutoCloseable {
+
+  private final List<Workload> all;
+  private final Map<Workload, Throwable> failures = new ConcurrentHashMap<>();
+
+  Workloads(Workload... all) {
+    this.all = List.of(all);
+  }
+
+  void start() {
+    all.forEach(workload -> attempt(workload, Workload::start));
+  }
+
+  /** Waits for one workload after another. The earlier ones continue to work. */
+  void awaitProgress() {
+    all.forEach(workload -> attempt(workload, Workload::awaitProgress));
+  }
+
+  /** Verifies all workloads at the same time, so that none loads the server longer than needed. */
+  void verify() {
+    Together.call(all.size(), i -> attempt(all.get(i), Workload::verify));
+  }
+
+  /** Returns one test for each workload, which fails if a step of the workload has failed. */
+  Stream<DynamicTest> results() {
+    return all.stream()
+        .map(workload -> dynamicTest(workload.getClass().getSimpleName(), () -> report(workload)));
+  }
+
+  private void report(Workload workload) {
+    if (failures.containsKey(workload)) {
+      throw new AssertionError(
+          workload.getClass().getSimpleName() + " failed", failures.get(workload));
+    }
+  }
+
+  @Override
+  public void close() {
+    all.forEach(Workload::close);
+  }
+
+  /** Runs the step unless an earlier one has failed. Returns the workload. */
+  private Workload attempt(Workload workload, ThrowingConsumer<Workload> step) {
+    if (!failures.containsKey(workload)) {
+      try {
+        step.accept(workload);
+      } catch (Throwable e) {
+        failures.put(workload, e);
+      }
+    }
+    return workload;
+  }
+}
