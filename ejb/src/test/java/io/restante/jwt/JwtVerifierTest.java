@@ -34,12 +34,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 class JwtVerifierTest {
   private static final Instant NOW = Instant.parse("2026-11-30T08:00:00Z");
 
+  /** The tests share this key, because generating one takes up to a second. */
+  private static final PublicJsonWebKey RSA = new Provider(NOW).addRsaKey("rsa-1");
+
   @TempDir private Path directory;
 
   private final Map<String, String> settings = new HashMap<>();
   private final AtomicLong nanos = new AtomicLong();
   private final Provider provider = new Provider(NOW);
-  private final PublicJsonWebKey rsa = provider.addRsaKey("rsa-1");
+  private final PublicJsonWebKey rsa = provider.add("rsa-1", RSA);
   private final PublicJsonWebKey ec = provider.addEcKey("ec-1");
 
   @BeforeEach

@@ -92,7 +92,7 @@ final class Provider {
     }
   }
 
-  private PublicJsonWebKey add(String kid, PublicJsonWebKey key) {
+  PublicJsonWebKey add(String kid, PublicJsonWebKey key) {
     key.setKeyId(kid);
     key.setUse("sig");
     keys.add(key);

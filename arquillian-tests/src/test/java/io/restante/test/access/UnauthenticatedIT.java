@@ -96,7 +96,9 @@ class UnauthenticatedIT {
     return principal.client();
   }
 
+  /** A token must expire in the future, so the clock is set back while it is issued. */
   private static RestClient expired(TestDomain fixture) {
+    TestServer.advanceClock(Duration.ofSeconds(-15));
     Reply issued =
         fixture
             .admin()
@@ -105,6 +107,8 @@ class UnauthenticatedIT {
                 Map.of("expiresAt", TestServer.now().plusSeconds(15).toString()))
             .expect(201);
     RestClient client = RestClient.as(issued.text("token"));
+    client.get("/whoami").expect(200);
+    TestServer.resetClock();
     Awaitility.await()
         .atMost(Duration.ofMinutes(1))
         .until(() -> client.get("/whoami").status() == 401);

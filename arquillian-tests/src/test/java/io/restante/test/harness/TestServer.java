@@ -103,10 +103,16 @@ public final class TestServer {
     CLOCK.setOffset(CLOCK.offset().plus(duration));
   }
 
-  /** Sets the clock of the server to the time of the machine. */
+  /**
+   * Sets the clock of the server to the time of the machine. The server keeps the result of its
+   * readiness check for a second. This second passes, so that the next test finds it ready.
+   */
   public static void resetClock() {
     start();
-    CLOCK.setOffset(Duration.ZERO);
+    if (!CLOCK.offset().isZero()) {
+      CLOCK.setOffset(Duration.ZERO);
+      CLOCK.pass(Duration.ofSeconds(1));
+    }
   }
 
   /**

@@ -24,7 +24,6 @@ class ReadinessIT {
   @AfterEach
   void resetClock() {
     TestServer.resetClock();
-    TestServer.passTime(MEMORY);
   }
 
   @Test
