@@ -32,6 +32,13 @@
 set -euf
 [ "${MVNW_VERBOSE-}" != debug ] || set -x
 
+# Restante's addition to the Maven Wrapper, because a profile cannot set these options. ./mvnw -Prun prints its own
+# steps instead of Maven's log, leaves the checks out even if the variable CI is set, and downloads poms in parallel.
+# With -X, Maven prints its log.
+case " $* " in
+*" -Prun "* | *" -P run "*) set -- --quiet '-P!checks' -Daether.dependencyCollector.impl=bf "$@" ;;
+esac
+
 # OS specific support.
 native_path() { printf %s\\n "$1"; }
 case "$(uname)" in

@@ -66,12 +66,15 @@ final class RunFile {
           Admin token    %5$s
           Facts          %4$s
 
-        Submit an envelope:
+        Create a queue, send a message and receive it:
 
-          curl -sS -X POST %1$s/domains/main/mailboxes/hello/envelopes \\
-            -H 'Authorization: Bearer %5$s' \\
-            -H 'Content-Type: application/json' \\
-            -d '{"messageId":"first","body":"aGVsbG8="}'
+          QUEUE=%1$s/domains/main/queues/hello
+          ADMIN='Authorization: Bearer %5$s'
+          JSON='Content-Type: application/json'
+          curl -X PUT $QUEUE -H "$ADMIN" -H "$JSON" -d '{}'
+          curl -X POST $QUEUE/messages -H "$ADMIN" -H "$JSON" \\
+               -d '{"messageId":"first","payload":"Hello"}'
+          curl -X POST $QUEUE/receive -H "$ADMIN" -H "$JSON" -d '{}'
 
         Ctrl-C stops it.
         """

@@ -98,7 +98,7 @@ public final class RunRestante {
             .start();
   }
 
-  /** Creates the mailbox that the printed example uses. */
+  /** Creates the mailbox {@code hello}, which first programs can use without a set-up. */
   private void createMailbox() {
     URI mailbox = server.rootUri().resolve("v1/domains/main/mailboxes/hello");
     try {
