@@ -18,13 +18,13 @@
 
   <modules>
     <module>api</module>
-    <module>client/inbox-guard</module>
     <module>db</module>
     <module>ejb</module>
     <module>web</module>
     <module>ear</module>
     <module>jms-config</module>
     <!-- The clients come after jms-config, so that ./mvnw -Prun starts Restante without building them. -->
+    <module>client/inbox-guard</module>
     <module>client</module>
     <module>client/messaging</module>
     <module>client/spring</module>
@@ -91,8 +91,26 @@
     <version.wildfly.arquillian>5.0.1.Final</version.wildfly.arquillian>
     <version.errorprone>2.42.0</version.errorprone>
     <version.google-java-format>1.28.0</version.google-java-format>
+    <version.playwright>1.55.0</version.playwright>
 
+    <!-- The profile "checks" gives a phase to the plugins for Javadoc, source jars and the list of libraries. Maven
+         does not even download a plugin without a phase. -->
+    <phase.checks>none</phase.checks>
     <skip.checks>false</skip.checks>
+    <skipTests>false</skipTests>
+    <skip.unit.tests>${skipTests}</skip.unit.tests>
+
+    <!-- The line that ./mvnw -Prun prints for a module. -->
+    <restante.run.step>Building ${project.artifactId}</restante.run.step>
+
+    <!-- The tags of the integration tests that run, and of those that do not. CONTRIBUTING.md has the levels. -->
+    <restante.test.tags/>
+    <restante.test.excluded>slow,system,soak</restante.test.excluded>
+    <!-- The number of JVMs for the tests on a server. Each starts its own servers. -->
+    <restante.test.jvms>2</restante.test.jvms>
+    <restante.test.soak>false</restante.test.soak>
+    <!-- The tests are too short for the optimizing compiler, which would make them slower. -->
+    <restante.test.jvm.options>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</restante.test.jvm.options>
   </properties>
 
   <dependencyManagement>
@@ -498,32 +516,44 @@
           <configuration>
             <parameters>true</parameters>
             <showWarnings>true</showWarnings>
-            <!-- Two checks are off. MissingSummary: records and checks may have a Javadoc with only @param or @throws.
-                 ArrayRecordComponent: some records have arrays of bytes, but they are never compared. -->
             <compilerArgs>
-              <arg>-XDcompilePolicy=simple</arg>
-              <arg>--should-stop=ifError=FLOW</arg>
-              <arg>-Xplugin:ErrorProne -Xep:MissingSummary:OFF -Xep:ArrayRecordComponent:OFF</arg>
               <arg>-Xlint:all,-processing,-serial,-classfile,-options</arg>
             </compilerArgs>
-            <annotationProcessorPaths>
-              <path>
-                <groupId>com.google.errorprone</groupId>
-                <artifactId>error_prone_core</artifactId>
-                <version>${version.errorprone}</version>
-              </path>
-            </annotationProcessorPaths>
           </configuration>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.4</version>
+          <configuration>
+            <skipTests>${skip.unit.tests}</skipTests>
+            <argLine>${restante.test.jvm.options}</argLine>
+          </configuration>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.5.4</version>
+          <configuration>
+            <groups>${restante.test.tags}</groups>
+            <excludedGroups>${restante.test.excluded}</excludedGroups>
+            <argLine>${restante.test.jvm.options}</argLine>
+          </configuration>
+          <executions>
+            <execution>
+              <phase>integration-test</phase>
+              <goals>
+                <goal>integration-test</goal>
+              </goals>
+            </execution>
+            <execution>
+              <id>verify</id>
+              <phase>verify</phase>
+              <goals>
+                <goal>verify</goal>
+              </goals>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -536,6 +566,7 @@
           <version>3.4.0</version>
           <executions>
             <execution>
+              <phase>${phase.checks}</phase>
               <goals>
                 <goal>jar-no-fork</goal>
               </goals>
@@ -553,6 +584,7 @@
           </configuration>
           <executions>
             <execution>
+              <phase>${phase.checks}</phase>
               <goals>
                 <goal>jar</goal>
               </goals>
@@ -610,6 +642,20 @@
           <artifactId>exec-maven-plugin</artifactId>
           <version>3.6.1</version>
         </plugin>
+        <plugin>
+          <groupId>com.diffplug.spotless</groupId>
+          <artifactId>spotless-maven-plugin</artifactId>
+          <version>3.5.0</version>
+          <configuration>
+            <skip>${skip.checks}</skip>
+            <java>
+              <googleJavaFormat>
+                <version>${version.google-java-format}</version>
+              </googleJavaFormat>
+              <removeUnusedImports/>
+            </java>
+          </configuration>
+        </plugin>
       </plugins>
     </pluginManagement>
     <plugins>
@@ -620,6 +666,7 @@
         <executions>
           <execution>
             <id>enforce</id>
+            <phase>validate</phase>
             <goals>
               <goal>enforce</goal>
             </goals>
@@ -641,32 +688,108 @@
           </execution>
         </executions>
       </plugin>
-      <plugin>
-        <groupId>com.diffplug.spotless</groupId>
-        <artifactId>spotless-maven-plugin</artifactId>
-        <version>3.5.0</version>
-        <configuration>
-          <skip>${skip.checks}</skip>
-          <java>
-            <googleJavaFormat>
-              <version>${version.google-java-format}</version>
-            </googleJavaFormat>
-            <removeUnusedImports/>
-          </java>
-        </configuration>
-        <executions>
-          <execution>
-            <goals>
-              <goal>check</goal>
-            </goals>
-            <phase>process-sources</phase>
-          </execution>
-        </executions>
-      </plugin>
     </plugins>
   </build>
 
   <profiles>
+    <profile>
+      <!-- Format, Error Prone and Javadoc, which take longer than the rest of the build. This profile also builds the
+           jars of sources and Javadoc, and the list of libraries. -->
+      <id>checks</id>
+      <activation>
+        <property>
+          <name>env.CI</name>
+        </property>
+      </activation>
+      <properties>
+        <phase.checks>package</phase.checks>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <phase>process-sources</phase>
+                <goals>
+                  <goal>check</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <!-- Makes all classes stale, so that Error Prone also sees those that a build without it compiled. -->
+              <staleMillis>-2000000000</staleMillis>
+              <!-- Two checks are off. MissingSummary: records and checks may have a Javadoc with only @param or
+                   @throws. ArrayRecordComponent: some records have arrays of bytes, but they are never compared. -->
+              <compilerArgs combine.children="append">
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-Xplugin:ErrorProne -Xep:MissingSummary:OFF -Xep:ArrayRecordComponent:OFF</arg>
+              </compilerArgs>
+              <annotationProcessorPaths>
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${version.errorprone}</version>
+                </path>
+              </annotationProcessorPaths>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- A test that is named with -Dit.test runs with any tag. -->
+      <id>named-test</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
+      <properties>
+        <restante.test.excluded/>
+        <restante.test.jvms>1</restante.test.jvms>
+        <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
+      </properties>
+    </profile>
+    <profile>
+      <!-- ./mvnw -Pslow verify runs the tests with the tag "slow" that need only a JDK. -->
+      <id>slow</id>
+      <properties>
+        <skip.unit.tests>true</skip.unit.tests>
+        <restante.test.tags>slow</restante.test.tags>
+        <restante.test.excluded>system,soak</restante.test.excluded>
+        <restante.test.jvms>1</restante.test.jvms>
+      </properties>
+    </profile>
+    <profile>
+      <!-- ./mvnw -Psystem verify runs the tests with the tags "slow" and "system". They share one JVM, so that each
+           shared server starts once. Some of them need the Debian packages in .ci/packages. -->
+      <id>system</id>
+      <modules>
+        <module>client/messaging/quarkus-shop</module>
+      </modules>
+      <properties>
+        <skip.unit.tests>true</skip.unit.tests>
+        <restante.test.tags>slow,system</restante.test.tags>
+        <restante.test.excluded>soak</restante.test.excluded>
+        <restante.test.jvms>1</restante.test.jvms>
+      </properties>
+    </profile>
+    <profile>
+      <!-- ./mvnw -Psoak verify runs all tests but those with the tag "system", in their long forms. -->
+      <id>soak</id>
+      <properties>
+        <restante.test.soak>true</restante.test.soak>
+        <restante.test.excluded>system</restante.test.excluded>
+        <restante.test.jvms>1</restante.test.jvms>
+      </properties>
+    </profile>
     <profile>
       <!-- ./mvnw -Pbench runs the benchmark in the module bench. In all modules, it skips tests and checks. -->
       <id>bench</id>
@@ -679,24 +802,76 @@
       </build>
     </profile>
     <profile>
-      <!-- ./mvnw -Psystem verify runs only StockServerIT and the tests with the tag "system". -->
-      <id>system</id>
-      <modules>
-        <module>client/messaging/quarkus-shop</module>
-      </modules>
-      <properties>
-        <skipTests>true</skipTests>
-      </properties>
-    </profile>
-    <profile>
-      <!-- ./mvnw -Prun builds and starts Restante. The module jms-config has the last step. -->
+      <!-- ./mvnw -Prun builds and starts Restante. The module jms-config has the last step. Steps that a start does not
+           need have no phase, so that Maven downloads neither their plugins nor the libraries of tests. -->
       <id>run</id>
       <properties>
-        <maven.test.skip>true</maven.test.skip>
         <skip.checks>true</skip.checks>
       </properties>
       <build>
         <defaultGoal>package</defaultGoal>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>enforce</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-resources-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-testResources</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-testCompile</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-test</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <!-- The script mvnw makes Maven quiet for this profile, so each module prints one line. -->
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>announce</id>
+                <phase>validate</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>echo</executable>
+                  <arguments>
+                    <argument>[restante] ${restante.run.step}</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
       </build>
     </profile>
   </profiles>

@@ -48,7 +48,7 @@ class Advisories {
     }
     found.removeIf(library -> library.contains("/io.restante/"));
     if (found.isEmpty()) {
-      System.out.println("Found no libraries. Build them first: ./mvnw package -DskipTests");
+      System.out.println("Found no libraries. Build them first: ./mvnw -Pchecks package -DskipTests");
       return;
     }
     List<String> libraries = List.copyOf(found);

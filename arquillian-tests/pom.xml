@@ -15,7 +15,6 @@
   <properties>
     <restante.distribution>${maven.multiModuleProjectDirectory}/jms-config/target/server</restante.distribution>
     <restante.ear>${project.build.directory}/restante.ear</restante.ear>
-    <restante.test.soak>false</restante.test.soak>
   </properties>
 
   <dependencies>
@@ -200,6 +199,19 @@
       <artifactId>undertow-servlet</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- Controls a browser for the tests of the console. All profiles compile these tests, and "system" runs them. -->
+    <dependency>
+      <groupId>com.microsoft.playwright</groupId>
+      <artifactId>playwright</artifactId>
+      <version>${version.playwright}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>com.microsoft.playwright</groupId>
+          <artifactId>driver-bundle</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
   </dependencies>
 
   <build>
@@ -233,41 +245,20 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <!-- All tests run in one JVM. Tests on different servers run in parallel: see junit-platform.properties. -->
+          <!-- In each JVM, tests on different servers run in parallel: see junit-platform.properties. -->
+          <forkCount>${restante.test.jvms}</forkCount>
           <runOrder>alphabetical</runOrder>
-          <excludedGroups>system</excludedGroups>
-          <!-- The tests are too short for the optimizing compiler, which would make them slower. -->
-          <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
           <systemPropertyVariables>
             <restante.distribution>${restante.distribution}</restante.distribution>
             <restante.ear>${restante.ear}</restante.ear>
             <!-- The server closes connections after 60 idle seconds. Clients close them earlier, so that no request
                  meets a closed one. -->
             <jdk.httpclient.keepalive.timeout>20</jdk.httpclient.keepalive.timeout>
-            <restante.test.dir>${project.build.directory}/servers</restante.test.dir>
+            <restante.test.dir>${project.build.directory}/servers-${surefire.forkNumber}</restante.test.dir>
             <restante.test.soak>${restante.test.soak}</restante.test.soak>
             <restante.statements>${maven.multiModuleProjectDirectory}/docs/statements.md</restante.statements>
             <restante.schema>${maven.multiModuleProjectDirectory}/db/schema.sql</restante.schema>
           </systemPropertyVariables>
-        </configuration>
-        <executions>
-          <execution>
-            <goals>
-              <goal>integration-test</goal>
-              <goal>verify</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>com.diffplug.spotless</groupId>
-        <artifactId>spotless-maven-plugin</artifactId>
-        <configuration>
-          <java>
-            <includes>
-              <include>src/*/java/**/*.java</include>
-            </includes>
-          </java>
         </configuration>
       </plugin>
       <!-- Runs after the tests, even if some have failed, and before Failsafe fails the build. -->
@@ -296,8 +287,6 @@
   </build>
 
   <profiles>
-    <!-- ./mvnw -Psystem verify runs only the tests with the tag "system". Some of them need the Debian packages
-         in .ci/packages. -->
     <profile>
       <id>system</id>
       <dependencies>
@@ -315,11 +304,11 @@
             </exclusion>
           </exclusions>
         </dependency>
-        <!-- Controls a browser for the tests of the console. It is only in this profile, because it has 200 MB. -->
+        <!-- The programs that Playwright runs. They are only in this profile, because they have 200 MB. -->
         <dependency>
           <groupId>com.microsoft.playwright</groupId>
-          <artifactId>playwright</artifactId>
-          <version>1.55.0</version>
+          <artifactId>driver-bundle</artifactId>
+          <version>${version.playwright}</version>
           <scope>test</scope>
         </dependency>
         <!-- Playwright opens a zip file, so Java loads all file systems on the class path. One of them comes with
@@ -330,45 +319,6 @@
           <scope>test</scope>
         </dependency>
       </dependencies>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>build-helper-maven-plugin</artifactId>
-            <version>3.6.1</version>
-            <executions>
-              <execution>
-                <goals>
-                  <goal>add-test-source</goal>
-                </goals>
-                <configuration>
-                  <sources>
-                    <source>src/system/java</source>
-                  </sources>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-failsafe-plugin</artifactId>
-            <configuration>
-              <!-- In the parent pom, this profile skips all tests. -->
-              <skipTests>false</skipTests>
-              <groups>system</groups>
-              <excludedGroups combine.self="override"/>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <!-- ./mvnw -Psoak verify runs the same tests with many more kills, a longer outage and a larger upgrade. It takes
-         about an hour. -->
-    <profile>
-      <id>soak</id>
-      <properties>
-        <restante.test.soak>true</restante.test.soak>
-      </properties>
     </profile>
   </profiles>
 </project>

@@ -51,22 +51,10 @@
       <groupId>org.hdrhistogram</groupId>
       <artifactId>HdrHistogram</artifactId>
     </dependency>
-    <!-- Apache Kafka of the comparison: the client, and the broker, which runs in its own process. It is before
-         ElasticMQ, so that both use its newer Scala library. -->
+    <!-- The client for the Kafka broker of the comparison. -->
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-clients</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.kafka</groupId>
-      <artifactId>kafka_2.13</artifactId>
-      <scope>runtime</scope>
-    </dependency>
-    <!-- The SQS-compatible server of the comparison, which stores its messages on disk. It runs in its own process. -->
-    <dependency>
-      <groupId>org.elasticmq</groupId>
-      <artifactId>elasticmq-server_2.13</artifactId>
-      <scope>runtime</scope>
     </dependency>
     <!-- The JMS client for the Artemis broker of the comparison, which is part of WildFly and has the same version. The
          jar contains all dependencies, so it shares no library with ElasticMQ. WildFly's own client
@@ -104,6 +92,21 @@
         <!-- The cases of the forms topics, topic-growth and commands that run. By default, all of them run. -->
         <bench.cases />
       </properties>
+      <!-- Servers that run in their own processes. Only this profile downloads them. -->
+      <dependencies>
+        <!-- Kafka is before ElasticMQ, so that both use its newer Scala library. -->
+        <dependency>
+          <groupId>org.apache.kafka</groupId>
+          <artifactId>kafka_2.13</artifactId>
+          <scope>runtime</scope>
+        </dependency>
+        <!-- The SQS-compatible server of the comparison, which stores its messages on disk. -->
+        <dependency>
+          <groupId>org.elasticmq</groupId>
+          <artifactId>elasticmq-server_2.13</artifactId>
+          <scope>runtime</scope>
+        </dependency>
+      </dependencies>
       <build>
         <plugins>
           <plugin>

@@ -11,7 +11,7 @@
   <artifactId>restante-client-parent</artifactId>
   <packaging>pom</packaging>
   <name>Restante: libraries for clients</name>
-  <description>The libraries that applications use. Each has a jar with its sources and one with its Javadoc.</description>
+  <description>The libraries that applications use. With -Pchecks, each has jars of its sources and its Javadoc.</description>
 
   <modules>
     <module>core</module>

@@ -52,7 +52,7 @@
           </modules>
         </configuration>
       </plugin>
-      <!-- Lists the libraries of the EAR in target/bom.json. Maven skips this if it is offline. -->
+      <!-- With -Pchecks, lists the libraries of the EAR in target/bom.json. Maven skips this if it is offline. -->
       <plugin>
         <groupId>org.cyclonedx</groupId>
         <artifactId>cyclonedx-maven-plugin</artifactId>
@@ -65,6 +65,7 @@
         </configuration>
         <executions>
           <execution>
+            <phase>${phase.checks}</phase>
             <goals>
               <goal>makeBom</goal>
             </goals>

@@ -17,8 +17,10 @@
     <restante.distribution>${project.build.directory}/server</restante.distribution>
     <!-- Newer than WildFly's own version: see 06-undertow-module.cli. -->
     <version.undertow.fixed>2.3.27.Final</version.undertow.fixed>
+    <!-- The phase that packs the scripts for administrators. The profile "run" does not need them. -->
+    <phase.scripts>package</phase.scripts>
+    <restante.run.step>Unpacking WildFly and MariaDB. The first start downloads them</restante.run.step>
     <restante.test.forks>2</restante.test.forks>
-    <restante.test.system>**/StockServerIT.java</restante.test.system>
     <restante.ear>${maven.multiModuleProjectDirectory}/ear/target/restante.ear</restante.ear>
   </properties>
 
@@ -112,7 +114,7 @@
           </execution>
           <execution>
             <id>copy-driver</id>
-            <phase>prepare-package</phase>
+            <phase>${phase.scripts}</phase>
             <goals>
               <goal>copy</goal>
             </goals>
@@ -144,7 +146,7 @@
         <executions>
           <execution>
             <id>copy-scripts</id>
-            <phase>prepare-package</phase>
+            <phase>${phase.scripts}</phase>
             <goals>
               <goal>copy-resources</goal>
             </goals>
@@ -170,7 +172,7 @@
         <artifactId>maven-assembly-plugin</artifactId>
         <executions>
           <execution>
-            <phase>package</phase>
+            <phase>${phase.scripts}</phase>
             <goals>
               <goal>single</goal>
             </goals>
@@ -188,54 +190,22 @@
         <configuration>
           <!-- Test classes run in parallel. -->
           <forkCount>${restante.test.forks}</forkCount>
-          <excludes>
-            <exclude>${restante.test.system}</exclude>
-          </excludes>
-          <!-- The tests are too short for the optimizing compiler, which would make them slower. -->
-          <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
           <systemPropertyVariables>
             <restante.distribution>${restante.distribution}</restante.distribution>
             <restante.ear>${restante.ear}</restante.ear>
           </systemPropertyVariables>
         </configuration>
-        <executions>
-          <execution>
-            <goals>
-              <goal>integration-test</goal>
-              <goal>verify</goal>
-            </goals>
-          </execution>
-        </executions>
       </plugin>
     </plugins>
   </build>
 
   <profiles>
-    <!-- ./mvnw -Psystem verify runs only StockServerIT, which installs Restante on an unchanged WildFly. -->
-    <profile>
-      <id>system</id>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-failsafe-plugin</artifactId>
-            <configuration>
-              <!-- In the parent pom, this profile skips all tests. -->
-              <skipTests>false</skipTests>
-              <includes>
-                <include>${restante.test.system}</include>
-              </includes>
-              <excludes combine.self="override"/>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
     <profile>
       <id>run</id>
       <properties>
         <restante.data.dir>.restante</restante.data.dir>
         <restante.http.port/>
+        <phase.scripts>none</phase.scripts>
       </properties>
       <build>
         <plugins>

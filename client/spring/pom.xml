@@ -112,22 +112,11 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-failsafe-plugin</artifactId>
             <configuration>
-              <!-- In the parent pom, this profile skips all tests. -->
-              <skipTests>false</skipTests>
-              <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
               <systemPropertyVariables>
                 <restante.distribution>${maven.multiModuleProjectDirectory}/jms-config/target/server</restante.distribution>
                 <restante.ear>${maven.multiModuleProjectDirectory}/ear/target/restante.ear</restante.ear>
               </systemPropertyVariables>
             </configuration>
-            <executions>
-              <execution>
-                <goals>
-                  <goal>integration-test</goal>
-                  <goal>verify</goal>
-                </goals>
-              </execution>
-            </executions>
           </plugin>
         </plugins>
       </build>

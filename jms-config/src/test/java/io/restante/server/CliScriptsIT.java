@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Applies, damages and undoes the scripts in one session of the CLI, which embeds a server for each
  * stock configuration. A snapshot of the configuration after each step shows what the step did.
  */
+@Tag("slow")
 class CliScriptsIT {
 
   private static final String FULL = "standalone-full.xml";

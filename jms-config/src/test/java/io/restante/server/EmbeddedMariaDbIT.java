@@ -12,10 +12,12 @@ import java.sql.Statement;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the embedded database. The module arquillian-tests kills and restarts it under load. */
+@Tag("slow")
 class EmbeddedMariaDbIT {
 
   @TempDir private static Path directory;

@@ -24,10 +24,12 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Installs Restante on a stock WildFly, by the steps of docs/install.md. */
+@Tag("system")
 class StockServerIT {
 
   private static final Duration LIMIT = Duration.ofMinutes(6);

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the launcher of WildFly. The module arquillian-tests kills servers and runs two nodes. */
+@Tag("slow")
 class WildFlyServerIT {
 
   @TempDir Path directory;

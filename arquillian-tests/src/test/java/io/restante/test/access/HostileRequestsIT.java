@@ -33,9 +33,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Malformed and unusual requests to every route. None may cause an internal error. */
+@Tag("slow")
 class HostileRequestsIT {
 
   private static final long SEED = Long.getLong("restante.test.seed", 20_261_217);

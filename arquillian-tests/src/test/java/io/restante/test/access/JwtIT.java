@@ -21,6 +21,7 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -222,10 +223,7 @@ class JwtIT {
     Refusals.requireInvalid(fixture.admin().put(path, Map.of("subject", "a\nb")), "subject");
     Refusals.requireInvalid(
         fixture.admin().put(path, Map.of("subject", "x".repeat(256))), "subject");
-    fixture
-        .admin()
-        .put(path, Map.of("subject", TestDomain.unique("x".repeat(242))))
-        .expect(200);
+    fixture.admin().put(path, Map.of("subject", TestDomain.unique("x".repeat(242)))).expect(200);
     Refusals.require(
         fixture.admin().put("/principals/unknown/subject", Map.of("subject", "x")),
         404,
@@ -233,6 +231,7 @@ class JwtIT {
   }
 
   @Test
+  @Tag("slow")
   void tokensAreInvalidWithoutTheSettingsOfTheirProvider(@TempDir Path other) throws IOException {
     String subject = newSubject(fixture.principal());
     RestClient.as(provider.token("rsa", subject)).get("/whoami").expect(200);

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -182,6 +183,7 @@ record AtomicCommandIT(
    * the same transactions.
    */
   @Test
+  @Tag("slow")
   void refusedCommandsDoNotAffectOthersOfTheirTransaction() {
     int count = 200;
     List<String> orders = IntStream.range(0, count).mapToObj(i -> "order-" + i).toList();

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.Test;
  * with {@link ModelWorkspace}. Several runs with their own resources share the transactions of the
  * server, so a refused command must not undo the commands of another run.
  */
+@Tag("slow")
 class AtomicModelIT {
   private static final int RUNS = 4;
   private static final int STEPS = Soak.size(250, 2_000);

@@ -1,7 +1,6 @@
 package io.restante.test.atomic;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.restante.test.durability.Clients;
@@ -9,25 +8,16 @@ import io.restante.test.durability.Retries;
 import io.restante.test.durability.Supply;
 import io.restante.test.durability.Workload;
 import io.restante.test.fixture.TestDomain;
-import io.restante.test.harness.FaultServer;
-import io.restante.test.harness.OnFaultServer;
 import io.restante.test.harness.OwnServer;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
-import io.restante.test.harness.Soak;
-import io.restante.test.harness.Together;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.queue.RestQueue.Given;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Executors;
-import java.util.stream.IntStream;
-import org.junit.jupiter.api.Test;
 
 /**
  * 32 workers complete deliveries by atomic commands, which count in a record and send outputs. Some
@@ -123,9 +113,7 @@ public final class AtomicWorkload implements Workload {
   /** Sends half of the commands with a key. Ignores every fourth answer, as if it were lost. */
   private Reply send(Map<String, Object> command, Random random) {
     RestClient caller =
-        random.nextBoolean()
-            ? domain.admin()
-            : domain.admin().withKey(TestDomain.unique("key"));
+        random.nextBoolean() ? domain.admin() : domain.admin().withKey(TestDomain.unique("key"));
     Reply reply;
     do {
       reply = decided(() -> caller.post(work.commandsPath(), command));

@@ -23,6 +23,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.Test;
  * than before. The test counts pages, because times depend on the load of the machine. {@link
  * BackupLoadIT} measures times.
  */
+@Tag("slow")
 class BackupIT {
 
   private static final List<String> TIMERS =

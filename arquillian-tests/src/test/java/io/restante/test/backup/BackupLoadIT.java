@@ -17,15 +17,15 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * The throughput, and the time of a receive, with and without a snapshot of the database. This long
  * form of {@link BackupIT} runs only with {@code -Psoak}, on a machine that does nothing else. It
  * holds the snapshot for {@code restante.test.backup.seconds}, by default ten minutes.
  */
-@EnabledIfSystemProperty(named = "restante.test.soak", matches = "true")
+@Tag("soak")
 class BackupLoadIT {
 
   private static final int HELD = Integer.getInteger("restante.test.backup.seconds", 600);

@@ -20,6 +20,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
@@ -33,6 +34,7 @@ public interface CountersContract extends ResourceContract {
   int STEPS = 40;
 
   @Test
+  @Tag("slow")
   default void countersMatchTheRowsAfterConcurrentWritesAndExpiry() {
     List<ResourceUnderTest> resources = Stream.generate(this::newResource).limit(3).toList();
     List<String> names = resources.stream().map(ResourceUnderTest::name).toList();

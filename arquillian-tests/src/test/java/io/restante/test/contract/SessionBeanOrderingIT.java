@@ -15,12 +15,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.ArquillianExtension;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * {@link MailboxOrderingContract} over the session bean, called by an application on the server.
  */
 @ExtendWith(ArquillianExtension.class)
+@Tag("slow")
 class SessionBeanOrderingIT extends MailboxOrderingContract implements MailboxUnderTest {
 
   private static final int SENDERS = 16;

@@ -45,7 +45,10 @@ public final class Clients implements AutoCloseable {
   /** Waits until the condition is true. */
   public void await(Callable<Boolean> condition) {
     // Otherwise an uncaught exception of any other test would end this wait.
-    Awaitility.await().dontCatchUncaughtExceptions().atMost(PATIENCE).until(() -> !failures.isEmpty() || condition.call());
+    Awaitility.await()
+        .dontCatchUncaughtExceptions()
+        .atMost(PATIENCE)
+        .until(() -> !failures.isEmpty() || condition.call());
     if (!failures.isEmpty()) {
       throw new AssertionError("A client failed", failures.peek());
     }

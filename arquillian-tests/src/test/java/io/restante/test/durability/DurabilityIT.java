@@ -18,7 +18,6 @@ import io.restante.test.saga.SagaWorkload;
 import io.restante.test.topic.GroupWorkload;
 import io.restante.test.topic.TopicWorkload;
 import java.net.URI;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;

@@ -25,6 +25,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -166,6 +167,7 @@ class MissingKeyIT {
   }
 
   @Test
+  @Tag("slow")
   void webhookWaitsForItsKeyWithoutAFailedAttempt() {
     try (WebhookReceiver receiver = WebhookReceiver.start()) {
       RestMailbox mailbox = domain.mailbox();

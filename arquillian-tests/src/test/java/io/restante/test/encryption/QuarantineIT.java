@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -195,6 +196,7 @@ record QuarantineIT(TestDomain domain, RestMailbox mailbox, TestPrincipal sender
   }
 
   @Test
+  @Tag("slow")
   void quarantinedEnvelopeExpires() {
     mailbox.quarantine(2).expect(200);
     StoredBodies.of(mailbox)

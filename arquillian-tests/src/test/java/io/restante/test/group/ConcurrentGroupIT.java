@@ -16,12 +16,14 @@ import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Three groups with three consumers each, while other threads publish. No lease expires. */
 @ExtendWith(OwnResources.class)
+@Tag("slow")
 record ConcurrentGroupIT(RestTopic topic) {
 
   private static final int PUBLISHERS = 4;

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -92,6 +93,7 @@ record GroupDeadLetterIT(TestDomain domain, RestTopic topic) {
   }
 
   @Test
+  @Tag("slow")
   void eventWithoutAReasonHasExhaustedItsAttempts() {
     RestGroup group = group(Map.of());
     group.publish("e1", "e2");

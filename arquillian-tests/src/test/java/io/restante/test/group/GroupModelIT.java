@@ -26,6 +26,7 @@ import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Random operations on a topic with two groups, with a clock that the test moves. All answers,
  * deliveries and counters must be those of {@link ModelGroup}.
  */
+@Tag("slow")
 class GroupModelIT {
 
   private static final int STEPS = Soak.size(250, 3_000);

@@ -16,7 +16,6 @@ import io.restante.test.request.Refusals;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,10 +23,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The REST route that leases events to the consumers of a group. */
@@ -198,6 +197,7 @@ record GroupReceiveIT(TestDomain domain, RestGroup group) {
   }
 
   @Test
+  @Tag("slow")
   void consumerThatWaitsBeforeALargeEventSendsNoStatements() {
     group.publish("e1");
     double before = Metrics.ofPipeline("group", "batch_requests_count");

@@ -3,21 +3,14 @@ package io.restante.test.group;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.test.contract.OwnResources;
-import io.restante.test.fixture.TestDomain;
-import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.group.RestGroup.Delivery;
-import io.restante.test.harness.Reply;
 import io.restante.test.harness.TestServer;
-import io.restante.test.request.Refusals;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The REST routes that settle the deliveries of a group, and the checkpoint that follows. */
 @ExtendWith(OwnResources.class)

@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * page shows after a block is that of its last command.
  */
 @ExtendWith(OwnResources.class)
+@Tag("slow")
 record GuidesIT(TestDomain domain) {
 
   private static final Pattern BLOCK = Pattern.compile("(?s)```(sh|json)\\R(.*?)```");

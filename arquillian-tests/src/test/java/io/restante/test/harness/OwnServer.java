@@ -26,7 +26,7 @@ import org.awaitility.Awaitility;
  * A MariaDB and one or more WildFly nodes for one test, which may kill and restart them: {@code
  * own.node(0).kill(); own.node(0).start().awaitReady();}. The start of the first node takes about
  * ten seconds. Ports and data stay the same until this object is closed. Data and logs are in
- * {@code target/servers}, and stay there if a test failed.
+ * {@code target/servers-1}, and stay there if a test failed.
  */
 public final class OwnServer implements AutoCloseable {
 

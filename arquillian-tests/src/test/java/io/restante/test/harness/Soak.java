@@ -8,7 +8,7 @@ public final class Soak {
 
   private Soak() {}
 
-  /** Returns the first size in {@code ./mvnw verify}, and the second one with {@code -Psoak}. */
+  /** Returns the second size with {@code -Psoak}, and otherwise the first one. */
   public static int size(int usual, int soak) {
     return ON ? soak : usual;
   }

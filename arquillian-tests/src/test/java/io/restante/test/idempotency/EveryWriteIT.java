@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -50,6 +51,7 @@ class EveryWriteIT {
 
   @ParameterizedTest
   @MethodSource("keyedWrites")
+  @Tag("slow")
   void repeatedWriteReturnsTheFirstAnswer(Route route) {
     RestClient caller = fixture.admin().withKey(TestDomain.unique("key"));
     Map<String, String> parameters = parameters(route, fixture.admin());
@@ -64,6 +66,7 @@ class EveryWriteIT {
 
   @ParameterizedTest
   @MethodSource("keyedWrites")
+  @Tag("slow")
   void storedAnswerIsNotReturnedAfterTheGrantsWereRemoved(Route route) {
     TestPrincipal caller = fixture.principal(new TestDomain.Grant("*", "admin", "*"));
     RestClient keyed = caller.client().withKey("key");
@@ -107,9 +110,7 @@ class EveryWriteIT {
                 "epoch", "2",
                 "sender", fixture.admin().get("/whoami").text("principalId"),
                 "messageId",
-                    route.template().endsWith("/principals")
-                        ? TestDomain.unique("n")
-                        : "mail"));
+                    route.template().endsWith("/principals") ? TestDomain.unique("n") : "mail"));
     if (route.template().contains("queue") || route.template().endsWith("}/messages")) {
       parameters.putAll(QueueCalls.queueFor(route, fixture));
     }

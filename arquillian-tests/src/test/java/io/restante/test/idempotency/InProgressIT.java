@@ -21,6 +21,7 @@ import java.util.function.Supplier;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -50,6 +51,7 @@ class InProgressIT {
   }
 
   @Test
+  @Tag("slow")
   void secondRequestReturnsInProgressAndSucceedsLater() throws SQLException {
     holdRecordOf(() -> caller.post(submits, ENVELOPE).expect(201));
     mailbox.drain(1).expect(200);
@@ -81,6 +83,7 @@ class InProgressIT {
   }
 
   @Test
+  @Tag("slow")
   void waitingRequestDoesNotBlockOthers() throws SQLException {
     holdRecordOf(() -> caller.post(submits, ENVELOPE).expect(201));
     CompletableFuture<Reply> second = caller.sendAsync("POST", submits, ENVELOPE);
@@ -98,6 +101,7 @@ class InProgressIT {
   }
 
   @Test
+  @Tag("slow")
   void repeatedCreationOfADomainReturnsInProgress() throws SQLException {
     String path = "/domains/" + TestDomain.unique("busy");
     holdRecordOf(() -> caller.put(path, "{}").expect(201));

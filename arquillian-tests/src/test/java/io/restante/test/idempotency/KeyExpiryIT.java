@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.Map;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An answer is stored for 24 hours after the first request. Then its key can be used again. */
@@ -80,6 +81,7 @@ class KeyExpiryIT {
   }
 
   @Test
+  @Tag("slow")
   void timerDeletesOnlyExpiredAnswers() {
     TestServer.advanceClock(Duration.ofHours(2));
     caller.post(submits, ENVELOPE).expect(201);

@@ -132,8 +132,7 @@ class KeyHeaderIT {
                 bad.put(mailbox.path(), "{}").status(),
                 bad.send("POST", mailbox.path() + "/drain", null).status(),
                 bad.delete(mailbox.path()).status(),
-                bad.post(
-                        "/principals", Map.of("name", TestDomain.unique("p"), "kind", "DEVICE"))
+                bad.post("/principals", Map.of("name", TestDomain.unique("p"), "kind", "DEVICE"))
                     .status()))
         .containsOnly(400);
     mailbox.get().expect(200);

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Many concurrent first requests with one key. One of them runs, and the others get its answer. */
@@ -25,6 +26,7 @@ class ParallelFirstRequestsIT {
   private final TestDomain fixture = TestDomain.newDomain();
 
   @Test
+  @Tag("slow")
   void concurrentSubmitsWithOneKeyStoreOneEnvelope() {
     RestMailbox mailbox = fixture.mailbox();
     RestClient sender = fixture.sender().client();

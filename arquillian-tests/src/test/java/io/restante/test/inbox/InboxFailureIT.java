@@ -23,6 +23,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Failed attempts, and messages that are dead after too many of them. */
@@ -126,6 +127,7 @@ class InboxFailureIT extends InboxCase {
 
   /** The database waits five seconds for a lock, and the call is not repeated. */
   @Test
+  @Tag("slow")
   void failIsUnavailableWhileAnotherTransactionHasClaimedTheMessage() throws Exception {
     whileClaimedElsewhere(
         () -> {

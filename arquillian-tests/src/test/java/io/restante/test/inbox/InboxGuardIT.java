@@ -25,6 +25,7 @@ import org.awaitility.Awaitility;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.ArquillianExtension;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -106,6 +107,7 @@ class InboxGuardIT {
   }
 
   @Test
+  @Tag("slow")
   void duplicateWaitsAtTheBrokerWhileTheBeanHandlesTheMessage() {
     trouble.close(order);
     send(orders, order, "");
@@ -139,6 +141,7 @@ class InboxGuardIT {
   }
 
   @Test
+  @Tag("slow")
   void beanRunsFiveTimesForAFailingMessageAndOthersAreNotAffected() {
     String neighbour = "neighbour-" + order;
     send(orders, order, "always");
@@ -160,6 +163,7 @@ class InboxGuardIT {
   }
 
   @Test
+  @Tag("slow")
   void referenceOpensADeadMessageOnlyOnce() throws JMSException {
     send(orders, order, "always");
     Message reference = takeReference();

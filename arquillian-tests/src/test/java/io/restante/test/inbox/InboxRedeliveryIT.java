@@ -29,6 +29,7 @@ import org.awaitility.Awaitility;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.ArquillianExtension;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * message were in progress.
  */
 @ExtendWith(ArquillianExtension.class)
+@Tag("slow")
 class InboxRedeliveryIT {
 
   private static final Duration LIMIT = Duration.ofMinutes(2);

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -126,6 +127,7 @@ class AcknowledgementEnvelopeIT {
   }
 
   @Test
+  @Tag("slow")
   void eventOfADeadNodeIsDeliveredWhenItsLeaseExpires() throws SQLException {
     finalizeWhileHomeIsFull();
     changeEvent("lease_until = NOW(3) + INTERVAL 1 HOUR");
@@ -248,6 +250,7 @@ class AcknowledgementEnvelopeIT {
   }
 
   @Test
+  @Tag("slow")
   void threeHundredEnvelopesSendOneAcknowledgementEach() {
     List<String> ids = IntStream.range(0, 300).mapToObj(i -> "m" + i).toList();
     ids.forEach(id -> submit(id).expect(201));

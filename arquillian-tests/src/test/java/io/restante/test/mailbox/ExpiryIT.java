@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -171,6 +172,7 @@ record ExpiryIT(TestDomain domain, RestMailbox mailbox, TestPrincipal sender) {
   }
 
   @Test
+  @Tag("slow")
   void envelopeNeverExpiresIfTheMailboxKeepsItUntilFinalized() {
     RestMailbox holding = domain.mailbox(Map.of("retention", "UNTIL_FINALIZED"));
     holding.submit("m1").expect(201);

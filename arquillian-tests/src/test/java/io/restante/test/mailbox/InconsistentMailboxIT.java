@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -169,6 +170,7 @@ class InconsistentMailboxIT {
   }
 
   @Test
+  @Tag("slow")
   void checkFindsNoInconsistencyDuringConcurrentWrites() {
     AtomicInteger running = new AtomicInteger(3);
     List<Integer> checks =

@@ -12,9 +12,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Large bodies. The bytes of one answer are limited, so that it fits into memory. */
+@Tag("slow")
 class LargePageIT {
 
   private static final int MIB = 1 << 20;

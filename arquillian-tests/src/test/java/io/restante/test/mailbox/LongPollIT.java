@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -36,6 +37,7 @@ record LongPollIT(TestDomain domain, RestMailbox mailbox) {
   }
 
   @Test
+  @Tag("slow")
   void waitingPullReturnsAnEmptyPageAfterWaitSeconds() {
     long begun = System.nanoTime();
 
@@ -61,6 +63,7 @@ record LongPollIT(TestDomain domain, RestMailbox mailbox) {
   }
 
   @Test
+  @Tag("slow")
   void waitingPullIgnoresEnvelopesBeforeItsCursorAndOfOtherSenders() throws Exception {
     TestPrincipal awaited = domain.sender();
     mailbox.submit("old").expect(201);

@@ -3,7 +3,6 @@ package io.restante.test.mailbox;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.restante.test.fixture.RestResource;
 import io.restante.test.fixture.TestDomain;
-import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
 import java.nio.charset.StandardCharsets;

@@ -25,6 +25,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.ArquillianExtension;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -56,11 +57,13 @@ class SessionBeanPagingIT {
   }
 
   @Test
+  @Tag("slow")
   void pagesOfThreeShowEachEnvelopeOnce() {
     assertReaderSeesEachOnce(fixture.mailbox(1), 3);
   }
 
   @Test
+  @Tag("slow")
   void pagesOfSevenShowEachEnvelopeOnce() {
     assertReaderSeesEachOnce(fixture.mailbox(2), 7);
   }

@@ -22,6 +22,7 @@ import java.util.concurrent.TimeUnit;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.ArquillianExtension;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * redelivery settings of {@code 70-messaging.cli}.
  */
 @ExtendWith(ArquillianExtension.class)
+@Tag("slow")
 class FailingConsumerIT {
 
   private static final int ATTEMPTS = 5;

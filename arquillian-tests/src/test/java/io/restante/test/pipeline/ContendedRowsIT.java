@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -71,6 +72,7 @@ class ContendedRowsIT {
   }
 
   @Test
+  @Tag("slow")
   void lockedQueueDoesNotBlockTheTimer() throws SQLException {
     RestQueue held = RestQueue.in(fixture, Map.of());
     RestQueue other = RestQueue.in(fixture, Map.of());

@@ -18,12 +18,14 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Requests that wait for their commit. They hold no thread, so the server serves other requests,
  * even if many more requests wait than it has threads.
  */
+@Tag("slow")
 class OpenRequestsIT {
 
   private static final int REQUESTS = 2_000;

@@ -10,9 +10,11 @@ import io.restante.test.queue.RestQueue.Given;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A cancel and a receive of the same message at the same time. Only one of them succeeds. */
+@Tag("slow")
 class CancelRaceIT {
 
   private static final int PAIRS = 4;

@@ -74,8 +74,7 @@ class CancelledReceiveIT {
   }
 
   private void assertNothingIsLeased() {
-    queue.enqueueAll(
-        IntStream.range(0, RECEIVES).mapToObj(i -> TestDomain.unique("m")).toList());
+    queue.enqueueAll(IntStream.range(0, RECEIVES).mapToObj(i -> TestDomain.unique("m")).toList());
     int received = 0;
     while (received < RECEIVES) {
       int page = RestQueue.deliveries(queue.receive(Map.of("maxMessages", 100))).size();

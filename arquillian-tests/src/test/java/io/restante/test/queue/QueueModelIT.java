@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * attempts and counters must be those of {@link ModelQueue}, whether the node remembers the queue
  * or not.
  */
+@Tag("slow")
 class QueueModelIT {
 
   private static final int STEPS = Soak.size(180, 1_000);

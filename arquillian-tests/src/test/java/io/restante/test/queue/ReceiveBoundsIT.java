@@ -21,6 +21,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -169,6 +170,7 @@ class ReceiveBoundsIT {
    * bodies are larger than its memory of 16 MiB.
    */
   @Test
+  @Tag("slow")
   void receivesThatExceedTheMemoryAreServedByTheNextTransaction() throws Exception {
     queue = RestQueue.in(domain, Map.of("payloadLimitBytes", 1 << 20));
     String payload = "x".repeat(1_000_000);
@@ -183,7 +185,9 @@ class ReceiveBoundsIT {
       for (int i = 0; i < 3; i++) {
         receives.add(receive(8));
       }
-      await().atMost(Duration.ofSeconds(20)).until(() -> Metrics.ofPipeline("queue", "waiting_requests") >= 3);
+      await()
+          .atMost(Duration.ofSeconds(20))
+          .until(() -> Metrics.ofPipeline("queue", "waiting_requests") >= 3);
     }
 
     List<String> given = new ArrayList<>();

@@ -24,6 +24,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The background jobs that redrive dead letters. */
@@ -129,6 +130,7 @@ class RedriveJobIT {
   }
 
   @Test
+  @Tag("slow")
   void jobKeepsItsRate() {
     park(30, "A");
 
@@ -143,6 +145,7 @@ class RedriveJobIT {
   }
 
   @Test
+  @Tag("slow")
   void deadLetterThatIsParkedAgainStaysParked() {
     park(3, "A");
     JsonNode begun = start(Map.of("max", 100, "ratePerSecond", 1)).expect(202).json();

@@ -4,15 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.restante.test.fixture.Lease;
 import io.restante.test.fixture.RestLeases;
 import io.restante.test.fixture.TestDomain;
-import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 
 /** A queue that one caller uses over REST. Immutable. */
 public final class RestQueue extends RestLeases<RestQueue, RestQueue.Given> {

@@ -3,8 +3,6 @@ package io.restante.test.queue;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.test.contract.OwnResources;
-import io.restante.test.fixture.TestDomain;
-import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.TestServer;
 import io.restante.test.queue.RestQueue.Given;
 import java.time.Duration;

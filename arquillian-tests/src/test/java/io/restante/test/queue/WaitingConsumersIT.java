@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -58,6 +59,7 @@ record WaitingConsumersIT(TestDomain domain) {
   }
 
   @Test
+  @Tag("slow")
   void waitingConsumerReceivesAMessageWhoseLeaseExpires() {
     RestQueue queue = RestQueue.in(domain, Map.of());
     queue.enqueue("m1").expect(201);
@@ -108,6 +110,7 @@ record WaitingConsumersIT(TestDomain domain) {
   }
 
   @Test
+  @Tag("slow")
   void sixteenConsumersNeverHoldTheSameMessageAtOnce() {
     RestQueue queue = RestQueue.in(domain, Map.of("retryBaseMillis", 1, "maxAttempts", 1_000));
     queue.enqueueAll(List.of("m1", "m2", "m3"));

@@ -23,12 +23,14 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A thousand callers that exceed their rates at the same time. All requests of other callers must
  * succeed.
  */
+@Tag("slow")
 class ThousandCallersIT {
 
   private static final String HEADER = "X-Forwarded-For";

@@ -17,8 +17,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The contracts of counters and encryption, for collections. */
 @ExtendWith(OwnResources.class)
-record CollectionContractsIT(TestDomain domain)
-    implements CountersContract, EncryptionContract {
+record CollectionContractsIT(TestDomain domain) implements CountersContract, EncryptionContract {
   @Override
   public ResourceUnderTest newResource() {
     return new CollectionResource(

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -112,6 +113,7 @@ class LargeRequestIT {
   }
 
   @Test
+  @Tag("slow")
   void bodiesThatAreSentAfterARefusalAreNotKeptInMemory() {
     long before = heapAfterCollection();
 
@@ -165,6 +167,7 @@ class LargeRequestIT {
   }
 
   @Test
+  @Tag("slow")
   void batchAcceptsHundredBodiesOfTheDefaultLimit() {
     String body = Base64.getEncoder().encodeToString(new byte[256 << 10]);
     String items =

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Clients that send or read slowly, many more than the server has request threads. */
@@ -64,6 +65,7 @@ class SlowClientsIT {
   }
 
   @Test
+  @Tag("slow")
   void unreadResponsesToReceivesUseNoThread() {
     RestQueue queue = RestQueue.in(domain, Map.of("payloadLimitBytes", 1 << 20));
     for (int i = 0; i < CLIENTS; i++) {
@@ -80,6 +82,7 @@ class SlowClientsIT {
 
   /** All pages together are larger than the memory for responses. */
   @Test
+  @Tag("slow")
   void unreadPagesUseNoThreadAndLittleMemory() throws IOException {
     RestMailbox mailbox = domain.mailbox(Map.of("maxEnvelopeBytes", 4 << 20));
     for (int i = 0; i < 3; i++) {

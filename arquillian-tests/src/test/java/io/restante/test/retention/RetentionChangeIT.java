@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Retention changes. They shorten the lifetime of stored envelopes, after a preview. */
@@ -183,6 +184,7 @@ class RetentionChangeIT {
   }
 
   @Test
+  @Tag("slow")
   void confirmationTokenExpiresAfterTenMinutes() {
     RestMailbox mailbox = named("late", Map.of());
     mailbox.submit("old").expect(201);
@@ -254,6 +256,7 @@ class RetentionChangeIT {
   }
 
   @Test
+  @Tag("slow")
   void runChangesOtherMailboxesWhileItWaitsForARepair() {
     RestMailbox broken = named("broken", Map.of());
     RestMailbox other = named("other", Map.of());

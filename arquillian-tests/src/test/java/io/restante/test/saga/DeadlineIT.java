@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -60,6 +61,7 @@ class DeadlineIT {
   }
 
   @Test
+  @Tag("slow")
   void refusedDeadlineIsTriedAgainAsThePrincipalsOfItsItems() {
     TestDomain.Grant manage = domain.grant("saga:manage", "sagas/*");
     TestDomain.Grant send = domain.grant("queue:enqueue", "queues/*");
@@ -85,6 +87,7 @@ class DeadlineIT {
 
   /** The completions begin when the first deadline has sent, and run while the others do. */
   @Test
+  @Tag("slow")
   void eitherTheCompletionOrTheDeadlineWins() {
     int threads = 20;
     int each = 50;

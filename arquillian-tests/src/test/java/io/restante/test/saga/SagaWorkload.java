@@ -7,14 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.restante.test.durability.Clients;
 import io.restante.test.durability.Workload;
 import io.restante.test.fixture.TestDomain;
-import io.restante.test.harness.FaultServer;
-import io.restante.test.harness.OnFaultServer;
 import io.restante.test.harness.OwnServer;
 import io.restante.test.harness.Reply;
-import io.restante.test.harness.Soak;
-import io.restante.test.harness.Together;
 import io.restante.test.queue.RestQueue;
-import io.restante.test.request.Refusals;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
@@ -22,10 +17,8 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Test;
 
 /**
  * Eight callers begin sagas with 20 steps and cancel them. Afterwards, each saga has sent all of

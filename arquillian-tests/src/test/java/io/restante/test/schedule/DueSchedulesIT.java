@@ -15,11 +15,13 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The search for due schedules, and its locks. */
 class DueSchedulesIT extends ScheduleCase {
   @Test
+  @Tag("slow")
   void lockedTargetOrScheduleDelaysNoOtherSchedule() throws SQLException {
     RestQueue lockedQueue = RestQueue.in(domain, Map.of());
     RestMailbox lockedMailbox = domain.mailbox();
@@ -54,6 +56,7 @@ class DueSchedulesIT extends ScheduleCase {
 
   /** A node with newer time zone data may store a zone that this node does not know. */
   @Test
+  @Tag("slow")
   void scheduleWithAnUnknownZoneStaysDueAndDelaysNoOther() {
     RestSchedule unknown = create("unknown", Map.of());
     RestSchedule other = create("other", Map.of());
@@ -73,6 +76,7 @@ class DueSchedulesIT extends ScheduleCase {
   }
 
   @Test
+  @Tag("slow")
   void idleSchedulesAreNotReadAndManyDueOnesAreSentOnce() {
     List<String> expected = new ArrayList<>();
     for (int i = 0; i < 150; i++) {

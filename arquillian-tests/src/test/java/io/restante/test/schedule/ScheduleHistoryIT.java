@@ -9,6 +9,7 @@ import io.restante.test.request.Refusals;
 import io.restante.test.start.Timers;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The history of schedules, and its removal. */
@@ -56,6 +57,7 @@ class ScheduleHistoryIT extends ScheduleCase {
   }
 
   @Test
+  @Tag("slow")
   void entriesAndEndedSchedulesAreRemovedAfterThirtyDays() {
     RestSchedule old = create("old", Map.of("at", time(60)));
     RestSchedule recent = create("recent", Map.of("at", time(120)));

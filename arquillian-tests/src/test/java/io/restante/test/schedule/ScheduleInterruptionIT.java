@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -161,6 +162,7 @@ class ScheduleInterruptionIT extends ScheduleCase {
   }
 
   @Test
+  @Tag("slow")
   void endedScheduleContinuesOnlyWithANewPlan() {
     RestSchedule schedule = create("once", Map.of("at", time(60)));
     workAt(60);

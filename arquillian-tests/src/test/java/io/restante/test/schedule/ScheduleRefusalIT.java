@@ -18,11 +18,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Occurrences that are refused, and stay due until the cause has ended. */
 class ScheduleRefusalIT extends ScheduleCase {
   @Test
+  @Tag("slow")
   void waitGrowsToAMinuteAndBeginsAgainAfterAMessageWasSent() {
     ServerLog log = ServerLog.fromNow();
     queue.put(Map.of("maxStoredMessages", 1)).expect(200);
@@ -52,6 +54,7 @@ class ScheduleRefusalIT extends ScheduleCase {
   }
 
   @Test
+  @Tag("slow")
   void deletedFullAndInconsistentTargetsGetTheOccurrenceWhenTheyAcceptAgain() {
     RestMailbox mailbox = domain.mailbox();
     RestMailbox full = domain.mailbox(Map.of("maxPendingCount", 1));
@@ -95,6 +98,7 @@ class ScheduleRefusalIT extends ScheduleCase {
 
   /** After the second refusal, the schedules would wait longer than the test does. */
   @Test
+  @Tag("slow")
   void putNewGrantAndResumedTopicEndTheWaitAndOtherSchedulesOfTheTargetAreNotAffected() {
     RestTopic topic = RestTopic.in(domain, Map.of());
     TestPrincipal revoked = owner("queue:enqueue");

@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The messages, envelopes and events of planned occurrences. */
@@ -87,6 +88,7 @@ class ScheduleSendIT extends ScheduleCase {
   }
 
   @Test
+  @Tag("slow")
   void clockThatIsSetBackRepeatsNothingAlsoIfTheTargetForgotTheIds() {
     RestSchedule same = create("same", Map.of());
     RestSchedule changed = create("changed", Map.of());
@@ -103,6 +105,7 @@ class ScheduleSendIT extends ScheduleCase {
   }
 
   @Test
+  @Tag("slow")
   void overlapDependsOnTheStateOfTheLastMessage() {
     Map<RestSchedule, RestQueue> targets = new LinkedHashMap<>();
     for (String overlap : List.of("ALLOW", "SKIP", "REPLACE")) {
@@ -160,6 +163,7 @@ class ScheduleSendIT extends ScheduleCase {
   }
 
   @Test
+  @Tag("slow")
   void lastMessageGivesWayOnlyIfItHasExpiredOrANewOneIsSent() {
     RestQueue full = RestQueue.in(domain, Map.of("maxStoredMessages", 1));
     RestQueue overfull = RestQueue.in(domain, Map.of());
@@ -180,6 +184,7 @@ class ScheduleSendIT extends ScheduleCase {
 
   /** At 1,200 s after an instant, only the schedules with a delay of 600 to 1,200 s may send. */
   @Test
+  @Tag("slow")
   void spreadIsFixedForEachScheduleAndLatenessCountsFromTheDelayedTime() {
     Map<String, ?> spread =
         Map.of("every", "PT1H", "spreadSeconds", 1_800, "catchUp", 0, "graceSeconds", 600);

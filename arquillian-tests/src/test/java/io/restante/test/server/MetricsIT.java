@@ -12,6 +12,7 @@ import io.restante.test.request.Rows;
 import io.restante.test.route.ScheduleCalls;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The metrics on the management port, as Prometheus reads them. */
@@ -54,6 +55,7 @@ class MetricsIT {
   }
 
   @Test
+  @Tag("slow")
   void occurrencesAndDeadlinesAreCountedByTheirOutcomes() {
     RestQueue target = RestQueue.in(TestDomain.newDomain(), Map.of("maxStoredMessages", 1));
     ScheduleCalls.create(target, "text");

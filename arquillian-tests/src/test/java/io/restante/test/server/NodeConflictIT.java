@@ -10,12 +10,14 @@ import io.restante.test.request.Rows;
 import java.net.URI;
 import java.time.Duration;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Nodes with the same name or with different encryption keys. The test writes the rows of the other
  * nodes.
  */
+@Tag("slow")
 class NodeConflictIT {
 
   @Test

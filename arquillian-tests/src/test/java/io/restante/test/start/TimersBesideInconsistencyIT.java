@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -61,6 +62,7 @@ class TimersBesideInconsistencyIT {
   }
 
   @Test
+  @Tag("slow")
   void redriveOfAnInconsistentQueueDoesNotBlockOthers() {
     RestQueue inconsistent = RestQueue.in(domain, Map.of());
     Rows.change(
@@ -91,6 +93,7 @@ class TimersBesideInconsistencyIT {
   }
 
   @Test
+  @Tag("slow")
   void dueMessagesOfInconsistentQueuesDoNotBlockOthers() {
     RestQueue template = RestQueue.in(domain, Map.of());
     Instant tomorrow = Instant.now().plus(Duration.ofDays(1));
@@ -162,6 +165,7 @@ class TimersBesideInconsistencyIT {
   }
 
   @Test
+  @Tag("slow")
   void retentionChangeOfAnInconsistentMailboxDoesNotBlockOthers() {
     RestMailbox inconsistent = domain.mailbox();
     inconsistent.submit("m1").expect(201);

@@ -1,7 +1,6 @@
 package io.restante.test.topic;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.restante.test.durability.Clients;
 import io.restante.test.durability.Retries;
@@ -9,15 +8,10 @@ import io.restante.test.durability.Workload;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.group.RestGroup;
 import io.restante.test.group.RestGroup.Delivery;
-import io.restante.test.harness.FaultServer;
-import io.restante.test.harness.OnFaultServer;
 import io.restante.test.harness.OwnServer;
-import io.restante.test.harness.Soak;
-import io.restante.test.harness.Together;
 import io.restante.test.topic.Publisher.Published;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -26,13 +20,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.Callable;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.Test;
 
 /**
  * 16 clients publish and 20 groups consume, with purges and seeks. Afterwards, each group has
@@ -169,7 +159,8 @@ public final class GroupWorkload implements Workload {
       List<Delivery> page =
           RestGroup.deliveries(
               Retries.untilSuccess(
-                  () -> group.receive(Map.of("maxEvents", 50, "leaseSeconds", 5, "waitSeconds", 1))));
+                  () ->
+                      group.receive(Map.of("maxEvents", 50, "leaseSeconds", 5, "waitSeconds", 1))));
       page.forEach(event -> received.add(new Published(event.eventId(), event.position())));
       acknowledge(
           page.stream()

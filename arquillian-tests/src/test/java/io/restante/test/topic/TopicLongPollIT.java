@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -47,6 +48,7 @@ record TopicLongPollIT(TestDomain domain, RestTopic topic) {
   }
 
   @Test
+  @Tag("slow")
   void waitingReadReturnsAnEmptyPageAfterWaitSeconds() {
     long begun = System.nanoTime();
 
@@ -62,6 +64,7 @@ record TopicLongPollIT(TestDomain domain, RestTopic topic) {
   }
 
   @Test
+  @Tag("slow")
   void waitingReadIgnoresEventsOfOtherTypesAndKeys() throws Exception {
     CompletableFuture<Reply> waiting = wait(topic, "type=paid&key=a");
 
@@ -74,6 +77,7 @@ record TopicLongPollIT(TestDomain domain, RestTopic topic) {
   }
 
   @Test
+  @Tag("slow")
   void deletionOfTheTopicEndsAWaitingRead() throws Exception {
     CompletableFuture<Reply> waiting = wait(topic, "");
 

@@ -23,6 +23,7 @@ import java.util.Random;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Random operations on a topic, with a clock that the test moves. All answers, events and counters
  * must be those of {@link ModelTopic}.
  */
+@Tag("slow")
 class TopicModelIT {
 
   private static final int STEPS = Soak.size(200, 2_000);

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -89,6 +90,7 @@ record TopicPurgeIT(TestDomain domain, RestTopic topic) {
 
   /** The events are removed as soon as they are published. So both times begin together. */
   @Test
+  @Tag("slow")
   void idOfARemovedEventIsForgottenAfterThirtyDaysButNotEarlier() {
     topic.publish("old").expect(201);
     topic.purge(1).expect(200);
@@ -183,6 +185,7 @@ record TopicPurgeIT(TestDomain domain, RestTopic topic) {
   }
 
   @Test
+  @Tag("slow")
   void bodiesOfRemovedEventsAreDeletedByTheTask() {
     topic.publishAll(IntStream.rangeClosed(1, MANY).mapToObj(i -> "e" + i).toList());
     assertThat(TopicRows.bodies(topic)).isEqualTo(MANY);

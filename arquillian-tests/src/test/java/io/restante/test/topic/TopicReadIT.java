@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -210,6 +211,7 @@ record TopicReadIT(TestDomain domain, RestTopic topic) {
   }
 
   @Test
+  @Tag("slow")
   void pageEndsBeforeItsEventsExceedSixteenMebibytes() {
     RestTopic large = RestTopic.in(domain, Map.of("payloadLimitBytes", LARGEST_EVENT));
     int published = 18;

@@ -1,27 +1,16 @@
 package io.restante.test.topic;
 
-import static org.awaitility.Awaitility.await;
-
 import io.restante.test.durability.Clients;
 import io.restante.test.durability.Retries;
 import io.restante.test.durability.Workload;
 import io.restante.test.fixture.TestDomain;
-import io.restante.test.harness.FaultServer;
-import io.restante.test.harness.OnFaultServer;
 import io.restante.test.harness.OwnServer;
-import io.restante.test.harness.Soak;
-import io.restante.test.harness.Together;
 import io.restante.test.topic.Publisher.Published;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicBoolean;
-import org.junit.jupiter.api.Test;
 
 /**
  * Eight clients publish events, and repeat requests without an answer. Afterwards, the topic has

@@ -14,12 +14,14 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Forwards whose target fails. The clock is stopped, so that each trial begins when the test allows
  * it.
  */
+@Tag("slow")
 class BackOffIT extends ForwardCase {
 
   private final Instant start = TestServer.now().truncatedTo(ChronoUnit.SECONDS).plusSeconds(1);

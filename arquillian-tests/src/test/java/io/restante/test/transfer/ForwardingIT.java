@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -63,6 +64,7 @@ class ForwardingIT extends ForwardCase {
   }
 
   @Test
+  @Tag("slow")
   void backlogOfLargeMessagesIsSplitIntoBatches() {
     List<String> ids = ids("m", 30);
     ids.forEach(id -> source.enqueue(id, Map.of("payload", "x".repeat(200_000))).expect(201));
@@ -74,6 +76,7 @@ class ForwardingIT extends ForwardCase {
   }
 
   @Test
+  @Tag("slow")
   void messagesStayWhileTheQueueIsPausedAndAfterTheForwardIsDeleted() {
     source.enqueue("m1").expect(201);
     paris.admin().post(source.path() + "/pause", null).expect(200);
@@ -106,6 +109,7 @@ class ForwardingIT extends ForwardCase {
   }
 
   @Test
+  @Tag("slow")
   void twoSourcesWithTheSameIdsNeedAPrefix() {
     RestQueue second = RestQueue.in(paris, Map.of());
     forward(source, target).expect(201);

@@ -11,12 +11,14 @@ import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Messages that a target could store twice. The clock is stopped, so that no trial runs during a
  * change.
  */
+@Tag("slow")
 class InDoubtIT extends ForwardCase {
 
   private static final Duration DOUBT_AFTER = Duration.ofDays(25);

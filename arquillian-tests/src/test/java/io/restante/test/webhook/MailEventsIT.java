@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class MailEventsIT {
@@ -63,6 +64,7 @@ class MailEventsIT {
   }
 
   @Test
+  @Tag("slow")
   void eachSubmitSendsOneEventAndHeartbeatsSendNone() {
     EventStream stream = open(mailbox);
     await().atMost(Duration.ofSeconds(20)).until(() -> stream.signsOfLife() > 2);
@@ -120,6 +122,7 @@ class MailEventsIT {
   }
 
   @Test
+  @Tag("slow")
   void streamAboveTheLimitOfAPrincipalIsRefusedUntilAnotherEnds() {
     settings.set("restante.stream.maximum-per-principal", "3").apply();
     for (int i = 0; i < 3; i++) {
@@ -138,6 +141,7 @@ class MailEventsIT {
   }
 
   @Test
+  @Tag("slow")
   void streamAboveTheLimitOfTheNodeIsRefused() {
     settings.set("restante.stream.maximum", "1").apply();
     // The server notices at the next heartbeat that other tests have closed their streams.
@@ -148,6 +152,7 @@ class MailEventsIT {
   }
 
   @Test
+  @Tag("slow")
   void hundredStreamsGetEventsAndDoNotBlockOtherRequests() {
     settings.set("restante.stream.maximum-per-principal", "100").apply();
     for (int i = 0; i < 100; i++) {

@@ -18,6 +18,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class WebhookDeliveryIT {
@@ -102,6 +103,7 @@ class WebhookDeliveryIT {
   }
 
   @Test
+  @Tag("slow")
   void eventIsDeadAfterTenFailedCallsAndCanBeRetried() {
     receiver.answering(500);
     receiver.register(mailbox, "/in");
@@ -123,6 +125,7 @@ class WebhookDeliveryIT {
   }
 
   @Test
+  @Tag("slow")
   void redirectIsNotFollowedAndCountsAsAFailure() {
     receiver.answering(
         exchange -> {

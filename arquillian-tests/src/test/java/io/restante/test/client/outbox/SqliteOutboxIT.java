@@ -15,6 +15,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.sqlite.SQLiteDataSource;
@@ -39,6 +40,7 @@ class SqliteOutboxIT extends OutboxContract {
   }
 
   @Test
+  @Tag("slow")
   void aSendThatWaitsForTheLockOfItsCallerNamesTheRemedy() throws SQLException {
     SQLiteDataSource impatient = new SQLiteDataSource();
     impatient.setUrl("jdbc:sqlite:" + database.location() + "?busy_timeout=200&journal_mode=WAL");

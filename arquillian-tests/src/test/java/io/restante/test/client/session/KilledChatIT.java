@@ -14,10 +14,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Kills a {@link ChatProcess} at random steps, and then opens its store in this process. */
+@Tag("slow")
 class KilledChatIT {
   private static final int KILLS = Soak.size(2, 20);
 

@@ -12,8 +12,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 
 /** {@link MailboxOrderingContract} from {@code send} of one client to {@code commit} of another. */
+@Tag("slow")
 class SessionOrderingIT extends MailboxOrderingContract implements MailboxUnderTest {
   @AutoClose private final Devices devices = new Devices();
   private final Map<Integer, Device> senders = new HashMap<>();

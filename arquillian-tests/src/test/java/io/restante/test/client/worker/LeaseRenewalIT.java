@@ -23,6 +23,7 @@ class LeaseRenewalIT extends WorkerCase {
   private final BlockingHandler<ReceivedMessage> blocking = new BlockingHandler<>();
 
   @Test
+  @Tag("slow")
   void aRenewalExtendsAllLeasesAndInterruptsTheHandlerOfALostOne() throws IOException {
     queue.enqueueAll(ids(110));
     clientWith("/renew", once(Fault.CUT_BEFORE_REQUEST))
@@ -48,6 +49,7 @@ class LeaseRenewalIT extends WorkerCase {
   }
 
   @Test
+  @Tag("slow")
   void aHandlerIsInterruptedIfNoRenewalReachesTheServer() throws IOException {
     queue.put(Map.of("maxAttempts", 100)).expect(200);
     queue.enqueue("m").expect(201);

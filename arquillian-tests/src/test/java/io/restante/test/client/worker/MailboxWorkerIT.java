@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Order, retries and decisions of a mailbox worker. */
@@ -104,6 +105,7 @@ class MailboxWorkerIT extends WorkerCase {
   }
 
   @Test
+  @Tag("slow")
   void commitsShareRequestsAndAreRepeatedWithoutTheHandler() throws IOException {
     mailbox.as(alice).submitAll(ids(150));
     Worker running =

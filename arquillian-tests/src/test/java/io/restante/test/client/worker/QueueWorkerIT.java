@@ -25,6 +25,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The outcomes of handlers, and the requests of a worker. */
@@ -108,6 +109,7 @@ class QueueWorkerIT extends WorkerCase {
   }
 
   @Test
+  @Tag("slow")
   void aSlowHandlerIsInterruptedAndItsMessageNacked() {
     worker.handlerTimeout(Duration.ofSeconds(2)).executor(Runnable::run).handler(blocking).start();
 

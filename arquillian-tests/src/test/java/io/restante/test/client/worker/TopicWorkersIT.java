@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Workers of consumer groups, and readers. */
@@ -21,6 +22,7 @@ class TopicWorkersIT extends WorkerCase {
   private final List<String> handled = new CopyOnWriteArrayList<>();
 
   @Test
+  @Tag("slow")
   void aWorkerOfAPausedGroupContinuesWhenItIsResumed() {
     RestGroup group = RestGroup.of(topic, Map.of());
     topic.publishAll(ids(20));

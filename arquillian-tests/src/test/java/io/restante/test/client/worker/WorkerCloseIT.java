@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -86,6 +87,7 @@ class WorkerCloseIT extends WorkerCase {
   /** A close meets a poll before it is sent, while it waits, or with its answer. */
   @ParameterizedTest
   @EnumSource(HttpClient.Version.class)
+  @Tag("slow")
   void workersThatAreClosedAtRandomLeaveNoLease(HttpClient.Version version)
       throws InterruptedException {
     RestanteClient versioned =

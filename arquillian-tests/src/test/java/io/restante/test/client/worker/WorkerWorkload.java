@@ -9,8 +9,6 @@ import io.restante.client.worker.ReceivedMessage;
 import io.restante.test.durability.Supply;
 import io.restante.test.durability.Workload;
 import io.restante.test.fixture.TestDomain;
-import io.restante.test.harness.FaultServer;
-import io.restante.test.harness.OnFaultServer;
 import io.restante.test.harness.OwnServer;
 import io.restante.test.harness.Soak;
 import io.restante.test.proxy.Fault;
@@ -22,10 +20,8 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.Test;
 
 /**
  * Sixteen workers of the Java client, behind a proxy that delays, repeats and cuts. Afterwards, the

@@ -41,8 +41,7 @@ class SchedulesOnTwoNodesIT {
   @Test
   void eachOccurrenceIsSentOnceAndNotEarly() {
     RestQueue queue =
-        RestQueue.in(
-            TestDomain.newDomain(own.admin(0)), Map.of("maxStoredMessages", 1_000_000));
+        RestQueue.in(TestDomain.newDomain(own.admin(0)), Map.of("maxStoredMessages", 1_000_000));
     // The plans begin in the past, so that the short form need not wait for a full minute.
     Instant from = fasterClock.instant().truncatedTo(ChronoUnit.MINUTES);
     setClocks(Duration.ofMinutes(-5), Duration.ofMinutes(-5));

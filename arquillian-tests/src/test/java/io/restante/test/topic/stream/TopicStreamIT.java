@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class TopicStreamIT {
@@ -133,6 +134,7 @@ class TopicStreamIT {
 
   /** The buffers of the sockets take a few MiB, and the topic has 16. */
   @Test
+  @Tag("slow")
   void streamWaitsForASlowClientAndEndsIfItsNextEventIsRemoved() {
     numbers(1, 64).forEach(id -> topic.publishBytes(id, 262_144).expect(201));
     try (RawHttp overtaken = openSlowly();
@@ -196,6 +198,7 @@ class TopicStreamIT {
   }
 
   @Test
+  @Tag("slow")
   void streamsOfTopicsAndMailboxesHaveOneLimit() {
     settings.set(HEARTBEAT, "PT1S").set("restante.stream.maximum-per-principal", "1").apply();
     String mail = domain.mailbox().path() + "/events";

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,6 +35,7 @@ class PeerAnswersIT extends PeerCase {
   }
 
   @Test
+  @Tag("slow")
   void outageOfTenMinutesParksNothing() {
     // The messages would be parked if a failure counted as an attempt.
     transfer.source().put(Map.of("maxAttempts", 1)).expect(200);
@@ -74,6 +76,7 @@ class PeerAnswersIT extends PeerCase {
   }
 
   @Test
+  @Tag("slow")
   void changedSettingsEndTheBackOff() {
     peer.set("token", peer.token() + "wrong").apply();
     proxy.always(Fault.NONE.withHeader("Retry-After", "300"));
@@ -116,6 +119,7 @@ class PeerAnswersIT extends PeerCase {
   }
 
   @Test
+  @Tag("slow")
   void silentPeerTimesOut() {
     // The time limit of a request is half of the lease.
     transfer.source().put(Map.of("maxLeaseSeconds", 2)).expect(200);
@@ -145,6 +149,7 @@ class PeerAnswersIT extends PeerCase {
 
   @ParameterizedTest
   @MethodSource("hostileAnswers")
+  @Tag("slow")
   void hostileAnswerNeitherAcknowledgesNorParks(Fault answer) {
     proxy.always(answer);
 

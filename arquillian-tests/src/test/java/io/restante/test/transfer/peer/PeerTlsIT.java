@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,6 +41,7 @@ class PeerTlsIT extends PeerCase {
   }
 
   @Test
+  @Tag("slow")
   void certificateOfAnotherAuthorityIsRefusedUntilItIsAppendedToTheFile() throws Exception {
     Path trust = Files.copy(other.pem(), directory.resolve("trust.pem"));
     connect(FaultProxy.to(TestServer.baseUri(), localhost.serving()));
@@ -52,6 +54,7 @@ class PeerTlsIT extends PeerCase {
   }
 
   @Test
+  @Tag("slow")
   void expiredCertificateIsRefused() throws Exception {
     TestCertificate expired = TestCertificate.expired(directory, "localhost");
     connect(expired.serving(), expired);
@@ -67,6 +70,7 @@ class PeerTlsIT extends PeerCase {
   }
 
   @Test
+  @Tag("slow")
   void peerThatRequiresAClientCertificateGetsIt() throws Exception {
     connect(localhost.servingOnly(other), localhost);
     // With TLS 1.3, the handshake of the client is complete before the server refuses it.

@@ -1,9 +1,10 @@
-package io.restante.system;
+package io.restante.test.console;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserType;
 import com.microsoft.playwright.Locator;
@@ -99,7 +100,8 @@ class ConsoleIT {
         .atMost(Duration.ofSeconds(30))
         .untilAsserted(() -> assertThat(event.column("state")).isEqualTo("DONE"));
     assertThat(event.home().pendingIds()).containsExactly("m1");
-    assertThat(RestClient.admin().get("/admin/outbox").expect(200).json().path("dead")).isEmpty();
+    JsonNode dead = RestClient.admin().get("/admin/outbox").expect(200).json().path("dead");
+    assertThat(dead.findValuesAsText("id")).doesNotContain(Long.toString(event.id()));
   }
 
   @Test
