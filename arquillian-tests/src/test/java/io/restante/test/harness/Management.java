@@ -11,12 +11,16 @@ import javax.security.auth.callback.Callback;
 import javax.security.auth.callback.NameCallback;
 import javax.security.auth.callback.PasswordCallback;
 import org.jboss.as.controller.client.ModelControllerClient;
+import org.jboss.as.controller.client.ModelControllerClientConfiguration;
 import org.jboss.dmr.ModelNode;
 import org.jboss.shrinkwrap.api.Archive;
 import org.jboss.shrinkwrap.api.exporter.ZipExporter;
 
 /** WildFly's management interface, with the operations of the console and the CLI. */
 public final class Management implements AutoCloseable {
+
+  /** The default of five seconds is too short for a server under load. */
+  private static final int CONNECT_LIMIT_MILLIS = 60_000;
 
   private final WildFlyServer server;
   private ModelControllerClient client;
@@ -86,7 +90,12 @@ public final class Management implements AutoCloseable {
     if (client == null) {
       client =
           ModelControllerClient.Factory.create(
-              InetAddress.getLoopbackAddress(), server.managementPort(), this::authenticate);
+              new ModelControllerClientConfiguration.Builder()
+                  .setHostName(InetAddress.getLoopbackAddress().getHostAddress())
+                  .setPort(server.managementPort())
+                  .setHandler(this::authenticate)
+                  .setConnectionTimeout(CONNECT_LIMIT_MILLIS)
+                  .build());
     }
     return client;
   }

@@ -25,7 +25,8 @@ import org.junit.jupiter.api.Test;
 @OnOwnServer
 @Tag("system")
 class StartWithoutDatabaseIT {
-  private static final Duration DEPLOYMENT_LIMIT = Duration.ofSeconds(30);
+  /** The test waits for this long. But a deployment beside the other servers can take 40 s. */
+  private static final Duration DEPLOYMENT_LIMIT = Duration.ofSeconds(75);
 
   private static OwnServer own;
 
@@ -63,7 +64,7 @@ class StartWithoutDatabaseIT {
     assertThat(refused.code()).isEqualTo("UNAVAILABLE");
     assertThat(refused.header("Retry-After")).contains("2");
     Awaitility.await()
-        .atMost(Duration.ofMinutes(2))
+        .atMost(Duration.ofMinutes(3))
         .until(() -> log.age().compareTo(DEPLOYMENT_LIMIT) > 0 && waiting(log) >= 2);
 
     own.database().start();
