@@ -71,11 +71,12 @@ final class RunFile {
           QUEUE=%1$s/domains/main/queues/hello
           ADMIN='Authorization: Bearer %5$s'
           JSON='Content-Type: application/json'
-          curl -X PUT $QUEUE -H "$ADMIN" -H "$JSON" -d '{}'
+          curl -X PUT $QUEUE -H "$ADMIN" -H "$JSON" -d '{}'; echo
           curl -X POST $QUEUE/messages -H "$ADMIN" -H "$JSON" \\
-               -d '{"messageId":"first","payload":"Hello"}'
-          curl -X POST $QUEUE/receive -H "$ADMIN" -H "$JSON" -d '{}'
+               -d '{"messageId":"first","payload":"Hello"}'; echo
+          curl -X POST $QUEUE/receive -H "$ADMIN" -H "$JSON" -d '{}'; echo
 
+        The message returns after 30 seconds unless you acknowledge it: see README.md.
         Ctrl-C stops it.
         """
         .formatted(baseUrl(), server.consoleUri(), server.consoleUser(), file, adminToken);
