@@ -54,7 +54,8 @@ public final class AtomicWorkload implements Workload {
   @Override
   public void awaitProgress() {
     int enough = completed.size() + COMPLETIONS_BEFORE_A_KILL;
-    workers.await(() -> completed.size() >= enough);
+    supply.await(() -> workers.haveFailed() || completed.size() >= enough);
+    workers.requireNoFailure();
   }
 
   @Override
@@ -121,12 +122,7 @@ public final class AtomicWorkload implements Workload {
     return reply;
   }
 
-  /** While WildFly starts, it answers without JSON. */
   private static Reply decided(Callable<Reply> request) {
-    return Retries.until(
-        request,
-        reply ->
-            reply.header("Content-Type").orElse("").contains("json")
-                && !reply.json().path("retryable").asBoolean());
+    return Retries.until(request, Retries::isDecided);
   }
 }

@@ -48,8 +48,16 @@ public final class Clients implements AutoCloseable {
     Awaitility.await()
         .dontCatchUncaughtExceptions()
         .atMost(PATIENCE)
-        .until(() -> !failures.isEmpty() || condition.call());
-    if (!failures.isEmpty()) {
+        .until(() -> haveFailed() || condition.call());
+    requireNoFailure();
+  }
+
+  public boolean haveFailed() {
+    return !failures.isEmpty();
+  }
+
+  public void requireNoFailure() {
+    if (haveFailed()) {
       throw new AssertionError("A client failed", failures.peek());
     }
   }

@@ -34,4 +34,12 @@ public final class Retries {
     return until(
         request, reply -> reply.status() < 300 && reply.json().findValue("problem") == null);
   }
+
+  /**
+   * Returns false if the request must be repeated. While WildFly starts, it answers without JSON.
+   */
+  public static boolean isDecided(Reply reply) {
+    return reply.header("Content-Type").orElse("").contains("json")
+        && !reply.json().path("retryable").asBoolean();
+  }
 }

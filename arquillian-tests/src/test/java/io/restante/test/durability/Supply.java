@@ -1,8 +1,9 @@
 package io.restante.test.durability;
 
 import io.restante.test.queue.RestQueue;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 
 /** A producer that keeps messages in a queue, so that its consumers have work at any moment. */
@@ -11,7 +12,7 @@ public final class Supply implements AutoCloseable {
 
   private final RestQueue queue;
   private final Clients producer = new Clients();
-  private final List<String> sent = new ArrayList<>();
+  private final List<String> sent = new CopyOnWriteArrayList<>();
 
   public Supply(RestQueue queue) {
     this.queue = queue;
@@ -30,8 +31,17 @@ public final class Supply implements AutoCloseable {
         queue::get, state -> state.json().path("storedMessages").asLong(BATCH) < BATCH / 2);
   }
 
-  /** Stops sending, and returns the ids of all messages. The consumers must still run. */
+  /** Waits until the condition is true. Fails as soon as the producer has failed. */
+  public void await(Callable<Boolean> condition) {
+    producer.await(condition);
+  }
+
+  /**
+   * Stops sending after at least 96 messages, and returns the ids of all. The consumers must still
+   * run.
+   */
   public List<String> finish() {
+    await(() -> sent.size() >= 2 * BATCH);
     producer.finish();
     return sent;
   }

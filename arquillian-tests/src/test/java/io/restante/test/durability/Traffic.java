@@ -36,8 +36,7 @@ final class Traffic implements AutoCloseable {
   private final RestMailbox home;
   private final ResourceCreator creator;
   private final Map<Worker, AtomicLong> progress = new HashMap<>();
-  private final List<Thread> threads = new ArrayList<>();
-  private volatile boolean stopping;
+  private final Clients clients = new Clients();
 
   private Traffic(OwnServer server) {
     domain = TestDomain.newDomain(server.admin(0));
@@ -80,31 +79,20 @@ final class Traffic implements AutoCloseable {
   void awaitProgress() {
     Map<Worker, Long> before = new HashMap<>();
     progress.forEach((worker, steps) -> before.put(worker, steps.get()));
-    await()
-        .atMost(PATIENCE)
-        .until(
-            () ->
-                !observations.violations().isEmpty()
-                    || before.entrySet().stream()
-                        .allMatch(then -> progress.get(then.getKey()).get() > then.getValue() + 2));
+    clients.await(() -> !observations.violations().isEmpty() || before.entrySet().stream().allMatch(then -> progress.get(then.getKey()).get() > then.getValue() + 2));
     assertNoViolation();
   }
 
   /** Waits until more than ten requests were refused because the database is down. */
   void awaitRefusals() {
     long before = observations.refusals();
-    await()
-        .atMost(PATIENCE)
-        .until(() -> !observations.violations().isEmpty() || observations.refusals() > before + 10);
+    clients.await(() -> !observations.violations().isEmpty() || observations.refusals() > before + 10);
     assertNoViolation();
   }
 
   /** Ends all clients after their current step, and lets the receivers read to the end. */
   void finish() {
-    stopping = true;
-    for (Thread thread : threads) {
-      await().atMost(PATIENCE).until(() -> !thread.isAlive());
-    }
+    clients.finish();
     assertNoViolation();
     for (Receiver receiver : mailboxes.keySet()) {
       do {
@@ -167,7 +155,7 @@ final class Traffic implements AutoCloseable {
   /** Stops the clients, also after a failure. */
   @Override
   public void close() {
-    stopping = true;
+    clients.close();
   }
 
   private static void assertNothingLost(
@@ -196,21 +184,11 @@ final class Traffic implements AutoCloseable {
   private void begin(Worker worker) {
     AtomicLong steps = new AtomicLong();
     progress.put(worker, steps);
-    Thread thread = new Thread(() -> work(worker, steps), worker.getClass().getSimpleName());
-    thread.setDaemon(true);
-    threads.add(thread);
-    thread.start();
-  }
-
-  private void work(Worker worker, AtomicLong steps) {
-    try {
-      while (!stopping) {
-        worker.step();
-        steps.incrementAndGet();
-        Pace.pause();
-      }
-    } catch (RuntimeException | AssertionError e) {
-      observations.violation(worker.getClass().getSimpleName() + ": " + e);
-    }
+    clients.repeat(
+        () -> {
+          worker.step();
+          steps.incrementAndGet();
+          Pace.pause();
+        });
   }
 }

@@ -50,7 +50,8 @@ public final class InboxWorkload implements Workload {
         .pollInterval(Duration.ofMillis(100))
         .atMost(Duration.ofMinutes(4))
         .ignoreExceptionsInstanceOf(IllegalStateException.class)
-        .until(() -> shop.count(bookings) >= count);
+        .until(() -> sender.haveFailed() || shop.count(bookings) >= count);
+    sender.requireNoFailure();
   }
 
   @Override

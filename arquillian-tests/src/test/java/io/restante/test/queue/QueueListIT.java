@@ -48,7 +48,7 @@ record QueueListIT(TestDomain domain) implements ListContract {
     }
     boolean paused = index % 4 == 2;
     if (paused) {
-      queue.caller().post(queue.path() + "/pause", null).expect(200);
+      queue.pause().expect(200);
     }
     return paused;
   }

@@ -236,7 +236,7 @@ record QueuePolicyIT(TestDomain domain) {
     Refusals.require(queue.receive(), 409, "DISPATCH_PAUSED");
     assertThat(queue.result("ack", held)).isEqualTo("ACKED");
 
-    queue.caller().send("POST", queue.path() + "/resume", null).expect(200);
+    queue.resume().expect(200);
     assertThat(queue.take().messageId()).isEqualTo("m2");
   }
 
@@ -301,7 +301,7 @@ record QueuePolicyIT(TestDomain domain) {
     RestQueue queue = RestQueue.in(domain, Map.of());
     queue.put(Map.of("maxAttempts", 7)).expect(200);
     pause(queue);
-    queue.caller().send("POST", queue.path() + "/resume", null).expect(200);
+    queue.resume().expect(200);
     delete(queue, false).expect(204);
 
     JsonNode audit =
@@ -318,7 +318,7 @@ record QueuePolicyIT(TestDomain domain) {
   }
 
   private static JsonNode pause(RestQueue queue) {
-    return queue.caller().send("POST", queue.path() + "/pause", null).expect(200).json();
+    return queue.pause().expect(200).json();
   }
 
   private static Reply delete(RestQueue queue, boolean force) {

@@ -57,8 +57,8 @@ record QueueStampIT(TestDomain domain) {
     requireNewStamp(queue, () -> queue.act("redrive", "m2").expect(200));
     requireNewStamp(queue, () -> queue.act("cancel", "m2").expect(200));
     requireNewStamp(queue, () -> queue.put(Map.of("maxAttempts", 2)).expect(200));
-    requireNewStamp(queue, () -> send(queue, "/pause"));
-    requireNewStamp(queue, () -> send(queue, "/resume"));
+    requireNewStamp(queue, () -> queue.pause().expect(200));
+    requireNewStamp(queue, () -> queue.resume().expect(200));
     requireNewStamp(
         queue,
         () -> {
@@ -82,10 +82,6 @@ record QueueStampIT(TestDomain domain) {
     Map<String, Object> one = Map.of("domain", domain.domain(), "queue", queue.name());
 
     requireNewStamp(queue, () -> domain.admin().post("/admin/check/repair", one).expect(200));
-  }
-
-  private static void send(RestQueue queue, String path) {
-    queue.caller().send("POST", queue.path() + path, null).expect(200);
   }
 
   private static void requireNewStamp(RestQueue queue, Runnable change) {

@@ -42,7 +42,7 @@ record ReceiveLanesIT(TestDomain domain, RestQueue queue, RestQueue second) {
     queue.enqueueAll(List.of("m1", "m2"));
     second.enqueue("m3").expect(201);
     paused.enqueue("m4").expect(201);
-    paused.caller().send("POST", paused.path() + "/pause", null).expect(200);
+    paused.pause().expect(200);
 
     Reply reply =
         lanes(

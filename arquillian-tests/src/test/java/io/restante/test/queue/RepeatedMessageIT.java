@@ -105,7 +105,7 @@ record RepeatedMessageIT(TestDomain domain, RestQueue queue) {
   @Test
   void pausedQueueRecognizesARepeatedMessage() {
     queue.enqueue("m1").expect(201);
-    queue.caller().send("POST", queue.path() + "/pause", null).expect(200);
+    queue.pause().expect(200);
 
     queue.enqueue("m1").expect(200);
     Refusals.require(queue.enqueue("m1", Map.of("payload", 1)), 409, "CONFLICT");

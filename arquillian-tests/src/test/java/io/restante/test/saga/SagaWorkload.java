@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.test.durability.Clients;
+import io.restante.test.durability.Retries;
 import io.restante.test.durability.Workload;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.OwnServer;
@@ -75,21 +76,27 @@ public final class SagaWorkload implements Workload {
   private void cancelUntilKilled() {
     while (callers.areRunning()) {
       RestSaga saga = RestSaga.named(domain, TestDomain.unique("order"));
-      if (!succeeds(() -> saga.put(0, steps(queue, 1, STEPS / 2)))
-          || !succeeds(() -> saga.put(1, steps(queue, STEPS / 2 + 1, STEPS)))) {
+      if (!succeeds(201, () -> saga.put(0, steps(queue, 1, STEPS / 2)))
+          || !succeeds(200, () -> saga.put(1, steps(queue, STEPS / 2 + 1, STEPS)))) {
         return;
       }
       begun.add(saga);
-      if (!succeeds(() -> saga.end("cancel", 2))) {
+      if (!succeeds(200, () -> saga.end("cancel", 2))) {
         return;
       }
       answered.add(saga);
     }
   }
 
-  private static boolean succeeds(Supplier<Reply> request) {
+  /** Returns false if a kill left the request undecided. Any other refusal fails the test. */
+  private static boolean succeeds(int status, Supplier<Reply> request) {
     try {
-      return request.get().status() < 300;
+      Reply reply = request.get();
+      if (!Retries.isDecided(reply)) {
+        return false;
+      }
+      reply.expect(status);
+      return true;
     } catch (UncheckedIOException killed) {
       return false;
     }

@@ -1,7 +1,7 @@
 package io.restante.test.topic;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.restante.test.fixture.RestResource;
+import io.restante.test.fixture.RestPausable;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /** A topic that one caller uses over REST. Immutable. */
-public final class RestTopic extends RestResource<RestTopic> {
+public final class RestTopic extends RestPausable<RestTopic> {
 
   /** The bytes of an event with a text as payload, besides its letters. */
   private static final int FRAME = 6;
@@ -49,14 +49,6 @@ public final class RestTopic extends RestResource<RestTopic> {
   @Override
   public String resource() {
     return "topics/" + name;
-  }
-
-  public Reply pause() {
-    return caller.post(path() + "/pause", null);
-  }
-
-  public Reply resume() {
-    return caller.post(path() + "/resume", null);
   }
 
   /** Publishes an event with a small payload. */

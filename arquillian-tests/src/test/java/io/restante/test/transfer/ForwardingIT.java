@@ -79,12 +79,12 @@ class ForwardingIT extends ForwardCase {
   @Tag("slow")
   void messagesStayWhileTheQueueIsPausedAndAfterTheForwardIsDeleted() {
     source.enqueue("m1").expect(201);
-    paris.admin().post(source.path() + "/pause", null).expect(200);
+    source.as(paris.admin()).pause().expect(200);
     forward(source, target).expect(201);
     awaitOtherForward();
     assertThat(source.state("m1")).isEqualTo("READY");
 
-    paris.admin().post(source.path() + "/resume", null).expect(200);
+    source.as(paris.admin()).resume().expect(200);
     awaitEmpty(source);
     deleteForward(source).expect(204);
     source.enqueue("m2").expect(201);

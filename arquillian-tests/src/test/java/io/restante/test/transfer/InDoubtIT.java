@@ -54,10 +54,10 @@ class InDoubtIT extends ForwardCase {
 
   @Test
   void youngerMessageIsSentAlsoAfterAPutOfTheSameTarget() {
-    paris.admin().post(source.path() + "/pause", null).expect(200);
+    source.as(paris.admin()).pause().expect(200);
     StoppedClock.at(start.plus(DOUBT_AFTER).minusSeconds(1));
     forward(source, target).expect(200);
-    paris.admin().post(source.path() + "/resume", null).expect(200);
+    source.as(paris.admin()).resume().expect(200);
 
     awaitEmpty(source);
     assertThat(target.drain()).containsExactlyInAnyOrder("tried", "untried");

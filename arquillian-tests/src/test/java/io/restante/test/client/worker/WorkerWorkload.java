@@ -76,7 +76,7 @@ public final class WorkerWorkload implements Workload {
   @Override
   public void awaitProgress() {
     int enough = runs.get() + runsBeforeAKill;
-    await().atMost(PATIENCE).until(() -> runs.get() >= enough);
+    supply.await(() -> runs.get() >= enough);
   }
 
   @Override
