@@ -8,6 +8,7 @@ import java.util.Map;
 import org.junit.jupiter.api.ClassDescriptor;
 import org.junit.jupiter.api.ClassOrderer;
 import org.junit.jupiter.api.ClassOrdererContext;
+import org.junit.platform.commons.support.AnnotationSupport;
 
 /**
  * The order of the test classes: first those of {@link TestServer}, and then one class of each
@@ -25,15 +26,19 @@ public final class ServerOrder implements ClassOrderer {
     Map<ClassDescriptor, Integer> turns = new HashMap<>();
     int[] next = new int[SERVERS.size()];
     for (ClassDescriptor type : context.getClassDescriptors()) {
-      int server = server(type);
+      int server = server(type.getTestClass());
       turns.put(type, server < 0 ? -1 : next[server]++);
     }
     context.getClassDescriptors().sort(Comparator.comparing(turns::get));
   }
 
-  private static int server(ClassDescriptor type) {
+  static boolean usesTestServer(Class<?> test) {
+    return server(test) < 0;
+  }
+
+  private static int server(Class<?> test) {
     for (int i = 0; i < SERVERS.size(); i++) {
-      if (type.isAnnotated(SERVERS.get(i))) {
+      if (AnnotationSupport.isAnnotated(test, SERVERS.get(i))) {
         return i;
       }
     }

@@ -108,7 +108,6 @@ public final class TestServer {
    * readiness check for a second. This second passes, so that the next test finds it ready.
    */
   public static void resetClock() {
-    start();
     if (!CLOCK.offset().isZero()) {
       CLOCK.setOffset(Duration.ZERO);
       CLOCK.pass(Duration.ofSeconds(1));
