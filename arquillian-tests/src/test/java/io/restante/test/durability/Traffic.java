@@ -79,14 +79,19 @@ final class Traffic implements AutoCloseable {
   void awaitProgress() {
     Map<Worker, Long> before = new HashMap<>();
     progress.forEach((worker, steps) -> before.put(worker, steps.get()));
-    clients.await(() -> !observations.violations().isEmpty() || before.entrySet().stream().allMatch(then -> progress.get(then.getKey()).get() > then.getValue() + 2));
+    clients.await(
+        () ->
+            !observations.violations().isEmpty()
+                || before.entrySet().stream()
+                    .allMatch(then -> progress.get(then.getKey()).get() > then.getValue() + 2));
     assertNoViolation();
   }
 
   /** Waits until more than ten requests were refused because the database is down. */
   void awaitRefusals() {
     long before = observations.refusals();
-    clients.await(() -> !observations.violations().isEmpty() || observations.refusals() > before + 10);
+    clients.await(
+        () -> !observations.violations().isEmpty() || observations.refusals() > before + 10);
     assertNoViolation();
   }
 
