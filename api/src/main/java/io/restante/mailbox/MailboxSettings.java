@@ -65,6 +65,16 @@ public record MailboxSettings(
         true);
   }
 
+  /**
+   * Returns whether Restante encrypts the bodies that it stores.
+   *
+   * @deprecated Use {@link #encrypted()}.
+   */
+  @Deprecated
+  public boolean sealed() {
+    return encrypted;
+  }
+
   private static void require(String field, long value, long min, long max) {
     if (value < min || value > max) {
       throw new ValidationFailedException(field, "must be " + min + " to " + max);

@@ -12,4 +12,15 @@ import java.time.Instant;
  * @param duplicate true if an earlier call has stored the message
  */
 public record EnqueueReceipt(
-    String messageId, MessageState state, Instant enqueuedAt, boolean duplicate) {}
+    String messageId, MessageState state, Instant enqueuedAt, boolean duplicate) {
+  /**
+   * Creates the receipt of a message that is no duplicate.
+   *
+   * @deprecated Use the constructor with {@code duplicate}.
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public EnqueueReceipt(String messageId, MessageState state, Instant enqueuedAt) {
+    this(messageId, state, enqueuedAt, false);
+  }
+}

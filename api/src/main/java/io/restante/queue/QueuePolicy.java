@@ -4,6 +4,7 @@ import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
 import java.time.Duration;
+import java.util.random.RandomGenerator;
 
 /**
  * The limits of a queue, and its rules for order and retries.
@@ -145,6 +146,28 @@ public record QueuePolicy(
   /** Returns the delays after failed attempts. */
   public RetryPolicy retry() {
     return new RetryPolicy(retryBaseMillis, retryMaxMillis, retryFactor, retryJitter);
+  }
+
+  /**
+   * Returns the delay after a failed attempt, without jitter.
+   *
+   * @deprecated Use {@link RetryPolicy#delay} of {@link #retry()}.
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public Duration delay(int attempts) {
+    return retry().delay(attempts);
+  }
+
+  /**
+   * Returns the delay after a failed attempt, with jitter.
+   *
+   * @deprecated Use {@link RetryPolicy#randomDelay} of {@link #retry()}.
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public Duration drawDelay(int attempts, RandomGenerator random) {
+    return retry().randomDelay(attempts, random);
   }
 
   private static void requireWithin(String field, long value, long least, long most) {

@@ -19,4 +19,14 @@ public record QueueState(
     boolean paused,
     boolean inconsistent,
     QueueCounters counters,
-    Instant createdAt) {}
+    Instant createdAt) {
+  /**
+   * Returns whether the counters do not match the messages.
+   *
+   * @deprecated Use {@link #inconsistent()}.
+   */
+  @Deprecated
+  public boolean drifted() {
+    return inconsistent;
+  }
+}
