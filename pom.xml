@@ -693,8 +693,8 @@
 
   <profiles>
     <profile>
-      <!-- Format, Error Prone and Javadoc, which take longer than the rest of the build. This profile also builds the
-           jars of sources and Javadoc, and the list of libraries. -->
+      <!-- Format, Error Prone, Javadoc and the comparison with released jars, which take longer than the rest of the
+           build. This profile also builds the jars of sources and Javadoc, and the list of libraries. -->
       <id>checks</id>
       <activation>
         <property>
@@ -703,6 +703,7 @@
       </activation>
       <properties>
         <phase.checks>package</phase.checks>
+        <restante.baselines>${maven.multiModuleProjectDirectory}/compatibility</restante.baselines>
       </properties>
       <build>
         <plugins>
@@ -739,6 +740,72 @@
                 </path>
               </annotationProcessorPaths>
             </configuration>
+          </plugin>
+          <!-- Fails if a program that uses the jars of a release would not link or compile. Each release is one
+               execution, which names its modules. The differences are in target/japicmp. -->
+          <plugin>
+            <groupId>com.github.siom79.japicmp</groupId>
+            <artifactId>japicmp-maven-plugin</artifactId>
+            <version>0.27.0</version>
+            <configuration>
+              <skip>${skip.checks}</skip>
+              <newVersion>
+                <file>
+                  <path>${project.build.directory}/${project.build.finalName}.jar</path>
+                </file>
+              </newVersion>
+              <skipHtmlReport>true</skipHtmlReport>
+              <skipMarkdownReport>true</skipMarkdownReport>
+              <skipXmlReport>true</skipXmlReport>
+              <parameter>
+                <onlyModified>true</onlyModified>
+                <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
+                <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
+                <excludes>
+                  <exclude>io.restante.shaded</exclude>
+                </excludes>
+              </parameter>
+            </configuration>
+            <executions>
+              <execution>
+                <id>453e5d3</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>cmp</goal>
+                </goals>
+                <configuration>
+                  <oldVersion>
+                    <file>
+                      <path>${restante.baselines}/453e5d3/jars/${project.artifactId}.jar</path>
+                    </file>
+                  </oldVersion>
+                  <parameter>
+                    <includeModules>
+                      <includeModule>restante-(api|inbox-guard)</includeModule>
+                    </includeModules>
+                  </parameter>
+                </configuration>
+              </execution>
+              <execution>
+                <id>4842a87</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>cmp</goal>
+                </goals>
+                <configuration>
+                  <oldVersion>
+                    <file>
+                      <path>${restante.baselines}/4842a87/jars/${project.artifactId}.jar</path>
+                    </file>
+                  </oldVersion>
+                  <parameter>
+                    <includeModules>
+                      <includeModule>restante-(api|inbox-guard|client|sessions|testkit|messaging|spring)</includeModule>
+                    </includeModules>
+                  </parameter>
+                </configuration>
+              </execution>
+            </executions>
           </plugin>
         </plugins>
       </build>
