@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.restante.client.RestanteClient;
 import io.restante.client.session.key.StorageKeys;
 import io.restante.client.session.store.SessionStore;
 import io.restante.client.session.store.StoreException;
@@ -44,9 +43,6 @@ import org.junit.jupiter.api.io.TempDir;
 abstract class OfflineCase {
   static final String ALICE = "alice";
   static final String BOB = "bob";
-
-  private static final RestanteClient OFFLINE =
-      RestanteClient.builder().endpoint("http://localhost:1").token(() -> "token").build();
 
   final WriteFaults faults = new WriteFaults();
   final List<String> events = new CopyOnWriteArrayList<>();
@@ -95,7 +91,11 @@ abstract class OfflineCase {
   void open() {
     connection = connect();
     store = SessionStore.open(faults.around(connection), faults.around(keys), () -> now);
-    chat = SecureMessageClient.builder(OFFLINE).protocol(protocol).store(() -> store).open();
+    chat =
+        SecureMessageClient.builder(OfflineClient.INSTANCE)
+            .protocol(protocol)
+            .store(() -> store)
+            .open();
   }
 
   @AfterEach
@@ -126,7 +126,7 @@ abstract class OfflineCase {
     arrive("acknowledger", messageId, EnvelopeKind.ACK, null);
   }
 
-  private void arrive(String sender, String messageId, EnvelopeKind kind, byte[] body) {
+  void arrive(String sender, String messageId, EnvelopeKind kind, byte[] body) {
     long sequence = store.state().position() + 1;
     new Receiver(store, protocol)
         .receive(new PendingEnvelope(sender, messageId, sequence, kind, now, null, 1, null, body))
