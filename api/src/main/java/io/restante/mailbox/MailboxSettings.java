@@ -1,10 +1,12 @@
 package io.restante.mailbox;
 
 import io.restante.error.ValidationFailedException;
-import java.util.Objects;
 
 /**
  * The settings of a mailbox.
+ *
+ * <p>In the Java client, an enum is null if the value of the server is newer than the client. A
+ * request with such settings keeps that value.
  *
  * @param retention how envelopes leave the mailbox. It cannot change while the mailbox holds
  *     envelopes
@@ -39,8 +41,6 @@ public record MailboxSettings(
    * @throws ValidationFailedException if a setting is out of bounds
    */
   public MailboxSettings {
-    Objects.requireNonNull(retention);
-    Objects.requireNonNull(acknowledgements);
     if (retention == Retention.TIMED && defaultTtlSeconds == null) {
       defaultTtlSeconds = DEFAULT_TTL_SECONDS;
     }

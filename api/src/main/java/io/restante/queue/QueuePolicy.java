@@ -11,6 +11,9 @@ import java.util.random.RandomGenerator;
  *
  * <p>The size of a message is that of its body: see {@link OutgoingMessage#payload()}.
  *
+ * <p>In the Java client, an enum is null if the value of the server is newer than the client. A
+ * request with such settings keeps that value.
+ *
  * @param maxAttempts the number of attempts after which a message is parked, 1 to 1,000
  * @param maxStoredMessages the greatest number of messages that are not finished, with parked ones
  * @param maxStoredBytes the greatest total size of these messages, at least {@code
@@ -96,7 +99,7 @@ public record QueuePolicy(
     requirePayloadWithin("maxInFlightBytes", maxInFlightBytes, payloadLimitBytes);
     requireShare("maxDeadLetterMessages", maxDeadLetterMessages, maxStoredMessages);
     requireShare("maxDeadLetterBytes", maxDeadLetterBytes, maxStoredBytes);
-    if (parkedHead == ParkedHead.BLOCK && ordering != QueueOrdering.STRICT_PER_KEY) {
+    if (parkedHead == ParkedHead.BLOCK && ordering == QueueOrdering.COMPETING) {
       throw new ValidationFailedException("parkedHead", "BLOCK needs ordering STRICT_PER_KEY");
     }
   }

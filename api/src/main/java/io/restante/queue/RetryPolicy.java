@@ -2,7 +2,6 @@ package io.restante.queue;
 
 import io.restante.error.ValidationFailedException;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.random.RandomGenerator;
 
 /**
@@ -11,7 +10,8 @@ import java.util.random.RandomGenerator;
  * @param baseMillis the delay after the first failed attempt
  * @param maxMillis the longest delay
  * @param factor the delay is multiplied by this number after each further attempt
- * @param jitter whether the delay is random
+ * @param jitter whether the delay is random. In the Java client, null if the value of the server is
+ *     newer than the client
  */
 public record RetryPolicy(long baseMillis, long maxMillis, double factor, RetryJitter jitter) {
   /** The policy if none is given. */
@@ -34,7 +34,6 @@ public record RetryPolicy(long baseMillis, long maxMillis, double factor, RetryJ
     if (!(factor > 0) || Double.isInfinite(factor)) {
       throw new ValidationFailedException("retryFactor", "must be above 0");
     }
-    Objects.requireNonNull(jitter);
   }
 
   /**

@@ -9,6 +9,9 @@ import java.util.Objects;
 /**
  * The settings of a consumer group.
  *
+ * <p>In the Java client, an enum is null if the value of the server is newer than the client. A
+ * request with such settings keeps that value.
+ *
  * @param filter selects the events that the group gets
  * @param ordering whether the group delivers the events of a key one after another
  * @param parkedHead what the group does after an event became a dead letter
@@ -45,10 +48,8 @@ public record GroupSettings(
    */
   public GroupSettings {
     Objects.requireNonNull(filter);
-    Objects.requireNonNull(parkedHead);
     Objects.requireNonNull(retry);
-    Objects.requireNonNull(ordering);
-    if (parkedHead == ParkedEvent.BLOCK && ordering != QueueOrdering.STRICT_PER_KEY) {
+    if (parkedHead == ParkedEvent.BLOCK && ordering == QueueOrdering.COMPETING) {
       throw new ValidationFailedException(
           "parkedHead", "can be BLOCK only with ordering STRICT_PER_KEY");
     }

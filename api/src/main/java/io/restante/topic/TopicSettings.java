@@ -4,10 +4,12 @@ import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Identifiers;
 import java.util.Collection;
 import java.util.List;
-import java.util.Objects;
 
 /**
  * The settings of a topic.
+ *
+ * <p>In the Java client, an enum is null if the value of the server is newer than the client. A
+ * request with such settings keeps that value.
  *
  * @param maxEvents the greatest number of events that the topic retains
  * @param maxBytes the greatest total size of these events
@@ -62,7 +64,6 @@ public record TopicSettings(
     requireSeconds("retainSeconds", retainSeconds);
     requireSeconds("pinSeconds", pinSeconds);
     require(maxGroups >= 1 && maxGroups <= MOST_GROUPS, "maxGroups", "must be 1 to " + MOST_GROUPS);
-    Objects.requireNonNull(whenFull);
     filterHeaders = requireHeaderNames("filterHeaders", filterHeaders);
   }
 

@@ -105,8 +105,10 @@ final class IncomingChannel implements Publisher<Message<?>> {
       return worker
           .handler(
               envelope -> {
-                // The body of an ACK envelope is no payload of the application.
-                if (envelope.kind() != EnvelopeKind.ACK || type == PendingEnvelope.class) {
+                // An ACK envelope has no payload. A kind that is newer than this client may have
+                // none.
+                if ((envelope.kind() != EnvelopeKind.ACK && envelope.body() != null)
+                    || type == PendingEnvelope.class) {
                   handler.handle(envelope);
                 }
               })

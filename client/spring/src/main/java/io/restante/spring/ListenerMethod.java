@@ -52,11 +52,11 @@ final class ListenerMethod {
   }
 
   /**
-   * Calls the method. The body of an ACK envelope is no payload, so only a method without one gets
-   * it.
+   * Calls the method. An ACK envelope has no payload, and a kind that is newer than this client may
+   * have none. Only a method without a payload gets them.
    */
   void call(PendingEnvelope envelope) throws Exception {
-    if (envelope.kind() != EnvelopeKind.ACK
+    if ((envelope.kind() != EnvelopeKind.ACK && envelope.body() != null)
         || (declared.getParameterCount() == 1 && takes(PendingEnvelope.class))) {
       call(envelope, envelope.body());
     }

@@ -4,7 +4,6 @@ import io.restante.client.json.JsonObject;
 import io.restante.error.ErrorCode;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** A call that has failed. The subclass says whether the server has done it. */
 public abstract sealed class RestanteClientException extends RuntimeException
@@ -30,11 +29,7 @@ public abstract sealed class RestanteClientException extends RuntimeException
    * client.
    */
   public ErrorCode code() {
-    String name = codeName();
-    return Stream.of(ErrorCode.values())
-        .filter(code -> code.name().equals(name))
-        .findFirst()
-        .orElse(null);
+    return problem().constant("code", ErrorCode.class);
   }
 
   /**

@@ -93,8 +93,15 @@ public final class JsonObject {
     return has(name) ? Base64.getDecoder().decode(text(name)) : null;
   }
 
+  /** Returns null also for a name that the enum lacks, because a newer server may have more. */
   public <E extends Enum<E>> E constant(String name, Class<E> type) {
-    return has(name) ? Enum.valueOf(type, text(name)) : null;
+    String text = text(name);
+    for (E constant : type.getEnumConstants()) {
+      if (constant.name().equals(text)) {
+        return constant;
+      }
+    }
+    return null;
   }
 
   public JsonObject object(String name) {

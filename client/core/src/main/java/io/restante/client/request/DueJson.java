@@ -26,8 +26,7 @@ final class DueJson {
   static JsonObject json(ScheduleChange change) {
     SchedulePlan plan = change.plan();
     JsonObject policy = change.policy() == null ? JsonObject.EMPTY : json(change.policy());
-    return policy
-        .with(field(plan.type()), plan.expression())
+    return (plan.type() == null ? policy : policy.with(field(plan.type()), plan.expression()))
         .with("timeZone", plan.timeZone())
         .with("from", plan.from())
         .with("until", plan.until())
@@ -133,15 +132,16 @@ final class DueJson {
         deadline.flag("cancel"));
   }
 
+  /** Returns a plan without type and expression if its type is newer than this client. */
   private static SchedulePlan plan(JsonObject json) {
     SchedulePlan.Type type =
         Stream.of(SchedulePlan.Type.values())
             .filter(each -> json.has(field(each)))
             .findFirst()
-            .orElseThrow();
+            .orElse(null);
     return new SchedulePlan(
         type,
-        json.text(field(type)),
+        type == null ? null : json.text(field(type)),
         json.text("timeZone"),
         json.instant("from"),
         json.instant("until"));
@@ -151,11 +151,15 @@ final class DueJson {
     return type.name().toLowerCase(Locale.ROOT);
   }
 
+  /** Returns null if the kind of the target is newer than this client. */
   private static String target(JsonObject send) {
     if (send.has("queue")) {
       return "queues/" + send.text("queue");
     }
-    return send.has("topic") ? "topics/" + send.text("topic") : "mailboxes/" + send.text("mailbox");
+    if (send.has("topic")) {
+      return "topics/" + send.text("topic");
+    }
+    return send.has("mailbox") ? "mailboxes/" + send.text("mailbox") : null;
   }
 
   private static SchedulePolicy policy(JsonObject json) {

@@ -6,12 +6,12 @@ import io.restante.error.ErrorCode;
 import io.restante.queue.MessageState;
 import java.util.List;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
  * The result for one item of a batch.
  *
- * @param value null if the item was refused
+ * @param value null if the item was refused, or if the value is a state that is newer than this
+ *     client
  * @param failure null if the item has succeeded
  */
 public record ItemResult<T>(T value, RestanteClientException failure) {
@@ -40,11 +40,9 @@ public record ItemResult<T>(T value, RestanteClientException failure) {
     if (!item.has("detail")) {
       return new ItemResult<>(item.constant("result", MessageState.class), null);
     }
-    String result = item.text("result");
-    boolean retryable =
-        Stream.of(ErrorCode.values())
-            .anyMatch(code -> code.retryable() && code.name().equals(result));
-    return new ItemResult<>(
-        null, RestanteClientException.of(item.with("code", result).with("retryable", retryable)));
+    ErrorCode code = item.constant("result", ErrorCode.class);
+    JsonObject problem =
+        item.with("code", item.text("result")).with("retryable", code != null && code.retryable());
+    return new ItemResult<>(null, RestanteClientException.of(problem));
   }
 }

@@ -3,6 +3,7 @@ package io.restante.client.json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import io.restante.mailbox.EnvelopeKind;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -56,6 +57,15 @@ class JsonObjectTest {
     assertThat(read.textMap("headers")).isEqualTo(headers);
     assertThat(read.objects("items", item -> item.integer("n"))).containsExactly(1, 2);
     assertThat(read.text("absent")).isNull();
+  }
+
+  @Test
+  void aConstantIsNullIfItIsAbsentOrUnknown() {
+    JsonObject json = JsonObject.of("known", "ACK").with("unknown", "NEWER");
+
+    assertThat(json.constant("known", EnvelopeKind.class)).isEqualTo(EnvelopeKind.ACK);
+    assertThat(json.constant("unknown", EnvelopeKind.class)).isNull();
+    assertThat(json.constant("absent", EnvelopeKind.class)).isNull();
   }
 
   /** "Ab" and "BA" have the same hash in the parser's table of names. */

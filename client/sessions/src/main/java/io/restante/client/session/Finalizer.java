@@ -89,7 +89,9 @@ final class Finalizer {
   private boolean tryAcknowledge(Decision decision) {
     try {
       AcknowledgeResult result = acknowledge(List.of(decision.tombstone().envelope())).get(0);
-      return result != AcknowledgeResult.NOT_FOUND && result != AcknowledgeResult.STORAGE_DAMAGED;
+      return result == AcknowledgeResult.COMMITTED
+          || result == AcknowledgeResult.ALREADY_COMMITTED
+          || result == AcknowledgeResult.ALREADY_DISCARDED;
     } catch (RestanteClientException | StoreException retriedLater) {
       return false;
     } finally {

@@ -13,6 +13,16 @@ import org.junit.jupiter.api.Test;
 
 class SessionsTest extends OfflineCase {
   @Test
+  void envelopeOfAnUnknownKindStaysAtTheServerAndBlocksNoOther() {
+    arrive(ALICE, "newer", null, null);
+    receive(ALICE, "a");
+
+    assertThat(events).containsExactly("rejected");
+    assertThat(dueAcknowledgements()).isZero();
+    assertThat(pending()).containsExactly("a");
+  }
+
+  @Test
   void rejectedEnvelopeMovesOnlyThePosition() {
     receive(ALICE, "a");
 
