@@ -38,4 +38,16 @@ public enum Dialect {
         ? "INSERT IGNORE INTO " + tableAndValues
         : "INSERT INTO " + tableAndValues + " ON CONFLICT DO NOTHING";
   }
+
+  /** Returns a query whose result is 1 if the table in its parameter exists, and otherwise 0. */
+  String tableCount() {
+    return switch (this) {
+      case MARIADB ->
+          """
+          SELECT COUNT(*) FROM information_schema.tables
+          WHERE table_schema = DATABASE() AND table_name = ?""";
+      case POSTGRESQL -> "SELECT COUNT(to_regclass(?))";
+      case SQLITE -> "SELECT COUNT(*) FROM sqlite_master WHERE type = 'table' AND name = ?";
+    };
+  }
 }

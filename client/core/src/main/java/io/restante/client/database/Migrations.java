@@ -11,15 +11,25 @@ import java.util.Locale;
 import java.util.Objects;
 
 /**
- * The numbered scripts of a schema. Each script ends by adding its number to {@code
- * restante_schema}, so Flyway can run it too. MariaDB commits each definition, so each statement
- * must be able to run again after a crash.
+ * The numbered scripts of a schema. Each script ends by recording its number in one of two tables,
+ * so Flyway can run it too:
+ *
+ * <ul>
+ *   <li>{@code restante_schema_addition (version INTEGER PRIMARY KEY)}, if the script only adds
+ *       tables, indexes that are not unique, or optional columns. Older clients still start. The
+ *       script creates this table if it is absent.
+ *   <li>{@code restante_schema}, if older clients must stop. A client refuses a number in this
+ *       table that is above its last script.
+ * </ul>
+ *
+ * <p>MariaDB commits each definition, so each statement must be able to run again after a crash.
  *
  * @param owner the class beside which the folders {@code mariadb}, {@code postgresql} and {@code
  *     sqlite} are
  * @param scripts the names of the files, from version 1 on
  */
 public record Migrations(Class<?> owner, List<String> scripts) {
+  private static final String ADDITIONS = "restante_schema_addition";
   private static final String MARIADB_LOCK = "MD5(CONCAT(DATABASE(), '.restante_schema'))";
 
   /** The word "restante" in ASCII. */
@@ -31,20 +41,22 @@ public record Migrations(Class<?> owner, List<String> scripts) {
     database.transaction(sql -> locked(sql, this::runMissingScripts));
   }
 
-  /** Fails unless the schema has exactly the version of the last script. */
+  /** Fails if a script has not run, or if a later script has stopped this client. */
   public void check(Database database) {
-    requireLast(database.autoCommit(Migrations::version));
+    database.autoCommit(this::requireUsable);
   }
 
   /** Migrates and checks an SQLite database, in the transaction of the caller. */
   public void migrateAndCheck(Sql sql) throws SQLException {
     createVersionTable(sql);
     runMissingScripts(sql);
-    requireLast(version(sql));
+    requireUsable(sql);
   }
 
-  private void requireLast(long version) {
-    if (version != scripts.size()) {
+  /** Returns the version of the schema. */
+  private long requireUsable(Sql sql) throws SQLException {
+    long version = version(sql);
+    if (version < scripts.size() || oldestClient(sql) > scripts.size()) {
       throw new IllegalStateException(
           "The Restante tables have version %d, but this client needs version %d. %s"
               .formatted(
@@ -52,6 +64,7 @@ public record Migrations(Class<?> owner, List<String> scripts) {
                   scripts.size(),
                   version > scripts.size() ? "Upgrade the client." : "Run its migrations."));
     }
+    return version;
   }
 
   private static int createVersionTable(Sql sql) throws SQLException {
@@ -71,7 +84,15 @@ public record Migrations(Class<?> owner, List<String> scripts) {
     return missing.size();
   }
 
+  /** Returns the number of the last script that has run. */
   private static long version(Sql sql) throws SQLException {
+    boolean hasAdditions = sql.number(Dialect.of(sql.connection()).tableCount(), ADDITIONS) > 0;
+    return Math.max(
+        oldestClient(sql), hasAdditions ? sql.number("SELECT MAX(version) FROM " + ADDITIONS) : 0);
+  }
+
+  /** Returns the number of the script that each client must know. */
+  private static long oldestClient(Sql sql) throws SQLException {
     return sql.number("SELECT MAX(version) FROM restante_schema");
   }
 

@@ -77,7 +77,7 @@ public final class OutboxBuilder {
   /**
    * Prepares the tables and starts the sender. It needs the database, but not the server.
    *
-   * @throws IllegalStateException if the tables belong to another version of the client
+   * @throws IllegalStateException if the tables lack a migration, or need a newer client
    */
   public Outbox start() {
     Database database = databases.get();

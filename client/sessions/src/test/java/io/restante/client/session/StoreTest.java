@@ -133,6 +133,19 @@ class StoreTest extends OfflineCase {
   }
 
   @Test
+  void storeOpensAfterALaterScriptThatOnlyAdds() throws SQLException {
+    receive(ALICE, "a");
+    execute("ALTER TABLE received_message ADD COLUMN note TEXT");
+    execute("CREATE TABLE restante_schema_addition (version INTEGER PRIMARY KEY)");
+    execute("INSERT INTO restante_schema_addition VALUES (2)");
+
+    restart();
+    receive(ALICE, "b");
+
+    assertThat(pending()).containsExactly("a", "b");
+  }
+
+  @Test
   void storeBelongsToOneMailbox() {
     store.state().requireOwner(MailboxAddress.of(ALICE));
     store.state().requireOwner(MailboxAddress.of(ALICE));
