@@ -1,6 +1,7 @@
 package io.restante.test.client.outbox;
 
 import io.restante.client.RestanteClient;
+import io.restante.client.database.Database;
 import io.restante.client.database.Sql;
 import io.restante.client.database.SqliteFile;
 import io.restante.client.outbox.OutboxBuilder;
@@ -37,6 +38,11 @@ record ApplicationDatabase(String location) {
     OutboxBuilder builder =
         isFile() ? client.outbox(Path.of(location)) : client.outbox(dataSource());
     return builder.retryDelay(Duration.ofMillis(20), Duration.ofMillis(200));
+  }
+
+  /** Returns the database as the client uses it. The caller must close it. */
+  Database open() throws SQLException {
+    return isFile() ? Database.of(Path.of(location)) : Database.of(dataSource());
   }
 
   Connection begin() throws SQLException {

@@ -25,4 +25,19 @@ class MariaDbOutboxIT extends ConcurrentWritersContract {
   ApplicationDatabase emptyDatabase() throws SQLException {
     return ApplicationDatabase.emptyIn(server);
   }
+
+  @Override
+  String product() {
+    return "mariadb";
+  }
+
+  @Override
+  void dumpTo(Path file) {
+    server.dumpTo(file);
+  }
+
+  @Override
+  void restoreFrom(Path file) {
+    server.restoreFrom(file);
+  }
 }

@@ -39,7 +39,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** The behavior of an outbox on every database. */
-abstract class OutboxContract extends OutboxCase {
+abstract class OutboxContract extends UpgradeContract {
   @Test
   void sendsOnlyCommittedItems() throws SQLException {
     Outbox outbox = outbox().start();

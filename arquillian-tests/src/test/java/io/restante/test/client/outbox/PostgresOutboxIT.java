@@ -51,6 +51,27 @@ class PostgresOutboxIT extends ConcurrentWritersContract {
     return empty;
   }
 
+  @Override
+  String product() {
+    return "postgresql";
+  }
+
+  @Override
+  void dumpTo(Path file) throws Exception {
+    print(
+        file,
+        "pg_dump",
+        "--inserts",
+        "--no-owner",
+        "postgresql://shop@127.0.0.1:" + port + "/postgres");
+  }
+
+  /** Leaves out the lines with a backslash, which are commands of psql. */
+  @Override
+  void restoreFrom(Path file) throws Exception {
+    database.execute(Files.readString(file).replaceAll("(?m)^\\\\.*", ""));
+  }
+
   private static void control(String... arguments) throws Exception {
     List<String> command = new ArrayList<>();
     if (ROOT) {

@@ -5,6 +5,7 @@ import static io.restante.test.client.outbox.Outboxes.awaitTransfers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.restante.client.database.SqliteFile;
 import io.restante.client.outbox.Outbox;
 import io.restante.mailbox.Submission;
 import io.restante.test.mailbox.RestMailbox;
@@ -14,6 +15,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,6 +31,26 @@ class SqliteOutboxIT extends OutboxContract {
   @Override
   ApplicationDatabase emptyDatabase() {
     return ApplicationDatabase.fileIn(directory);
+  }
+
+  @Override
+  String product() {
+    return "sqlite";
+  }
+
+  @Override
+  void dumpTo(Path file) throws Exception {
+    print(file, "sqlite3", database.location(), ".dump");
+  }
+
+  /** Replaces the file. The driver runs several statements only as an update. */
+  @Override
+  void restoreFrom(Path file) throws Exception {
+    database = new ApplicationDatabase(directory.resolve("restored.db").toString());
+    try (Connection connection = SqliteFile.open(Path.of(database.location()));
+        Statement statement = connection.createStatement()) {
+      statement.executeUpdate(Files.readString(file));
+    }
   }
 
   @Test
