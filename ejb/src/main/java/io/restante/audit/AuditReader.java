@@ -1,5 +1,6 @@
 package io.restante.audit;
 
+import io.restante.config.FormerNames;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -48,7 +49,9 @@ public class AuditReader {
     List<Predicate> filters = new ArrayList<>();
     filters.add(is.lt(record.get("id"), before));
     equal(filters, is, record, "principal", wanted.principal());
-    equal(filters, is, record, "action", wanted.action());
+    if (wanted.action() != null) {
+      filters.add(record.get("action").in(FormerNames.all(wanted.action())));
+    }
     equal(filters, is, record, "domain", wanted.domain());
     equal(filters, is, record, "resource", wanted.resource());
     equal(filters, is, record, "outcome", wanted.outcome());

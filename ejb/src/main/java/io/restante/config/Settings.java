@@ -5,8 +5,11 @@ import jakarta.inject.Inject;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.eclipse.microprofile.config.Config;
+import org.jboss.logging.Logger;
 
 /**
  * Reads the settings {@code restante.*} by MicroProfile Config: from system properties, environment
@@ -15,6 +18,9 @@ import org.eclipse.microprofile.config.Config;
  */
 @ApplicationScoped
 public class Settings {
+  private static final Logger LOG = Logger.getLogger(Settings.class);
+
+  private final Set<String> loggedFormerNames = ConcurrentHashMap.newKeySet();
   private Config config;
 
   /** For the container. */
@@ -25,7 +31,20 @@ public class Settings {
     this.config = config;
   }
 
+  /** Returns the value of a setting. If it has none, returns the value under its former name. */
   public Optional<String> text(String key) {
+    return value(key).or(() -> FormerNames.of(key).flatMap(former -> formerValue(former, key)));
+  }
+
+  private Optional<String> formerValue(String former, String key) {
+    Optional<String> value = value(former);
+    if (value.isPresent() && loggedFormerNames.add(former)) {
+      LOG.warnf("The setting %s is deprecated, and still works. Its name is now %s.", former, key);
+    }
+    return value;
+  }
+
+  private Optional<String> value(String key) {
     return config.getOptionalValue(key, String.class).map(String::strip).filter(v -> !v.isEmpty());
   }
 

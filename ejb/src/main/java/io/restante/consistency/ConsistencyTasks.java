@@ -1,6 +1,5 @@
 package io.restante.consistency;
 
-import io.micrometer.core.instrument.Tags;
 import io.restante.job.MaintenanceTask;
 import io.restante.metrics.Meters;
 import io.restante.resource.NameRange;
@@ -37,13 +36,10 @@ class ConsistencyTasks {
     for (CountedResources<?> resources : kinds) {
       marked.put(
           resources.kind(),
-          meters
-              .registry()
-              .gauge(
-                  "restante_" + resources.kind().label() + "_inconsistent",
-                  Tags.empty(),
-                  new AtomicLong(),
-                  AtomicLong::doubleValue));
+          meters.gauge(
+              "restante_" + resources.kind().label() + "_inconsistent",
+              new AtomicLong(),
+              AtomicLong::doubleValue));
     }
     return MaintenanceTask.at(
         "7/10",

@@ -206,8 +206,9 @@ final class KeyFile {
 
   private static KeysetHandle parse(JsonObject json, KeyPurpose purpose)
       throws GeneralSecurityException {
+    String field = purpose.names().stream().filter(json::has).findFirst().orElse(purpose.field());
     return TinkJsonProtoKeysetFormat.parseKeyset(
-        object(json.get(purpose.field())).toString(), InsecureSecretKeyAccess.get());
+        object(json.get(field)).toString(), InsecureSecretKeyAccess.get());
   }
 
   /**

@@ -95,7 +95,7 @@ public final class KeyFileCommand {
   private static KeyPurpose purpose(List<String> arguments) {
     String name = arguments.get(2);
     return Arrays.stream(KeyPurpose.values())
-        .filter(purpose -> purpose.field().equals(name))
+        .filter(purpose -> purpose.names().contains(name))
         .findFirst()
         .orElseThrow(
             () -> new IllegalArgumentException("Keys are for encryption or hashing, not " + name));

@@ -3,6 +3,8 @@ package io.restante.keys;
 import com.google.crypto.tink.Parameters;
 import com.google.crypto.tink.aead.PredefinedAeadParameters;
 import com.google.crypto.tink.prf.PredefinedPrfParameters;
+import io.restante.config.FormerNames;
+import java.util.List;
 
 /** The purpose of a keyset. */
 enum KeyPurpose {
@@ -22,6 +24,11 @@ enum KeyPurpose {
   /** Returns the name in the key file and in {@link KeyFileCommand}. */
   String field() {
     return field;
+  }
+
+  /** Returns the name of {@link #field}, and then the one that format 1 had for it. */
+  List<String> names() {
+    return FormerNames.all(field);
   }
 
   Parameters parameters() {

@@ -2,10 +2,12 @@ package io.restante.metrics;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.restante.config.FormerNames;
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
+import java.util.function.ToDoubleFunction;
 
 /**
  * Gives access to the meter registry of the server. Removes the meters when the application is
@@ -32,6 +34,17 @@ public class Meters {
    */
   public MeterRegistry registry() {
     return registry;
+  }
+
+  /** Registers a gauge, also under its former name. The caller must keep the object. */
+  public <T> T gauge(String name, T object, ToDoubleFunction<T> value) {
+    FormerNames.all(name).forEach(each -> registry.gauge(each, object, value));
+    return object;
+  }
+
+  /** Increments a counter, also under its former name. */
+  public void count(String name, String tag, String value) {
+    FormerNames.all(name).forEach(each -> registry.counter(each, tag, value).increment());
   }
 
   @PreDestroy

@@ -1,5 +1,6 @@
 package io.restante.resource;
 
+import io.restante.access.Caller;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.keys.Keys;
@@ -81,6 +82,16 @@ public class Cursors {
     ByteBuffer plain =
         decrypt(list, cursor, bytes -> bytes.length > Long.BYTES && bytes[0] == TEXT);
     return StandardCharsets.UTF_8.decode(plain).toString();
+  }
+
+  /**
+   * Returns the name of the list for which a cursor was encrypted. In format 1, each name began
+   * with the reader. Only routes that format 1 had need this.
+   */
+  public String listOf(String cursor, String list, Caller reader) {
+    return keys.decryptText(cursor, purpose(list)).isPresent()
+        ? list
+        : reader.principalId() + " " + list;
   }
 
   /** Decrypts a cursor and checks its age. The buffer begins with the position. */

@@ -55,7 +55,7 @@ class WebhookSender implements WebhookLanes.Sender {
             threadFactory);
     threads.allowCoreThreadTimeOut(true);
     lanes = new WebhookLanes(threads, this, ticker::nanos);
-    meters.registry().gauge("restante_webhook_waiting", lanes, WebhookLanes::waiting);
+    meters.gauge("restante_webhook_waiting", lanes, WebhookLanes::waiting);
   }
 
   @PreDestroy
@@ -154,6 +154,6 @@ class WebhookSender implements WebhookLanes.Sender {
   }
 
   private void count(String outcome) {
-    meters.registry().counter(CALLS, "outcome", outcome).increment();
+    meters.count(CALLS, "outcome", outcome);
   }
 }

@@ -79,6 +79,16 @@ class KeyFileCommandTest {
   }
 
   @Test
+  void fileAndCommandOfFormat1CallEncryptionSealing() throws IOException {
+    long old = Keys.at(file).primaryEncryptionKey();
+    Files.writeString(file, Files.readString(file).replace("\"encryption\"", "\"sealing\""));
+
+    run(0, "add", "sealing");
+
+    assertThat(Keys.at(file).encryptionKeys()).hasSize(2).startsWith(old);
+  }
+
+  @Test
   void listPrintsIdsAndNoKeys() throws IOException {
     String list = run(0, "list");
 

@@ -7,16 +7,10 @@ import io.restante.test.fixture.TestDomain;
 import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
-import io.restante.test.mailbox.RestMailbox;
-import io.restante.test.route.AdministrationCalls;
 import io.restante.test.route.ApiCalls;
-import io.restante.test.route.MailboxCalls;
 import io.restante.test.route.QueueCalls;
-import io.restante.test.route.RecordCalls;
 import io.restante.test.route.Route;
-import io.restante.test.route.ScheduleCalls;
-import io.restante.test.route.TopicCalls;
-import java.util.HashMap;
+import io.restante.test.route.WriteParameters;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -54,7 +48,7 @@ class EveryWriteIT {
   @Tag("slow")
   void repeatedWriteReturnsTheFirstAnswer(Route route) {
     RestClient caller = fixture.admin().withKey(TestDomain.unique("key"));
-    Map<String, String> parameters = parameters(route, fixture.admin());
+    Map<String, String> parameters = WriteParameters.create(route, fixture, fixture.admin());
 
     Reply first = ApiCalls.send(caller, route, parameters);
     Reply second = ApiCalls.send(caller, route, parameters);
@@ -70,7 +64,7 @@ class EveryWriteIT {
   void storedAnswerIsNotReturnedAfterTheGrantsWereRemoved(Route route) {
     TestPrincipal caller = fixture.principal(new TestDomain.Grant("*", "admin", "*"));
     RestClient keyed = caller.client().withKey("key");
-    Map<String, String> parameters = parameters(route, caller.client());
+    Map<String, String> parameters = WriteParameters.create(route, fixture, caller.client());
     Reply first = ApiCalls.send(keyed, route, parameters);
     assertThat(first.status()).as(first.toString()).isBetween(200, 204);
 
@@ -90,39 +84,11 @@ class EveryWriteIT {
   @ParameterizedTest
   @MethodSource("writes")
   void writeSucceedsWithoutAKey(Route route) {
-    Reply reply = ApiCalls.send(fixture.admin(), route, parameters(route, fixture.admin()));
+    Reply reply =
+        ApiCalls.send(
+            fixture.admin(), route, WriteParameters.create(route, fixture, fixture.admin()));
 
     assertThat(reply.status()).as(reply.toString()).isBetween(200, 204);
     Replays.requireFirst(reply);
-  }
-
-  /** Returns the parameters of a request that succeeds for this administrator. */
-  private static Map<String, String> parameters(Route route, RestClient caller) {
-    RestMailbox mailbox = MailboxCalls.mailboxFor(route, fixture);
-    TestPrincipal principal = fixture.sender();
-    Map<String, String> parameters =
-        new HashMap<>(
-            Map.of(
-                "domain", fixture.domain(),
-                "mailbox", mailbox.name(),
-                "principal", principal.id(),
-                "token", principal.tokenId(),
-                "epoch", "2",
-                "sender", fixture.admin().get("/whoami").text("principalId"),
-                "messageId",
-                    route.template().endsWith("/principals") ? TestDomain.unique("n") : "mail"));
-    if (route.template().contains("queue") || route.template().endsWith("}/messages")) {
-      parameters.putAll(QueueCalls.queueFor(route, fixture));
-    }
-    if (route.template().contains("{topic}") || route.template().endsWith("{domain}/events")) {
-      parameters.putAll(TopicCalls.topicFor(route, fixture));
-    }
-    if (route.template().contains("{collection}")) {
-      parameters.put("collection", RecordCalls.collectionFor(route, fixture).name());
-    }
-    if (ScheduleCalls.covers(route)) {
-      parameters.putAll(ScheduleCalls.create(fixture));
-    }
-    return AdministrationCalls.parameters(fixture, caller, parameters);
   }
 }

@@ -14,6 +14,7 @@ public final class MailboxCalls {
   private static final String MAILBOX = "/restante/v1/domains/{domain}/mailboxes/{mailbox}";
   private static final String QUARANTINE = MAILBOX + "/quarantine";
   private static final String WEBHOOK = MAILBOX + "/webhook";
+  private static final String WAKE = MAILBOX + "/wake";
   private static final String TARGET = "{\"url\":\"http://127.0.0.1:9/\"}";
   private static final String IDENTITY = "{\"sender\":\"{sender}\",\"messageId\":\"{messageId}\"";
 
@@ -44,6 +45,9 @@ public final class MailboxCalls {
           new Sample("PUT", WEBHOOK, RECEIVE, TARGET),
           new Sample("GET", WEBHOOK, RECEIVE, null),
           new Sample("DELETE", WEBHOOK, RECEIVE, null),
+          new Sample("PUT", WAKE, RECEIVE, TARGET),
+          new Sample("GET", WAKE, RECEIVE, null),
+          new Sample("DELETE", WAKE, RECEIVE, null),
           new Sample("GET", MAILBOX + "/events", RECEIVE, null),
           new Sample("POST", MAILBOX + "/envelopes/{sequence}/quarantine", ADMIN, null),
           new Sample("GET", QUARANTINE, ADMIN, null),
@@ -61,8 +65,11 @@ public final class MailboxCalls {
     if (!route.equals(new Route("DELETE", MAILBOX))) {
       mailbox.submit("mail").expect(201);
     }
-    if (route.template().equals(WEBHOOK) && !route.method().equals("PUT")) {
-      mailbox.caller().put(mailbox.path() + "/webhook", TARGET).expect(201);
+    if (List.of(WEBHOOK, WAKE).contains(route.template()) && !route.method().equals("PUT")) {
+      mailbox
+          .caller()
+          .put(mailbox.path() + route.template().substring(MAILBOX.length()), TARGET)
+          .expect(201);
     }
     if (route.template().contains("quarantine")) {
       StoredBodies.of(mailbox).flip(1, 20);

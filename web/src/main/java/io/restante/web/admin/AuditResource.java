@@ -70,7 +70,10 @@ public class AuditResource {
     AuditQuery query =
         new AuditQuery(
             principal, action, domain, resource, outcome, time("from", from), time("to", to));
-    long before = cursor == null ? AuditReader.NEWEST : cursors.decrypt(RESOURCE, cursor);
+    long before =
+        cursor == null
+            ? AuditReader.NEWEST
+            : cursors.decrypt(cursors.listOf(cursor, RESOURCE, caller), cursor);
     AuditPage page =
         audit.page(query, before, (int) QueryNumbers.parse("limit", limit, 50, 1, 100));
     return new AuditView(

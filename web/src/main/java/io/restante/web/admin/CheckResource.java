@@ -1,6 +1,7 @@
 package io.restante.web.admin;
 
 import io.restante.access.Authorization;
+import io.restante.access.Caller;
 import io.restante.consistency.ConsistencyCheck;
 import io.restante.consistency.ConsistencyTransaction;
 import io.restante.consistency.CountedResources;
@@ -67,8 +68,11 @@ public class CheckResource {
               + " repaired.")
   @APIResponse(
       responseCode = "200",
-      description = "The result of the check",
-      content = @Content(schema = @Schema(implementation = CheckView.class)))
+      description = "The result for mailboxes, for queues, or for the other kinds",
+      content =
+          @Content(
+              schema =
+                  @Schema(anyOf = {CheckView.class, QueueCheckView.class, TotalsCheckView.class})))
   public Response check(CheckRequest request, @Context HttpServletRequest http) {
     return switch (request.kind()) {
       case MAILBOX -> check(http, request, mailboxes, CheckView::of);
@@ -91,7 +95,15 @@ public class CheckResource {
   @APIResponse(
       responseCode = "200",
       description = "The counters before and after the repair",
-      content = @Content(schema = @Schema(implementation = CheckView.Repaired.class)))
+      content =
+          @Content(
+              schema =
+                  @Schema(
+                      anyOf = {
+                        CheckView.Repaired.class,
+                        QueueCheckView.Repaired.class,
+                        TotalsCheckView.Repaired.class
+                      })))
   public Response repair(CheckRequest.Repair request, @Context HttpServletRequest http) {
     return switch (request.kind()) {
       case MAILBOX -> repair(http, request, mailboxes, CheckView.Repaired::of);
@@ -123,7 +135,9 @@ public class CheckResource {
         facts,
         request,
         Authorization.administrator(kind.label() + ".check"),
-        () -> check.run(resources, request.domainOrAll(), request.names(), after(request)),
+        () ->
+            check.run(
+                resources, request.domainOrAll(), request.names(), after(request, facts.caller())),
         batch -> {
           transaction.recordCheck(
               facts.caller(), kind, request.domainOrAll(), request.pattern().text());
@@ -156,10 +170,13 @@ public class CheckResource {
                         facts.caller(), resources, request.domain(), request.name()))));
   }
 
-  private long after(CheckRequest request) {
+  private long after(CheckRequest request, Caller caller) {
     if (request.domainOrAll() != null) {
       Identifiers.require("domain", request.domain());
     }
-    return request.cursor() == null ? 0 : cursors.decrypt(request.resource(), request.cursor());
+    String cursor = request.cursor();
+    return cursor == null
+        ? 0
+        : cursors.decrypt(cursors.listOf(cursor, request.resource(), caller), cursor);
   }
 }

@@ -6,6 +6,7 @@ import io.restante.consistency.Repair;
 import io.restante.mailbox.administration.MailboxTotals;
 import java.time.Instant;
 import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /**
  * The result of a check of mailboxes.
@@ -22,6 +23,11 @@ public record CheckView(
         batch.found().stream().map(Inconsistent::of).toList(),
         nextCursor,
         batch.hasMore());
+  }
+
+  @Schema(deprecated = true, description = "The same as `inconsistent`")
+  public List<Inconsistent> getDrifted() {
+    return inconsistent;
   }
 
   /**
@@ -64,6 +70,11 @@ public record CheckView(
           rows.nextSequence() - 1,
           found.misplaced(),
           found.inconsistentSince());
+    }
+
+    @Schema(deprecated = true, description = "The same as `inconsistentSince`")
+    public Instant getDriftedAt() {
+      return inconsistentSince;
     }
   }
 

@@ -7,6 +7,7 @@ import io.restante.queue.QueueCounters;
 import io.restante.queue.administration.QueueTotals;
 import java.time.Instant;
 import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /**
  * The result of a check of queues.
@@ -26,6 +27,11 @@ public record QueueCheckView(
         batch.hasMore());
   }
 
+  @Schema(deprecated = true, description = "The same as `inconsistent`")
+  public List<Found> getDrifted() {
+    return inconsistent;
+  }
+
   /**
    * A queue whose counters do not match its rows, or did not match when it was marked, or that has
    * missing bodies.
@@ -37,6 +43,7 @@ public record QueueCheckView(
    * @param misplaced messages that readers or searches do not find where they look
    * @param inconsistentSince absent if the queue accepts writes
    */
+  @Schema(name = "InconsistentQueue")
   public record Found(
       String domain,
       String queue,
@@ -57,9 +64,15 @@ public record QueueCheckView(
           found.misplaced(),
           found.inconsistentSince());
     }
+
+    @Schema(deprecated = true, description = "The same as `inconsistentSince`")
+    public Instant getDriftedAt() {
+      return inconsistentSince;
+    }
   }
 
   /** The counters of a queue, and the next numbers that it assigns. */
+  @Schema(name = "QueueTotals")
   public record Totals(
       long storedMessages,
       long storedBytes,
@@ -81,9 +94,20 @@ public record QueueCheckView(
           totals.nextSequence(),
           totals.nextFence());
     }
+
+    @Schema(deprecated = true, description = "The same as `nextSequence`")
+    public long getNextParkedSequence() {
+      return nextSequence;
+    }
+
+    @Schema(deprecated = true, description = "The same as `nextSequence`")
+    public long getNextReadySequence() {
+      return nextSequence;
+    }
   }
 
   /** The counters of a queue before and after a repair. */
+  @Schema(name = "RepairedQueue")
   public record Repaired(String domain, String queue, Totals before, Totals after) {
     static Repaired of(Repair<QueueTotals> repair) {
       return new Repaired(

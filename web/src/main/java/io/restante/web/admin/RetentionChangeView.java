@@ -6,6 +6,7 @@ import io.restante.retention.RetentionChangeState.Affected;
 import io.restante.retention.RetentionChangeState.Stage;
 import java.time.Instant;
 import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /**
  * A retention change.
@@ -81,5 +82,10 @@ public record RetentionChangeView(
   private static Gone gone(RetentionChangeState change) {
     return new Gone(
         change.remove().without(change.removed()), change.shorten().without(change.shortened()));
+  }
+
+  @Schema(deprecated = true, description = "The same as `alreadyGone`")
+  public Gone getGoneMeanwhile() {
+    return alreadyGone;
   }
 }

@@ -5,9 +5,13 @@ import io.restante.consistency.Comparison;
 import io.restante.consistency.ConsistencyCheck;
 import io.restante.consistency.Repair;
 import io.restante.consistency.ResourceTotals;
+import io.restante.record.store.CollectionTotals;
 import io.restante.resource.ResourceKind;
+import io.restante.topic.administration.TopicTotals;
+import io.restante.topic.group.administration.GroupTotals;
 import java.time.Instant;
 import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /**
  * The result of a check of topics, groups or collections.
@@ -26,6 +30,12 @@ public record TotalsCheckView(
         batch.hasMore());
   }
 
+  /** The counters of one of the kinds, for the OpenAPI document. */
+  @Schema(
+      name = "ResourceTotals",
+      anyOf = {TopicTotals.class, GroupTotals.class, CollectionTotals.class})
+  public interface Totals {}
+
   /** The name of a resource, in the field of its kind. */
   public record Name(String topic, String group, String collection) {
     static Name of(ResourceKind kind, String name) {
@@ -42,11 +52,12 @@ public record TotalsCheckView(
    * @param counted the totals of the rows
    * @param misplaced see {@link Comparison}
    */
+  @Schema(name = "InconsistentResource")
   public record Found(
       String domain,
       @JsonUnwrapped Name name,
-      ResourceTotals<?> counters,
-      ResourceTotals<?> counted,
+      @Schema(implementation = Totals.class) ResourceTotals<?> counters,
+      @Schema(implementation = Totals.class) ResourceTotals<?> counted,
       long misplaced,
       Instant inconsistentSince) {
     static Found of(ResourceKind kind, Comparison<?> found) {
@@ -61,8 +72,12 @@ public record TotalsCheckView(
   }
 
   /** The counters of a resource before and after a repair. */
+  @Schema(name = "RepairedResource")
   public record Repaired(
-      String domain, @JsonUnwrapped Name name, ResourceTotals<?> before, ResourceTotals<?> after) {
+      String domain,
+      @JsonUnwrapped Name name,
+      @Schema(implementation = Totals.class) ResourceTotals<?> before,
+      @Schema(implementation = Totals.class) ResourceTotals<?> after) {
     static Repaired of(ResourceKind kind, Repair<?> repair) {
       return new Repaired(
           repair.domain(), Name.of(kind, repair.name()), repair.before(), repair.after());

@@ -76,7 +76,10 @@ public class InboxResource {
             caller,
             new DeadLetterQuery(
                 wanted,
-                cursor == null ? null : position(cursors.decryptText(resource, cursor)),
+                cursor == null
+                    ? null
+                    : position(
+                        cursors.decryptText(cursors.listOf(cursor, resource, caller), cursor)),
                 limit(limit, DeadLetterQuery.DEFAULT_LIMIT, DeadLetterQuery.MAX_LIMIT),
                 type,
                 time(before)));

@@ -4,6 +4,7 @@ import io.restante.error.ValidationFailedException;
 import io.restante.mailbox.Acknowledgements;
 import io.restante.mailbox.MailboxSettings;
 import io.restante.mailbox.Retention;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /**
  * The settings of a mailbox to create or change. An absent field keeps its value, or gets the
@@ -16,7 +17,14 @@ public record MailboxRequest(
     Long maxPendingBytes,
     Integer maxEnvelopeBytes,
     Acknowledgements acknowledgements,
-    Boolean encrypted) {
+    Boolean encrypted,
+    @Schema(deprecated = true, description = "The same as `encrypted`") Boolean sealed) {
+  public MailboxRequest {
+    if (encrypted != null && sealed != null && !encrypted.equals(sealed)) {
+      throw new ValidationFailedException("sealed", "must be absent, or the same as encrypted");
+    }
+  }
+
   MailboxSettings applyTo(MailboxSettings present) {
     Retention wanted = or(retention, present.retention());
     if (wanted == Retention.UNTIL_FINALIZED && defaultTtlSeconds != null) {
@@ -32,7 +40,7 @@ public record MailboxRequest(
         or(maxPendingBytes, present.maxPendingBytes()),
         or(maxEnvelopeBytes, present.maxEnvelopeBytes()),
         or(acknowledgements, present.acknowledgements()),
-        or(encrypted, present.encrypted()));
+        or(or(encrypted, sealed), present.encrypted()));
   }
 
   private static <T> T or(T wanted, T present) {

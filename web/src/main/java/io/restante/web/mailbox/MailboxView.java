@@ -8,6 +8,7 @@ import io.restante.mailbox.administration.ListedMailbox;
 import io.restante.resource.ResourcePage;
 import java.time.Instant;
 import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /**
  * The settings and counters of a mailbox.
@@ -54,6 +55,11 @@ public record MailboxView(
         state.createdAt(),
         fullPercent,
         webhook);
+  }
+
+  @Schema(deprecated = true, description = "The same as `encrypted`")
+  public boolean isSealed() {
+    return encrypted;
   }
 
   /** A page of the mailboxes of a domain. */

@@ -4,6 +4,7 @@ import io.restante.mailbox.administration.QuarantinePage;
 import io.restante.mailbox.store.QuarantinedEnvelope;
 import java.time.Instant;
 import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /**
  * A quarantined envelope.
@@ -31,6 +32,11 @@ public record QuarantineView(
         envelope.bodyBytes(),
         envelope.encryptionKey(),
         envelope.quarantinedAt());
+  }
+
+  @Schema(deprecated = true, description = "The same as `encryptionKey`")
+  public Long getSealingKey() {
+    return encryptionKey;
   }
 
   /** A page of quarantined envelopes. {@code nextCursor} is present on the last page, too. */

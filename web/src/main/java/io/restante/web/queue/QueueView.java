@@ -9,6 +9,7 @@ import io.restante.queue.RetryJitter;
 import io.restante.resource.ResourcePage;
 import java.time.Instant;
 import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /**
  * The policy and counters of a queue.
@@ -73,6 +74,11 @@ public record QueueView(
         counters.deadLetterMessages(),
         counters.deadLetterBytes(),
         state.createdAt());
+  }
+
+  @Schema(deprecated = true, description = "The same as `inconsistent`")
+  public boolean isDrifted() {
+    return inconsistent;
   }
 
   /** A page of the queues of a domain. */

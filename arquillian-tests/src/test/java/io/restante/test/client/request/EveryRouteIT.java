@@ -54,7 +54,7 @@ record EveryRouteIT(TestDomain fixture) {
   }
 
   private static List<String> documentedRoutes() {
-    return ApiDocument.routes().stream()
+    return ApiDocument.currentRoutes().stream()
         .map(route -> route.toString().replaceAll("\\{\\w+}", "{}"))
         .toList();
   }

@@ -67,7 +67,8 @@ public class MessageResource {
             + address.resource()
             + "/messages#"
             + messages.requireInspector(caller, address);
-    long after = cursor == null ? 0 : cursors.decrypt(resource, cursor);
+    long after =
+        cursor == null ? 0 : cursors.decrypt(cursors.listOf(cursor, resource, caller), cursor);
     MessagePage page =
         messages.list(
             caller,

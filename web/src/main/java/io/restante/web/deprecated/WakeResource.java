@@ -1,0 +1,88 @@
+package io.restante.web.deprecated;
+
+import io.restante.error.ErrorCode;
+import io.restante.error.RestanteException;
+import io.restante.web.error.OpenApiRefusals;
+import io.restante.web.webhook.WebhookRequest;
+import io.restante.web.webhook.WebhookResource;
+import io.restante.web.webhook.WebhookView;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.PUT;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.extensions.Extension;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+
+/**
+ * The routes of {@link WebhookResource} at their former path. A rewrite of the path would not do,
+ * because the path is part of the stored idempotency key.
+ */
+@Path("/v1/domains/{domain}/mailboxes/{mailbox}/wake")
+@ApplicationScoped
+@Produces(MediaType.APPLICATION_JSON)
+@Consumes(MediaType.APPLICATION_JSON)
+@Tag(name = "Deprecated")
+public class WakeResource {
+  @Inject private WebhookResource webhooks;
+
+  @PUT
+  @Extension(name = OpenApiRefusals.ALSO, value = "CALLBACK_REFUSED")
+  @Operation(summary = "Use PUT …/webhook", deprecated = true)
+  @APIResponse(
+      responseCode = "200",
+      description = "Replaced",
+      content = @Content(schema = @Schema(implementation = WebhookView.Registered.class)))
+  @APIResponse(
+      responseCode = "201",
+      description = "Registered",
+      content = @Content(schema = @Schema(implementation = WebhookView.Registered.class)))
+  @SuppressWarnings("deprecation")
+  public Response put(
+      @PathParam("domain") String domain,
+      @PathParam("mailbox") String mailbox,
+      WebhookRequest request,
+      @Context HttpServletRequest http) {
+    try {
+      return webhooks.put(domain, mailbox, request, http);
+    } catch (RestanteException refusal) {
+      if (refusal.code() == ErrorCode.WEBHOOK_REFUSED) {
+        throw new RestanteException(
+            ErrorCode.CALLBACK_REFUSED, refusal.getMessage(), null, refusal);
+      }
+      throw refusal;
+    }
+  }
+
+  @GET
+  @Extension(name = OpenApiRefusals.ALSO, value = "STORAGE_DAMAGED")
+  @Operation(summary = "Use GET …/webhook", deprecated = true)
+  public WebhookView get(
+      @PathParam("domain") String domain,
+      @PathParam("mailbox") String mailbox,
+      @Context HttpServletRequest http) {
+    return webhooks.get(domain, mailbox, http);
+  }
+
+  @DELETE
+  @Operation(summary = "Use DELETE …/webhook", deprecated = true)
+  @APIResponse(responseCode = "204", description = "Removed")
+  public Response remove(
+      @PathParam("domain") String domain,
+      @PathParam("mailbox") String mailbox,
+      @Context HttpServletRequest http) {
+    return webhooks.remove(domain, mailbox, http);
+  }
+}
