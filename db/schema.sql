@@ -209,6 +209,9 @@ CREATE TABLE `node` (
   `instance` varchar(36) CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,
   `encryption_key` int(10) unsigned NOT NULL,
   `seen_at` datetime(3) NOT NULL,
+  `version` varchar(64) CHARACTER SET ascii COLLATE ascii_nopad_bin DEFAULT NULL,
+  `schema_version` int(11) DEFAULT NULL,
+  `version_instance` varchar(36) CHARACTER SET ascii COLLATE ascii_nopad_bin DEFAULT NULL,
   PRIMARY KEY (`name`)
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
 

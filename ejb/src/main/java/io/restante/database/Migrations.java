@@ -1,5 +1,7 @@
 package io.restante.database;
 
+import io.restante.format1.Format1Upgrade;
+import io.restante.keys.Keys;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -39,11 +41,16 @@ public final class Migrations {
             .load();
   }
 
-  /** Applies the missing migrations. Returns the version of the schema. */
-  public String apply() throws SQLException {
+  /**
+   * Applies the missing migrations. Returns the version of the schema.
+   *
+   * @param keys for the upgrade of a database of format 1
+   */
+  public String apply(Keys keys) throws SQLException {
     try (Connection connection = dataSource.getConnection()) {
       MigrationLock lock = MigrationLock.take(connection);
       try {
+        new Format1Upgrade(dataSource, keys).run(connection);
         applyAlone(connection);
       } finally {
         lock.release();
@@ -53,10 +60,22 @@ public final class Migrations {
   }
 
   /** Fails if a migration is missing, differs or was not completed. Changes nothing. */
-  public String check() {
+  public String check() throws SQLException {
+    try (Connection connection = dataSource.getConnection()) {
+      Format1Upgrade.refuseFormat1(connection);
+    }
     refuseOtherSchemas();
     flyway.validate();
     return version();
+  }
+
+  /** Returns the number of the last migration of this build. The database may have later ones. */
+  public int last() {
+    return Arrays.stream(flyway.info().all())
+        .filter(migration -> migration.getState().isResolved())
+        .mapToInt(migration -> migration.getVersion().getMajor().intValueExact())
+        .max()
+        .orElseThrow();
   }
 
   private void applyAlone(Connection connection) throws SQLException {
@@ -79,9 +98,9 @@ public final class Migrations {
     for (MigrationInfo migration : flyway.info().all()) {
       if (migration.isApplied() && !migration.isChecksumMatching()) {
         throw new IllegalStateException(
-            ("This database was created by another build of Restante: migration %s differs. Schemas"
-                    + " of unreleased builds cannot be upgraded. Drop the database, create it"
-                    + " again, and deploy again.")
+            ("The migration %s of this database differs from that of this build. Nothing was"
+                    + " changed. Deploy the build that created the database. UPGRADING.md lists the"
+                    + " releases whose databases can be upgraded.")
                 .formatted(migration.getVersion()));
       }
     }

@@ -1,6 +1,7 @@
 package io.restante.database;
 
 import io.restante.config.Settings;
+import io.restante.keys.Keys;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -21,9 +22,11 @@ public class SchemaMigration {
   private DataSource dataSource;
 
   @Inject private Settings settings;
+  @Inject private Keys keys;
 
   private boolean applies;
   private volatile String version;
+  private volatile int lastMigration;
 
   /** Reads the settings. Does not need the database. */
   public void configure() {
@@ -34,7 +37,8 @@ public class SchemaMigration {
   public void migrate() {
     Migrations migrations = new Migrations(dataSource);
     try {
-      version = applies ? migrations.apply() : migrations.check();
+      version = applies ? migrations.apply(keys) : migrations.check();
+      lastMigration = migrations.last();
     } catch (SQLException e) {
       throw new IllegalStateException("The schema cannot be brought up to date.", e);
     }
@@ -44,5 +48,10 @@ public class SchemaMigration {
   /** Returns the version of the schema that this node runs on, or null before it was checked. */
   public String version() {
     return version;
+  }
+
+  /** Returns the number of the last migration of this build, or 0 before the schema was checked. */
+  public int lastMigration() {
+    return lastMigration;
   }
 }

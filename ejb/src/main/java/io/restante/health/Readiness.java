@@ -1,6 +1,7 @@
 package io.restante.health;
 
 import io.restante.database.DatabaseErrors;
+import io.restante.database.MixedVersions;
 import io.restante.database.SchemaMigration;
 import io.restante.database.Start;
 import io.restante.node.NodeReporter;
@@ -46,6 +47,7 @@ public class Readiness {
   @Inject private SchemaMigration schema;
   @Inject private Start start;
   @Inject private NodeReporter reporter;
+  @Inject private MixedVersions versions;
   @Inject private Clock clock;
   @Inject private Broker broker;
   @Inject private Ticker ticker;
@@ -80,8 +82,9 @@ public class Readiness {
   }
 
   private Check nodes() {
+    int earlier = versions.earlierNodes().size();
     return reporter.conflicts().isEmpty()
-        ? Check.up("nodes", null)
+        ? Check.up("nodes", earlier == 0 ? null : earlier + " with an earlier build")
         : Check.degraded("nodes", "conflict with another node, see the log");
   }
 

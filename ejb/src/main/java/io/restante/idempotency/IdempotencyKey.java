@@ -1,8 +1,10 @@
 package io.restante.idempotency;
 
+import io.restante.format1.Format1Answers;
 import io.restante.keys.KeyedDigest;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * The Idempotency-Key of a request in the form that is stored: a keyed hash of the key, the
@@ -16,13 +18,17 @@ import java.util.List;
 public final class IdempotencyKey {
   private final List<byte[]> hashes;
   private final KeyedDigest fingerprint;
+  private final Supplier<byte[]> format1Fingerprint;
 
   /**
    * @param hashes one for each hashing key, the primary key first
+   * @param format1Fingerprint is only called if the key has an answer of format 1
    */
-  public IdempotencyKey(List<byte[]> hashes, KeyedDigest fingerprint) {
+  public IdempotencyKey(
+      List<byte[]> hashes, KeyedDigest fingerprint, Supplier<byte[]> format1Fingerprint) {
     this.hashes = hashes.stream().map(byte[]::clone).toList();
     this.fingerprint = fingerprint;
+    this.format1Fingerprint = format1Fingerprint;
   }
 
   List<byte[]> hashes() {
@@ -34,7 +40,9 @@ public final class IdempotencyKey {
   }
 
   boolean isOf(byte[] otherFingerprint) {
-    return fingerprint.matches(otherFingerprint);
+    return Format1Answers.isOfFormat1(otherFingerprint)
+        ? Format1Answers.matches(otherFingerprint, format1Fingerprint.get())
+        : fingerprint.matches(otherFingerprint);
   }
 
   @Override

@@ -22,17 +22,25 @@ public class IdempotencyKeys {
     this.keys = keys;
   }
 
+  /** The SHA-256 hashes of a request. */
+  public interface Fingerprints {
+    /** Returns the hash with the entries of maps in the order of their keys. */
+    byte[] sorted();
+
+    /** Returns the hash with the entries of maps as they were sent. Format 1 stored this one. */
+    byte[] asSent();
+  }
+
   /**
    * Returns the stored form of a key.
    *
    * @param domain the domain of the route, or empty
    * @param route method and template, for instance {@code PUT /domains/{d}}
    * @param key 1 to 255 visible ASCII characters
-   * @param fingerprint the SHA-256 hash of the canonical request
    * @throws ValidationFailedException if the key is malformed
    */
   public IdempotencyKey derive(
-      Caller caller, String domain, String route, String key, byte[] fingerprint) {
+      Caller caller, String domain, String route, String key, Fingerprints request) {
     if (key.isEmpty()
         || key.length() > MAX_LENGTH
         || key.chars().anyMatch(c -> c <= ' ' || c > '~')) {
@@ -43,6 +51,7 @@ public class IdempotencyKeys {
     String input = String.join("\n", domain, caller.principalId(), route, key);
     return new IdempotencyKey(
         keys.hashes(input.getBytes(StandardCharsets.UTF_8)),
-        keys.digest("request " + input + "\n", fingerprint));
+        keys.digest("request " + input + "\n", request.sorted()),
+        request::asSent);
   }
 }

@@ -1,5 +1,6 @@
 package io.restante.node;
 
+import io.restante.database.MixedVersions.NodeBuild;
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
@@ -10,6 +11,9 @@ import java.time.Instant;
 @Entity
 @Table(name = "node")
 class Node {
+  /** The last migration of the builds that do not report theirs. */
+  private static final int UNREPORTED_MIGRATION = 15;
+
   @Id private String name;
 
   private String instance;
@@ -19,6 +23,14 @@ class Node {
 
   @Column(name = "seen_at")
   private Instant seenAt;
+
+  private String version;
+
+  @Column(name = "schema_version")
+  private Integer schemaVersion;
+
+  @Column(name = "version_instance")
+  private String versionInstance;
 
   protected Node() {}
 
@@ -30,9 +42,18 @@ class Node {
     return other.equals(instance);
   }
 
+  NodeBuild build() {
+    return instance.equals(versionInstance)
+        ? new NodeBuild(name, version, schemaVersion)
+        : new NodeBuild(name, "unknown", UNREPORTED_MIGRATION);
+  }
+
   /** Records that the node runs. */
-  void seen(ThisNode node, long key, Instant now) {
+  void seen(ThisNode node, int lastMigration, long key, Instant now) {
     instance = node.instance();
+    version = node.version();
+    schemaVersion = lastMigration;
+    versionInstance = instance;
     encryptionKey = key;
     seenAt = now;
   }

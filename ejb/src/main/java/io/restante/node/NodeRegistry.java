@@ -1,5 +1,7 @@
 package io.restante.node;
 
+import io.restante.database.MixedVersions.NodeBuild;
+import io.restante.database.SchemaMigration;
 import io.restante.keys.Keys;
 import jakarta.ejb.Stateless;
 import jakarta.inject.Inject;
@@ -25,6 +27,7 @@ public class NodeRegistry {
 
   @PersistenceContext private EntityManager entities;
   @Inject private ThisNode node;
+  @Inject private SchemaMigration schema;
   @Inject private Keys keys;
   @Inject private Clock clock;
 
@@ -40,7 +43,7 @@ public class NodeRegistry {
     Node row = entities.find(Node.class, node.name(), LockModeType.PESSIMISTIC_WRITE);
     if (row == null) {
       row = new Node(node.name());
-      row.seen(node, keys.primaryEncryptionKey(), now);
+      row.seen(node, schema.lastMigration(), keys.primaryEncryptionKey(), now);
       entities.persist(row);
     } else {
       if (!first && !row.isInstance(node.instance())) {
@@ -48,7 +51,7 @@ public class NodeRegistry {
             "Another running node is also named %s. Set a different RESTANTE_NODE on each node."
                 .formatted(node.name()));
       }
-      row.seen(node, keys.primaryEncryptionKey(), now);
+      row.seen(node, schema.lastMigration(), keys.primaryEncryptionKey(), now);
     }
     for (String other : withUnknownKeys(now)) {
       conflicts.add(
@@ -57,6 +60,18 @@ public class NodeRegistry {
               .formatted(other));
     }
     return conflicts;
+  }
+
+  /** Returns the nodes that have reported in the last 30 s, and lack a migration of this build. */
+  public List<NodeBuild> earlierBuilds() {
+    return entities
+        .createQuery("select n from Node n where n.seenAt > :since order by n.name", Node.class)
+        .setParameter("since", clock.instant().minus(SILENT))
+        .getResultList()
+        .stream()
+        .map(Node::build)
+        .filter(build -> build.lastMigration() < schema.lastMigration())
+        .toList();
   }
 
   /** Deletes the rows of nodes that have not run for a day. */

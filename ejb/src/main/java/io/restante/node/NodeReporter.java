@@ -1,5 +1,6 @@
 package io.restante.node;
 
+import io.restante.database.MixedVersions;
 import io.restante.database.TransactionRetry;
 import io.restante.job.MaintenanceTask;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -18,6 +19,7 @@ public class NodeReporter {
   private static final Logger LOG = Logger.getLogger(NodeReporter.class);
 
   @Inject private NodeRegistry registry;
+  @Inject private MixedVersions versions;
   @Inject private TransactionRetry retry;
 
   /** Null until the first report. */
@@ -32,6 +34,7 @@ public class NodeReporter {
     List<String> known = conflicts();
     conflicts = retry.call(() -> registry.report(conflicts == null));
     conflicts.stream().filter(conflict -> !known.contains(conflict)).forEach(LOG::warn);
+    versions.update(registry.earlierBuilds());
     registry.forgetOthers();
   }
 

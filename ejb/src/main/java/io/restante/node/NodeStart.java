@@ -27,8 +27,8 @@ import org.jboss.logging.Logger;
 
 /**
  * Starts the application: prepares the schema, checks the encryption keys, creates the first
- * administrator, and starts the timers. Until then, requests and session beans are refused ({@link
- * Start}).
+ * administrator, reports to the other nodes, and starts the timers. Until then, requests and
+ * session beans are refused ({@link Start}).
  *
  * <p>The database may come up later than the server, and a migration may take longer than WildFly
  * allows for a deployment. The deployment succeeds in both cases, and a thread completes the start.
@@ -59,6 +59,7 @@ public class NodeStart {
   @Inject private SchemaMigration schema;
   @Inject private EncryptionKeys keys;
   @Inject private AdministratorBootstrap administrator;
+  @Inject private NodeReporter reporter;
   @Inject private MaintenanceTimers timers;
   @Inject private DueTimer due;
   @Resource private ManagedThreadFactory threads;
@@ -144,6 +145,7 @@ public class NodeStart {
     keys.requireAll();
     keys.confirm();
     administrator.makeAdministrator();
+    reporter.report();
     start.complete();
     timers.start();
     due.start();

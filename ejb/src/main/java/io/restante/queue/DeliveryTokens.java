@@ -2,6 +2,7 @@ package io.restante.queue;
 
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
+import io.restante.format1.Format1Leases;
 import io.restante.keys.Keys;
 import io.restante.queue.message.MessageKey;
 import io.restante.queue.message.QueueMessage;
@@ -19,13 +20,15 @@ class DeliveryTokens {
   private static final int BYTES = Long.BYTES + Long.BYTES;
 
   private Keys keys;
+  private Format1Leases format1;
 
   /** For the container. */
   protected DeliveryTokens() {}
 
   @Inject
-  DeliveryTokens(Keys keys) {
+  DeliveryTokens(Keys keys, Format1Leases format1) {
     this.keys = keys;
+    this.format1 = format1;
   }
 
   /** The content of a token. */
@@ -51,7 +54,11 @@ class DeliveryTokens {
                     new RestanteException(
                         ErrorCode.TOKEN_INVALID,
                         "The token is not valid for this queue and caller."));
-    return new Content(new MessageKey(queue.id(), bytes.getLong()), bytes.getLong());
+    long sequence = bytes.getLong();
+    long lease = bytes.getLong();
+    return new Content(
+        new MessageKey(queue.id(), sequence),
+        Format1Leases.isOfFormat1(bytes) ? format1.fence(queue.id(), sequence, lease) : lease);
   }
 
   private static String purpose(QueueEntry queue, String principalId) {

@@ -1,5 +1,7 @@
 package io.restante.architecture;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.methods;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -89,7 +91,15 @@ class ArchitectureTest {
           .layer("platform")
           .definedBy(
               packages(
-                  "config", "database", "error", "http", "identifier", "keys", "metrics", "time"))
+                  "config",
+                  "database",
+                  "error",
+                  "format1",
+                  "http",
+                  "identifier",
+                  "keys",
+                  "metrics",
+                  "time"))
           .layer("engine")
           .definedBy(
               packages(
@@ -132,6 +142,26 @@ class ArchitectureTest {
           .whereLayer("engine")
           .mayOnlyBeAccessedByLayers("web", "edges", "kinds")
           .ensureAllClassesAreContainedInArchitectureIgnoring("io.restante.architecture..");
+
+  /** The upgrade always produces the same schema, so it must not follow changes of other code. */
+  @ArchTest
+  static final ArchRule format1UsesOnlyTheKeys =
+      noClasses()
+          .that()
+          .resideInAPackage("io.restante.format1")
+          .should()
+          .dependOnClassesThat(
+              resideInAPackage("io.restante..")
+                  .and(resideOutsideOfPackages("io.restante.format1", "io.restante.keys")));
+
+  @ArchTest
+  static final ArchRule format1HasThreeUsers =
+      classes()
+          .that()
+          .resideInAPackage("io.restante.format1")
+          .should()
+          .onlyHaveDependentClassesThat()
+          .haveNameMatching(".*\\.(format1\\..*|Migrations|DeliveryTokens|IdempotencyKey)");
 
   @ArchTest
   static final ArchRule webDoesNotUsePersistence =

@@ -1,6 +1,7 @@
 package io.restante.test.schema;
 
 import io.restante.database.Migrations;
+import io.restante.keys.Keys;
 import io.restante.server.EmbeddedMariaDb;
 import java.io.File;
 import java.io.IOException;
@@ -16,10 +17,10 @@ final class MigratingProcess {
 
   public static void main(String[] arguments) throws SQLException {
     new Migrations(dataSource(System.getenv("DB_URL"), "restante", System.getenv("DB_PASSWORD")))
-        .apply();
+        .apply(Keys.at(Path.of(System.getenv("KEY_FILE"))));
   }
 
-  static Process start(EmbeddedMariaDb database, File output) throws IOException {
+  static Process start(EmbeddedMariaDb database, Path keyFile, File output) throws IOException {
     ProcessBuilder builder =
         new ProcessBuilder(
             Path.of(System.getProperty("java.home"), "bin/java").toString(),
@@ -28,7 +29,14 @@ final class MigratingProcess {
             MigratingProcess.class.getName());
     builder
         .environment()
-        .putAll(Map.of("DB_URL", database.jdbcUrl(), "DB_PASSWORD", database.password()));
+        .putAll(
+            Map.of(
+                "DB_URL",
+                database.jdbcUrl(),
+                "DB_PASSWORD",
+                database.password(),
+                "KEY_FILE",
+                keyFile.toString()));
     return builder.redirectErrorStream(true).redirectOutput(output).start();
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.restante.database.Migrations;
+import io.restante.keys.Keys;
 import io.restante.server.EmbeddedMariaDb;
 import io.restante.test.harness.OnOwnServer;
 import io.restante.test.harness.Together;
@@ -112,7 +113,8 @@ class MigrationsIT {
         Statement statement = other.createStatement()) {
       other.setAutoCommit(false);
       statement.executeQuery("SELECT id FROM domain FOR UPDATE").close();
-      Process node = MigratingProcess.start(database, directory.resolve("node.log").toFile());
+      Process node =
+          MigratingProcess.start(database, keyFile(), directory.resolve("node.log").toFile());
       awaitStatement("%INSERT IGNORE INTO domain%", node);
       node.destroyForcibly();
       assertThat(node.waitFor()).as("exit code of a killed process").isEqualTo(137);
@@ -127,7 +129,7 @@ class MigrationsIT {
     apply();
     execute("DROP TABLE flyway_schema_history");
 
-    assertThatThrownBy(() -> new Migrations(dataSource).apply())
+    assertThatThrownBy(() -> new Migrations(dataSource).apply(Keys.at(keyFile())))
         .hasMessageContaining("non-empty schema");
   }
 
@@ -136,11 +138,11 @@ class MigrationsIT {
     apply();
     execute("UPDATE flyway_schema_history SET checksum = 1 WHERE version = '002'");
 
-    assertThatThrownBy(() -> new Migrations(dataSource).apply())
-        .hasMessageContaining("another build of Restante: migration 002 differs")
-        .hasMessageContaining("Drop the database");
+    assertThatThrownBy(() -> new Migrations(dataSource).apply(Keys.at(keyFile())))
+        .hasMessageContaining("The migration 002 of this database differs")
+        .hasMessageContaining("Deploy the build that created the database");
     assertThatThrownBy(() -> new Migrations(dataSource).check())
-        .hasMessageContaining("Drop the database");
+        .hasMessageContaining("Deploy the build that created the database");
   }
 
   @Test
@@ -151,7 +153,7 @@ class MigrationsIT {
             + " checksum, installed_by, execution_time, success)"
             + " VALUES (100, '900', 'newer', 'SQL', 'V900__newer_thing.sql', 0, 'test', 1, 0)");
 
-    assertThatThrownBy(() -> new Migrations(dataSource).apply())
+    assertThatThrownBy(() -> new Migrations(dataSource).apply(Keys.at(keyFile())))
         .hasMessageContaining("Migration 900 of a newer version of Restante did not complete");
     assertThatThrownBy(() -> new Migrations(dataSource).check()).hasMessageContaining("900");
   }
@@ -180,10 +182,14 @@ class MigrationsIT {
 
   private static String apply() {
     try {
-      return new Migrations(dataSource).apply();
+      return new Migrations(dataSource).apply(Keys.at(keyFile()));
     } catch (SQLException e) {
       throw new IllegalStateException(e);
     }
+  }
+
+  private static Path keyFile() {
+    return directory.resolve("keys.json");
   }
 
   private static String schema() throws SQLException {

@@ -11,13 +11,13 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** The schema of a database, without the history table of Flyway. */
-final class Schema {
+public final class Schema {
 
   private static final String FLYWAY = "flyway_schema_history";
 
   private final Connection connection;
 
-  Schema(Connection connection) {
+  public Schema(Connection connection) {
     this.connection = connection;
   }
 
@@ -37,7 +37,7 @@ final class Schema {
    * Returns the {@code CREATE TABLE} statement of every table, by name and without {@code
    * AUTO_INCREMENT}.
    */
-  String text() throws SQLException {
+  public String text() throws SQLException {
     List<String> statements = new ArrayList<>();
     for (String table : tables()) {
       String statement = strings("SHOW CREATE TABLE `" + table + "`", 2).get(0);
@@ -46,7 +46,7 @@ final class Schema {
     return String.join("\n", statements);
   }
 
-  List<String> tables() throws SQLException {
+  public List<String> tables() throws SQLException {
     return strings(
         "SELECT table_name FROM information_schema.tables"
             + " WHERE table_schema = DATABASE() AND table_type = 'BASE TABLE'"

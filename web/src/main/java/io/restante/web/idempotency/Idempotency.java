@@ -32,8 +32,19 @@ public class Idempotency {
         request.parameters().getOrDefault("domain", ""),
         request.route(),
         requestId,
-        Json.fingerprint(new Canonical(new TreeMap<>(request.parameters()), body)));
+        new Canonical(new TreeMap<>(request.parameters()), body));
   }
 
-  private record Canonical(Map<String, String> parameters, Record body) {}
+  private record Canonical(Map<String, String> parameters, Record body)
+      implements IdempotencyKeys.Fingerprints {
+    @Override
+    public byte[] sorted() {
+      return Json.fingerprint(this);
+    }
+
+    @Override
+    public byte[] asSent() {
+      return Json.fingerprintAsSent(this);
+    }
+  }
 }

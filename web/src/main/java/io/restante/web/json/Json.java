@@ -151,8 +151,17 @@ public final class Json {
    * are null make no difference.
    */
   public static byte[] fingerprint(Object request) {
+    return sha256(SORTED, request);
+  }
+
+  /** Returns a hash as {@link #fingerprint} does, but the order of the entries of maps counts. */
+  public static byte[] fingerprintAsSent(Object request) {
+    return sha256(MAPPER.writer(), request);
+  }
+
+  private static byte[] sha256(ObjectWriter writer, Object request) {
     try {
-      return MessageDigest.getInstance("SHA-256").digest(SORTED.writeValueAsBytes(request));
+      return MessageDigest.getInstance("SHA-256").digest(writer.writeValueAsBytes(request));
     } catch (JsonProcessingException e) {
       throw new UncheckedIOException(e);
     } catch (NoSuchAlgorithmException e) {

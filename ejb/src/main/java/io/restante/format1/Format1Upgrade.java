@@ -1,0 +1,93 @@
+package io.restante.format1;
+
+import io.restante.keys.Keys;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import javax.sql.DataSource;
+import org.jboss.logging.Logger;
+
+/**
+ * Upgrades a database of format 1 to version 15 of format 2. ADR 38 has the reasons.
+ *
+ * <p>Locks: the caller has the migration lock, so one node upgrades and the others wait. A change
+ * of a table waits for other sessions for at most a minute. A batch locks only its own rows.
+ *
+ * <p>A crash leaves the history of format 1 with a failed migration, so no node of either format
+ * serves. The next start continues after the last step in {@link Progress}. One statement at the
+ * end exchanges the histories.
+ */
+public final class Format1Upgrade {
+  static final String LIMIT_WAITS = "SET lock_wait_timeout = 60";
+
+  private static final Logger LOG = Logger.getLogger(Format1Upgrade.class);
+  private static final int BATCH_ROWS = 1_000;
+
+  private final DataSource dataSource;
+  private final Keys keys;
+  private final int batchRows;
+
+  public Format1Upgrade(DataSource dataSource, Keys keys) {
+    this(dataSource, keys, BATCH_ROWS);
+  }
+
+  /** For tests, which need many batches of few rows. */
+  public Format1Upgrade(DataSource dataSource, Keys keys, int batchRows) {
+    this.dataSource = dataSource;
+    this.keys = keys;
+    this.batchRows = batchRows;
+  }
+
+  /** Fails if the database has format 1. For a node that may not change the schema. */
+  public static void refuseFormat1(Connection connection) throws SQLException {
+    if (new History(new Database(connection)).isOfFormat1()) {
+      throw new IllegalStateException(
+          "This database has format 1, and restante.db.migrate is off. Nothing was changed. Start"
+              + " one node with restante.db.migrate=true to upgrade it. See UPGRADING.md.");
+    }
+  }
+
+  /**
+   * Upgrades the database, or completes an interrupted upgrade. Does nothing in other databases.
+   *
+   * @param connection has the migration lock
+   */
+  public void run(Connection connection) throws SQLException {
+    Database database = new Database(connection);
+    Progress progress = new Progress(database);
+    Tables tables = new Tables(database, progress);
+    if (new History(database).isOfFormat1()) {
+      upgrade(database, progress, tables);
+    }
+    if (database.hasTable(Progress.TABLE)) {
+      database.execute(LIMIT_WAITS);
+      tables.dropOld();
+      LOG.info("Upgrade from format 1: done.");
+    }
+  }
+
+  private void upgrade(Database database, Progress progress, Tables tables) throws SQLException {
+    History history = new History(database);
+    KeysInUse keysInUse = new KeysInUse(database, progress);
+    database.execute(LIMIT_WAITS);
+    history.requireReleased();
+    keysInUse.requireAllIn(keys);
+
+    LOG.info(
+        "Upgrade from format 1: changing the tables. No node serves until the upgrade is done.");
+    history.keepOldNodesOut();
+    progress.create();
+    keysInUse.list();
+    tables.alter();
+    tables.create(dataSource);
+
+    Batches batches = new Batches(database, progress, batchRows);
+    keysInUse.convert();
+    new MailboxRows(database, batches, keys).convert();
+    new QueueRows(batches).convert();
+    new OutboxRows(batches).convert();
+    batches.convert(
+        "idempotency_record", List.of("key_hash"), batches.statements(Format1Answers.MARK));
+    tables.switchHistories();
+  }
+}
