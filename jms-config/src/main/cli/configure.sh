@@ -19,7 +19,8 @@ cli="$JBOSS_HOME/bin/jboss-cli.sh"
 
 case "${1-}" in
 apply)
-  scripts=$(ls [1-9]*.cli | grep -v -- -undo)
+  # The brokers of format 1 could be connected. Now they must not be, so "apply" runs that undo script.
+  scripts=$(ls [1-9]*.cli | grep -v -- -undo | sed 's/75-cluster/&-undo/')
   if [ -z "${RESTANTE_TLS_KEYSTORE-}" ]; then
     scripts=$(echo "$scripts" | grep -v tls)
   fi

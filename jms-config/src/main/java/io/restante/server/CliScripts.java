@@ -44,6 +44,12 @@ final class CliScripts {
   /** The scripts that administrators apply only if they want to. */
   static final List<String> OPTIONAL = List.of("90-tls");
 
+  /**
+   * The scripts that remove what only format 1 had. {@code configure.sh} applies them. The launcher
+   * does not, because it begins with WildFly's own configuration.
+   */
+  static final List<String> FORMAT_1_REMOVAL = List.of("75-cluster-undo", "85-format-1");
+
   private static final String DRIVER_JAR = "mariadb-java-client.jar";
 
   /** The response while Restante is not deployed. The script {@code 40-http} refers to it. */

@@ -31,10 +31,13 @@ class CliScriptsIT {
     "useBulkStmts", "restante.dlq.queue", "restante-unavailable", "RESTANTE_DB_PASSWORD:not-set"
   };
 
+  /** All scripts of the release, with the one that connected the brokers. */
+  private static final Path FORMAT_1 = Path.of("../compatibility/453e5d3/configuration.cli");
+
   @TempDir private static Path base;
 
   @BeforeAll
-  static void runScripts() {
+  static void runScripts() throws IOException {
     WildFlyHome home = WildFlyHome.of(Distribution.current());
     Directories.copy(home.path().resolve("standalone"), base);
     home.runCli(
@@ -48,6 +51,10 @@ class CliScriptsIT {
             step("repaired", CliScripts.CONFIGURATION),
             step("damagedTwice", DAMAGE),
             step("undone", CliScripts.undo()),
+            Files.readString(FORMAT_1) + step("format1", List.of()),
+            CliScripts.text(CliScripts.CONFIGURATION)
+                + step("upgraded", CliScripts.FORMAT_1_REMOVAL),
+            step("deprecated", List.of("75-cluster", "75-cluster-undo", "85-format-1")),
             "stop-embedded-server",
             "embed-server --server-config=" + HIGH_AVAILABILITY,
             step("stock", List.of()),
@@ -83,6 +90,15 @@ class CliScriptsIT {
   }
 
   @Test
+  void serverOfFormat1GetsTheConfigurationOfANewInstallation() throws IOException {
+    assertThat(after("format1", FULL))
+        .contains("restante.wakes", "restante.dlq.wake", "restante-buffer", "restante-peer");
+    assertThat(after("upgraded", FULL).lines().sorted())
+        .containsExactlyElementsOf(after("applied", FULL).lines().sorted().toList());
+    assertThat(after("deprecated", FULL)).isEqualTo(after("upgraded", FULL));
+  }
+
+  @Test
   void undoRestoresTheConfigurationEvenIfResourcesAreMissing() throws IOException {
     assertThat(after("damagedTwice", FULL)).doesNotContain(ADDED_LATER);
     assertThat(after("undone", FULL)).isEqualTo(after("stock", FULL));
@@ -111,12 +127,15 @@ class CliScriptsIT {
           Stream.of(
                   List.of(CliScripts.DRIVER_MODULE, CliScripts.UNDERTOW_MODULE),
                   CliScripts.CONFIGURATION,
-                  CliScripts.OPTIONAL)
+                  CliScripts.OPTIONAL,
+                  List.of("75-cluster"))
               .flatMap(List::stream)
               .flatMap(name -> Stream.of(name + ".cli", name + "-undo.cli"))
-              .sorted()
               .toList();
-      assertThat(names).isEqualTo(expected);
+      assertThat(names).containsAll(expected);
+      assertThat(names)
+          .filteredOn(name -> !expected.contains(name))
+          .containsExactly("85-format-1.cli");
     }
   }
 
