@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class MigrationFilesTest {
 
@@ -63,5 +64,46 @@ class MigrationFilesTest {
   @MethodSource("migrations")
   void migrationCanRunAgain(Path file) throws IOException {
     assertThat(Files.readString(file)).doesNotContainPattern(NOT_REPEATABLE);
+  }
+
+  /** The first 15 migrations are those of one release, which no earlier node runs beside. */
+  @Test
+  void laterMigrationsOnlyAdd() throws IOException {
+    List<Path> later = migrations().stream().skip(15).toList();
+    assertThat(later).isNotEmpty();
+    for (Path file : later) {
+      assertThat(AddingStatements.others(Files.readString(file))).as(file.toString()).isEmpty();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "DROP TABLE IF EXISTS node",
+        "RENAME TABLE node TO nodes",
+        "UPDATE node SET instance = ''",
+        "CREATE UNIQUE INDEX one ON node (instance)",
+        "ALTER TABLE node ADD COLUMN IF NOT EXISTS a INT NULL, DROP COLUMN IF EXISTS instance",
+        "ALTER TABLE node RENAME COLUMN instance TO run",
+        "ALTER TABLE node CHANGE instance run INT",
+        "alter table node modify instance INT",
+        "ALTER TABLE node ADD COLUMN IF NOT EXISTS a DECIMAL(9, 2) NOT NULL",
+        "ALTER TABLE node ADD COLUMN IF NOT EXISTS a INT DEFAULT 0 UNIQUE",
+        "ALTER TABLE node ADD UNIQUE KEY IF NOT EXISTS one (instance)",
+        "ALTER TABLE node ADD CONSTRAINT IF NOT EXISTS one CHECK (encryption_key > 0)",
+        "CREATE TABLE IF NOT EXISTS tag (q BIGINT, FOREIGN KEY (q) REFERENCES queue (id))"
+      })
+  void statementThatMayBreakAnOldNodeIsFound(String statement) {
+    assertThat(AddingStatements.others(statement + ";")).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "ALTER TABLE node ADD COLUMN IF NOT EXISTS a INT NOT NULL DEFAULT 0, ADD KEY IF NOT EXISTS b (a, name)",
+        "CREATE TABLE IF NOT EXISTS tag (q BIGINT, FOREIGN KEY (q) REFERENCES queue (id) ON DELETE CASCADE)"
+      })
+  void statementThatOnlyAddsIsAllowed(String statement) {
+    assertThat(AddingStatements.others("-- Do not DROP it.\n" + statement + ";")).isEmpty();
   }
 }
