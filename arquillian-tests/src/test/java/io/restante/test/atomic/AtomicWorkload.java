@@ -8,7 +8,6 @@ import io.restante.test.durability.Retries;
 import io.restante.test.durability.Supply;
 import io.restante.test.durability.Workload;
 import io.restante.test.fixture.TestDomain;
-import io.restante.test.harness.OwnServer;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
 import io.restante.test.queue.RestQueue;
@@ -34,8 +33,8 @@ public final class AtomicWorkload implements Workload {
   private final Clients workers = new Clients();
   private final List<String> completed = new CopyOnWriteArrayList<>();
 
-  public AtomicWorkload(OwnServer own) {
-    domain = TestDomain.newDomain(own.admin(0));
+  public AtomicWorkload(RestClient admin) {
+    domain = TestDomain.newDomain(admin);
     work = Workspace.in(domain);
     work.mailbox().put(Map.of("maxPendingCount", 1_000_000)).expect(200);
     input = RestQueue.in(domain, Map.of("maxAttempts", 1_000));

@@ -83,7 +83,7 @@ class DurabilityIT {
   private Stream<DynamicTest> killDuringAllWorkloads(Traffic traffic) {
     try (Workloads workloads =
         new Workloads(
-            new AtomicWorkload(own),
+            new AtomicWorkload(own.admin(0)),
             new WorkerWorkload(own, 70),
             new InboxWorkload(own),
             new TopicWorkload(own),

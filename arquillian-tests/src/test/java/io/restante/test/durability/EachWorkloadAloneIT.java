@@ -24,7 +24,7 @@ class EachWorkloadAloneIT {
 
   @Test
   void eachInputOfAtomicCommandsIsCountedOnce() throws IOException, SQLException {
-    killDuring(new AtomicWorkload(own), 20);
+    killDuring(new AtomicWorkload(own.admin(0)), 20);
   }
 
   @Test

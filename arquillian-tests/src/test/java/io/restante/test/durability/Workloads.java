@@ -11,31 +11,31 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.function.ThrowingConsumer;
 
 /** Workloads that share kills. If one fails, the others go on, and each has its own result. */
-final class Workloads implements AutoCloseable {
+public final class Workloads implements AutoCloseable {
 
   private final List<Workload> all;
   private final Map<Workload, Throwable> failures = new ConcurrentHashMap<>();
 
-  Workloads(Workload... all) {
+  public Workloads(Workload... all) {
     this.all = List.of(all);
   }
 
-  void start() {
+  public void start() {
     all.forEach(workload -> attempt(workload, Workload::start));
   }
 
   /** Waits for one workload after another. The earlier ones continue to work. */
-  void awaitProgress() {
+  public void awaitProgress() {
     all.forEach(workload -> attempt(workload, Workload::awaitProgress));
   }
 
   /** Verifies all workloads at the same time, so that none loads the server longer than needed. */
-  void verify() {
+  public void verify() {
     Together.call(all.size(), i -> attempt(all.get(i), Workload::verify));
   }
 
   /** Returns one test for each workload, which fails if a step of the workload has failed. */
-  Stream<DynamicTest> results() {
+  public Stream<DynamicTest> results() {
     return all.stream()
         .map(workload -> dynamicTest(workload.getClass().getSimpleName(), () -> report(workload)));
   }

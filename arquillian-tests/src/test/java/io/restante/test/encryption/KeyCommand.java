@@ -15,7 +15,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
 /** The command that changes key files, run as the operations guide says: from the unpacked EAR. */
-final class KeyCommand {
+public final class KeyCommand {
 
   private final Path ear;
   private final Path file;
@@ -23,7 +23,7 @@ final class KeyCommand {
   /**
    * @param directory an empty directory, into which the EAR is unpacked
    */
-  KeyCommand(Path directory, Path file) throws IOException {
+  public KeyCommand(Path directory, Path file) throws IOException {
     this.ear = directory;
     this.file = file;
     try (ZipFile zip = new ZipFile(System.getProperty("restante.ear"))) {
@@ -42,7 +42,8 @@ final class KeyCommand {
   /**
    * Runs the command. Returns the ids of the listed keys of this purpose, the primary key first.
    */
-  List<Long> run(String purpose, String... arguments) throws IOException, InterruptedException {
+  public List<Long> run(String purpose, String... arguments)
+      throws IOException, InterruptedException {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.add("-cp");

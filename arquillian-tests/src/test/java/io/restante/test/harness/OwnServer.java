@@ -188,6 +188,7 @@ public final class OwnServer implements AutoCloseable {
     private final List<String> databaseOptions = new ArrayList<>();
     private final Map<String, String> properties = new LinkedHashMap<>();
     private final Map<String, String> environment = new LinkedHashMap<>();
+    private final Map<Integer, Path> ears = new LinkedHashMap<>();
     private int nodes = 1;
 
     private Builder() {}
@@ -215,10 +216,22 @@ public final class OwnServer implements AutoCloseable {
       return this;
     }
 
-    /** Starts the servers, and waits until all are ready. */
-    public OwnServer start() {
+    /** Deploys another EAR than that of this build on one node. */
+    public Builder ear(int index, Path file) {
+      ears.put(index, file);
+      return this;
+    }
+
+    /** Returns the servers without starting them. */
+    public OwnServer build() {
       OwnServer server = new OwnServer(this);
       StopAtExit.register(server::close);
+      return server;
+    }
+
+    /** Starts the servers, and waits until all are ready. */
+    public OwnServer start() {
+      OwnServer server = build();
       try {
         return server.startMissing();
       } catch (RuntimeException e) {
@@ -238,6 +251,7 @@ public final class OwnServer implements AutoCloseable {
       WildFlyServer.Builder node =
           TestNode.in(home, directory.resolve(name), database, adminToken, keyFile)
               .node(name)
+              .ear(ears.getOrDefault(index, TestPaths.ear()))
               .heap("512m");
       properties.forEach(node::property);
       environment.forEach(node::environment);

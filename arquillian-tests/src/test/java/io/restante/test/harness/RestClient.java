@@ -15,10 +15,13 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodySubscriber;
 import java.net.http.HttpResponse.BodySubscribers;
 import java.net.http.HttpResponse.ResponseInfo;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * An immutable REST client for one principal: {@code RestClient.as(token).with("Idempotency-Key",
@@ -39,12 +42,18 @@ public final class RestClient {
   private static final HttpClient HTTP =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(LIMIT).build();
 
-  private final URI base;
-  private final Map<String, String> headers;
+  /** A request that was sent, and its answer. */
+  public record Call(
+      String method, String path, Map<String, String> headers, String body, Reply reply) {}
 
-  private RestClient(URI base, Map<String, String> headers) {
+  private final Supplier<URI> base;
+  private final Map<String, String> headers;
+  private final Consumer<Call> observer;
+
+  private RestClient(Supplier<URI> base, Map<String, String> headers, Consumer<Call> observer) {
     this.base = base;
     this.headers = headers;
+    this.observer = observer;
   }
 
   /** Returns a client of the shared server without a token. */
@@ -68,7 +77,17 @@ public final class RestClient {
    * @param base the base URI, without a slash at the end
    */
   public static RestClient at(URI base) {
-    return new RestClient(base, Map.of("Content-Type", "application/json"));
+    return atAnyOf(() -> base);
+  }
+
+  /** Returns a client that asks for the base URI before each request, as if behind a balancer. */
+  public static RestClient atAnyOf(Supplier<URI> base) {
+    return new RestClient(base, Map.of("Content-Type", "application/json"), null);
+  }
+
+  /** Returns a client that passes each call of {@link #send} to the observer. */
+  public RestClient observedBy(Consumer<Call> calls) {
+    return new RestClient(base, headers, calls);
   }
 
   /** Returns the same client with another token. */
@@ -80,14 +99,14 @@ public final class RestClient {
   public RestClient with(String header, String value) {
     Map<String, String> more = new LinkedHashMap<>(headers);
     more.put(header, value);
-    return new RestClient(base, Map.copyOf(more));
+    return new RestClient(base, Map.copyOf(more), observer);
   }
 
   /** Returns the same client without a header. */
   public RestClient without(String header) {
     Map<String, String> fewer = new LinkedHashMap<>(headers);
     fewer.remove(header);
-    return new RestClient(base, Map.copyOf(fewer));
+    return new RestClient(base, Map.copyOf(fewer), observer);
   }
 
   /** Returns the same client with an {@code Idempotency-Key}. */
@@ -114,7 +133,12 @@ public final class RestClient {
   /** Sends a request and waits for the response. If the body is null, the request has none. */
   public Reply send(String method, String path, Object body) {
     try {
-      return Reply.of(HTTP.send(request(method, path, body), RestClient::read));
+      Reply reply = Reply.of(HTTP.send(request(method, path, body), RestClient::read));
+      if (observer != null) {
+        String text = body == null ? null : new String(bytes(body), StandardCharsets.UTF_8);
+        observer.accept(new Call(method, path, headers, text, reply));
+      }
+      return reply;
     } catch (IOException e) {
       throw new UncheckedIOException(method + " " + path, e);
     } catch (InterruptedException e) {
@@ -151,23 +175,25 @@ public final class RestClient {
   }
 
   private HttpRequest request(String method, String path, Object body) {
-    HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(base + path)).timeout(LIMIT);
+    HttpRequest.Builder request =
+        HttpRequest.newBuilder(URI.create(base.get() + path)).timeout(LIMIT);
     headers.forEach(request::setHeader);
     return request.method(method, publisher(body)).build();
   }
 
   private static BodyPublisher publisher(Object body) {
-    if (body == null) {
-      return BodyPublishers.noBody();
-    }
+    return body == null ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(bytes(body));
+  }
+
+  private static byte[] bytes(Object body) {
     if (body instanceof byte[] bytes) {
-      return BodyPublishers.ofByteArray(bytes);
+      return bytes;
     }
     if (body instanceof String text) {
-      return BodyPublishers.ofString(text);
+      return text.getBytes(StandardCharsets.UTF_8);
     }
     try {
-      return BodyPublishers.ofByteArray(JSON.writeValueAsBytes(body));
+      return JSON.writeValueAsBytes(body);
     } catch (JsonProcessingException e) {
       throw new IllegalArgumentException(e);
     }

@@ -38,7 +38,7 @@ public final class TestServer {
                 TestPaths.directory("shared/wildfly"),
                 DATABASE,
                 ADMIN_TOKEN,
-                TestPaths.directory("shared/keys.json"))
+                keyFile())
             .environment("RESTANTE_WEBHOOK_ALLOWED_HOSTS", "127.0.0.1")
             .build();
     MANAGEMENT = new Management(SERVER);
@@ -66,6 +66,10 @@ public final class TestServer {
   /** Returns {@code http://localhost:PORT/restante/v1}, without a slash at the end. */
   public static URI baseUri() {
     return rootUri().resolve("v1");
+  }
+
+  public static Path keyFile() {
+    return TestPaths.directory("shared/keys.json");
   }
 
   /** Returns the token of an administrator of the whole instance. */

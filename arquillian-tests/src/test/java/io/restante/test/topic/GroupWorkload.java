@@ -9,6 +9,7 @@ import io.restante.test.fixture.TestDomain;
 import io.restante.test.group.RestGroup;
 import io.restante.test.group.RestGroup.Delivery;
 import io.restante.test.harness.OwnServer;
+import io.restante.test.harness.RestClient;
 import io.restante.test.topic.Publisher.Published;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -53,8 +54,12 @@ public final class GroupWorkload implements Workload {
   private long lastBeforeTheKill;
 
   public GroupWorkload(OwnServer own) {
+    this(own, own.admin(0));
+  }
+
+  public GroupWorkload(OwnServer own, RestClient admin) {
     this.own = own;
-    topic = RestTopic.in(TestDomain.newDomain(own.admin(0)), Map.of("maxEvents", EVENTS));
+    topic = RestTopic.in(TestDomain.newDomain(admin), Map.of("maxEvents", EVENTS));
     groups = IntStream.range(0, GROUPS).mapToObj(Consumers::new).toList();
     stuck = groups.get(4);
     paused = groups.get(1);

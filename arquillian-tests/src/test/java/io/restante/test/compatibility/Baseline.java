@@ -1,0 +1,45 @@
+package io.restante.test.compatibility;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The directory of a release in {@code compatibility/}, which has the name of its commit. */
+public record Baseline(String commit) {
+  public static final Path ROOT = Path.of("..", "compatibility");
+  public static final Baseline FORMAT_1 = new Baseline("453e5d3");
+
+  /** The release whose nodes must run beside those of this build. */
+  static final Baseline PREVIOUS = new Baseline("4842a87");
+
+  public static List<Baseline> all() throws IOException {
+    try (Stream<Path> entries = Files.list(ROOT)) {
+      return entries
+          .filter(Files::isDirectory)
+          .map(directory -> directory.getFileName().toString())
+          .sorted()
+          .map(Baseline::new)
+          .toList();
+    }
+  }
+
+  public Path file(String name) {
+    return ROOT.resolve(commit).resolve(name);
+  }
+
+  /** Returns the accepted differences of a kind from this release. */
+  List<String> exceptions(String kind) throws IOException {
+    String prefix = commit + " " + kind + " ";
+    return Files.readAllLines(ROOT.resolve("exceptions.txt")).stream()
+        .filter(line -> line.startsWith(prefix))
+        .map(line -> line.substring(prefix.length()))
+        .toList();
+  }
+
+  @Override
+  public String toString() {
+    return commit;
+  }
+}

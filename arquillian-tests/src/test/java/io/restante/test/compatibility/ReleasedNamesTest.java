@@ -1,0 +1,138 @@
+package io.restante.test.compatibility;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Finds each released setting, variable, metric, audit action, JNDI name, JMS queue and script in
+ * the sources of the product. Comments do not count.
+ */
+class ReleasedNamesTest {
+  private static final Path SCRIPTS = Path.of("../jms-config/src/main/cli");
+
+  private static final Pattern COMMENT = Pattern.compile("(?m)^\\s*(#|//|/?\\*).*$");
+
+  /** A string of Java or a constant of an enum. */
+  private static final Pattern JAVA_TEXT =
+      Pattern.compile("\"([\\w.:/-]+)\"|(?m:^\\s+([A-Z][A-Z_]+)[(,;\\n])");
+
+  private static final Pattern SCRIPT_WORD =
+      Pattern.compile("java:[\\w./]+|RESTANTE_\\w+|(?<=jms-queue=)[\\w.]+(?=:add)");
+
+  /** The code joins some names, such as {@code "restante_" + kind + "_inconsistent"}. */
+  private static final int MOST_PARTS = 4;
+
+  private static final Set<String> TEXTS = new HashSet<>();
+
+  @BeforeAll
+  static void readSources() throws IOException {
+    for (Path file : files(SCRIPTS)) {
+      SCRIPT_WORD.matcher(code(file)).results().forEach(word -> TEXTS.add(word.group()));
+    }
+    for (String module : List.of("api", "ejb", "web", "client", "jms-config")) {
+      for (Path file : files(Path.of("..", module))) {
+        if (file.toString().matches(".*/src/main/.*\\.java")) {
+          JAVA_TEXT.matcher(code(file)).results().map(ReleasedNamesTest::text).forEach(TEXTS::add);
+        }
+      }
+    }
+  }
+
+  static List<Baseline> baselines() throws IOException {
+    return Baseline.all();
+  }
+
+  @ParameterizedTest
+  @MethodSource("baselines")
+  void eachReleasedNameIsThere(Baseline baseline) throws IOException {
+    List<String> names = Files.readAllLines(baseline.file("names.txt"));
+
+    assertThat(names)
+        .hasSizeGreaterThan(100)
+        .filteredOn(line -> !isThere(line))
+        .containsExactlyInAnyOrderElementsOf(baseline.exceptions("name"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "setting restante.stream.limit",
+        "variable RESTANTE_DB_ADDRESS",
+        "metric restante_queue_damaged",
+        "audit mailbox.destroy",
+        "jndi java:global/restante/restante-ejb/LettersBean!io.restante.mailbox.Mailboxes",
+        "jms-queue restante.dlq.letters",
+        "script 45-proxy.cli"
+      })
+  void otherNameIsNotFound(String line) {
+    assertThat(isThere(line)).isFalse();
+  }
+
+  private static boolean isThere(String line) {
+    String name = line.substring(line.indexOf(' ') + 1);
+    Matcher bean = Pattern.compile("java:global/.*/(\\w+)!(.*)\\.(\\w+)").matcher(name);
+    if (bean.matches()) {
+      return implementsInterface(bean.group(2) + "." + bean.group(1), bean.group(3));
+    }
+    if (line.startsWith("script ")) {
+      return Files.exists(SCRIPTS.resolve(name));
+    }
+    if (line.startsWith("metric ") && TEXTS.contains(name.replaceFirst("_total$", ""))) {
+      // The exporter adds this end to the name of a counter.
+      return true;
+    }
+    return isJoined(name, line.matches("(metric|setting|audit) .*") ? MOST_PARTS : 1);
+  }
+
+  private static boolean implementsInterface(String bean, String simpleName) {
+    Path source = Path.of("../ejb/src/main/java", bean.replace('.', '/') + ".java");
+    return Files.exists(source) && code(source).contains("implements " + simpleName + " ");
+  }
+
+  private static boolean isJoined(String name, int parts) {
+    return TEXTS.contains(name)
+        || (parts > 1
+            && IntStream.range(1, name.length())
+                .anyMatch(
+                    end ->
+                        TEXTS.contains(name.substring(0, end))
+                            && isJoined(name.substring(end), parts - 1)));
+  }
+
+  private static String text(MatchResult found) {
+    return found.group(1) != null
+        ? found.group(1)
+        : found.group(2).toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
+  private static String code(Path file) {
+    try {
+      return COMMENT.matcher(Files.readString(file)).replaceAll("");
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static List<Path> files(Path directory) throws IOException {
+    try (Stream<Path> files = Files.walk(directory)) {
+      return files.filter(Files::isRegularFile).toList();
+    }
+  }
+}
