@@ -25,7 +25,9 @@ class PlainEnglishTest {
   private static final Pattern WORDS =
       Pattern.compile(
           "\\b([Aa]new|[Ww]hoever|[Mm]eanwhile|[Nn]obody|[Ss]omebody|[Hh]and(s|ed) (out|in)"
-              + "|at its end|so many|comes about|(is|are) told|drifted|[Rr]e-?seal\\w*)\\b");
+              + "|at its end|so many|comes about|(is|are) told|[Rr]e-?seal\\w*"
+              // As the deprecated name of a field or a method, this word stays.
+              + "|(?<![`\"/])drifted(?![(=]))\\b");
 
   @Test
   void textsUseThePlainWord() throws IOException {
