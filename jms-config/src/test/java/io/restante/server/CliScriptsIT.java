@@ -51,6 +51,9 @@ class CliScriptsIT {
             step("repaired", CliScripts.CONFIGURATION),
             step("damagedTwice", DAMAGE),
             step("undone", CliScripts.undo()),
+            // One server cannot add the registry of Prometheus twice.
+            "stop-embedded-server",
+            "embed-server --server-config=" + FULL,
             Files.readString(FORMAT_1) + step("format1", List.of()),
             CliScripts.text(CliScripts.CONFIGURATION)
                 + step("upgraded", CliScripts.FORMAT_1_REMOVAL),

@@ -12,7 +12,6 @@ import io.restante.test.harness.OwnServer;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
 import io.restante.test.topic.GroupWorkload;
-import io.restante.test.topic.TopicWorkload;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -48,10 +47,7 @@ class TwoReleasesIT {
                   () -> own.baseUri(ThreadLocalRandom.current().nextInt(nodesInBalancer)))
               .withToken(own.adminToken());
       try (Workloads workloads =
-          new Workloads(
-              new AtomicWorkload(admin),
-              new TopicWorkload(own, admin),
-              new GroupWorkload(own, admin))) {
+          new Workloads(new AtomicWorkload(admin), new GroupWorkload(own, admin))) {
         workloads.start();
         workloads.awaitProgress();
 

@@ -5,7 +5,6 @@ import io.restante.test.durability.Retries;
 import io.restante.test.durability.Workload;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.OwnServer;
-import io.restante.test.harness.RestClient;
 import io.restante.test.topic.Publisher.Published;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -30,12 +29,8 @@ public final class TopicWorkload implements Workload {
   private final List<List<Published>> published = new CopyOnWriteArrayList<>();
 
   public TopicWorkload(OwnServer own) {
-    this(own, own.admin(0));
-  }
-
-  public TopicWorkload(OwnServer own, RestClient admin) {
     this.own = own;
-    topic = RestTopic.in(TestDomain.newDomain(admin), Map.of("maxEvents", 10_000_000));
+    topic = RestTopic.in(TestDomain.newDomain(own.admin(0)), Map.of("maxEvents", 10_000_000));
   }
 
   @Override
