@@ -54,4 +54,20 @@ public final class KeyedDigest {
   public boolean recognizes(byte[] stored) {
     return digests.stream().anyMatch(digest -> MessageDigest.isEqual(digest, stored));
   }
+
+  /**
+   * Returns the reason why a stored digest is not {@linkplain #recognizes recognized}, for the
+   * caller. If it cannot be compared, the advice to use a new id could send the same content twice.
+   *
+   * @param otherContent the reason if the digest can be compared
+   */
+  public String whyUnrecognized(byte[] stored, String otherContent) {
+    boolean hasKey =
+        digests.stream()
+            .anyMatch(digest -> Arrays.equals(digest, 0, ID_BYTES, stored, 0, ID_BYTES));
+    return hasKey
+        ? otherContent
+        : "The id is taken, and the content cannot be compared: format 1 stored it, or its hashing"
+            + " key was removed. If you have sent it before, it is stored.";
+  }
 }

@@ -146,8 +146,12 @@ record EnqueueCommand(
     if (!item.terms().digest().recognizes(earlier.contentHash())) {
       throw new RestanteException(
           ErrorCode.CONFLICT,
-          "The queue has a message with this messageId and other content, another origin, or of"
-              + " another principal. Use a new messageId.");
+          item.terms()
+              .digest()
+              .whyUnrecognized(
+                  earlier.contentHash(),
+                  "The queue has a message with this messageId and other content, another origin, or of"
+                      + " another principal. Use a new messageId."));
     }
   }
 

@@ -56,8 +56,10 @@ public final class InboxEntry {
     if (!digest.recognizes(stored)) {
       throw new RestanteException(
           ErrorCode.CONFLICT,
-          "The inbox has handled other input with this key. Use another key. If the members"
-              + " differ between runs of your handler, always send a digest.");
+          digest.whyUnrecognized(
+              stored,
+              "The inbox has handled other input with this key. Use another key. If the members"
+                  + " differ between runs of your handler, always send a digest."));
     }
     return Optional.of(encryption.decrypt(collections.withValue(id)));
   }

@@ -52,8 +52,11 @@ record SagaContent(
       } else if (!step.digest().recognizes(earlier.digest())) {
         throw new RestanteException(
             ErrorCode.CONFLICT,
-            "The saga has the step %s with another undo item. Use another name."
-                .formatted(step.step()));
+            step.digest()
+                .whyUnrecognized(
+                    earlier.digest(),
+                    "The saga has the step %s with another undo item. Use another name."
+                        .formatted(step.step())));
       }
     }
     if (known.size() + parts.size() > SagaPart.LAST_STEP) {

@@ -115,7 +115,11 @@ record PublishCommand(
     if (!event.digest().recognizes(earlier.contentHash())) {
       throw new RestanteException(
           ErrorCode.MESSAGE_ID_CONFLICT,
-          "The topic has another event with this eventId. Use a new eventId.");
+          event
+              .digest()
+              .whyUnrecognized(
+                  earlier.contentHash(),
+                  "The topic has another event with this eventId. Use a new eventId."));
     }
   }
 

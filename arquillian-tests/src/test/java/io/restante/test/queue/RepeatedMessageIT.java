@@ -103,6 +103,19 @@ record RepeatedMessageIT(TestDomain domain, RestQueue queue) {
   }
 
   @Test
+  void producerIsNotAdvisedToSendAgainIfTheContentCannotBeCompared() {
+    queue.enqueue("m1").expect(201);
+    QueueRows.change(queue, "UPDATE queue_message SET content_hash = '' WHERE queue_id = %d");
+
+    Reply repeated = queue.enqueue("m1");
+
+    Refusals.require(repeated, 409, "CONFLICT");
+    assertThat(repeated.text("detail"))
+        .contains("cannot be compared")
+        .doesNotContain("new messageId");
+  }
+
+  @Test
   void pausedQueueRecognizesARepeatedMessage() {
     queue.enqueue("m1").expect(201);
     queue.pause().expect(200);
