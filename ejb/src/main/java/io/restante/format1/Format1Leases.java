@@ -6,7 +6,6 @@ import jakarta.ejb.TransactionAttributeType;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.FlushModeType;
 import jakarta.persistence.PersistenceContext;
-import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
@@ -17,14 +16,10 @@ import java.util.List;
 @Stateless
 @TransactionAttribute(TransactionAttributeType.SUPPORTS)
 public class Format1Leases {
-  /** A sequence, a lease version and a generation. */
-  private static final int TOKEN_BYTES = Long.BYTES + Long.BYTES + Integer.BYTES;
+  /** The length of a token: a sequence, a lease version and a generation. */
+  public static final int TOKEN_BYTES = Long.BYTES + Long.BYTES + Integer.BYTES;
 
   @PersistenceContext private EntityManager entities;
-
-  public static boolean isOfFormat1(ByteBuffer token) {
-    return token.limit() == TOKEN_BYTES;
-  }
 
   /**
    * Returns the fence of a lease. If it ended before the upgrade, returns 0, which no lease has.

@@ -58,7 +58,9 @@ class DeliveryTokens {
     long lease = bytes.getLong();
     return new Content(
         new MessageKey(queue.id(), sequence),
-        Format1Leases.isOfFormat1(bytes) ? format1.fence(queue.id(), sequence, lease) : lease);
+        bytes.limit() == Format1Leases.TOKEN_BYTES
+            ? format1.fence(queue.id(), sequence, lease)
+            : lease);
   }
 
   private static String purpose(QueueEntry queue, String principalId) {
