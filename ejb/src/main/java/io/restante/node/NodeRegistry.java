@@ -1,12 +1,12 @@
 package io.restante.node;
 
+import io.restante.database.Entities;
 import io.restante.database.MixedVersions.NodeBuild;
 import io.restante.database.SchemaMigration;
 import io.restante.keys.Keys;
 import jakarta.ejb.Stateless;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
-import jakarta.persistence.LockModeType;
 import jakarta.persistence.PersistenceContext;
 import java.time.Clock;
 import java.time.Duration;
@@ -40,7 +40,7 @@ public class NodeRegistry {
   public List<String> report(boolean first) {
     Instant now = clock.instant();
     List<String> conflicts = new ArrayList<>();
-    Node row = entities.find(Node.class, node.name(), LockModeType.PESSIMISTIC_WRITE);
+    Node row = Entities.lock(entities, Node.class, node.name());
     if (row == null) {
       row = new Node(node.name());
       row.seen(node, schema.lastMigration(), keys.primaryEncryptionKey(), now);

@@ -1,6 +1,7 @@
 package io.restante.outbox;
 
 import io.restante.database.BulkInsert;
+import io.restante.database.Entities;
 import io.restante.database.FirstEntries;
 import io.restante.database.JsonList;
 import io.restante.database.Sql;
@@ -9,7 +10,6 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.FlushModeType;
-import jakarta.persistence.LockModeType;
 import jakarta.persistence.PersistenceContext;
 import java.time.Instant;
 import java.util.Collection;
@@ -183,12 +183,12 @@ class JpaOutboxStore {
 
   /** Reads an event without a lock. It may change at any time. */
   Optional<OutboxEvent> read(long id) {
-    return Optional.ofNullable(entities.find(OutboxEvent.class, id));
+    return Optional.ofNullable(Entities.find(entities, OutboxEvent.class, id));
   }
 
   /** Returns an event that this transaction has locked. */
   OutboxEvent locked(long id) {
-    return entities.find(OutboxEvent.class, id);
+    return Entities.find(entities, OutboxEvent.class, id);
   }
 
   List<OutboxState.Count> count(Collection<OutboxEvent.State> states) {
@@ -229,8 +229,7 @@ class JpaOutboxStore {
   }
 
   Optional<OutboxEvent> lock(long id) {
-    return Optional.ofNullable(
-        entities.find(OutboxEvent.class, id, LockModeType.PESSIMISTIC_WRITE));
+    return Optional.ofNullable(Entities.lock(entities, OutboxEvent.class, id));
   }
 
   int prune(OutboxEvent.State state, Instant finishedUntil, int limit) {

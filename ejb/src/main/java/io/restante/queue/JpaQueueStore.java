@@ -1,5 +1,6 @@
 package io.restante.queue;
 
+import io.restante.database.Entities;
 import io.restante.database.JsonList;
 import io.restante.database.RowLock;
 import io.restante.database.Sql;
@@ -9,7 +10,6 @@ import io.restante.queue.message.QueueCounterRow;
 import io.restante.queue.store.JpaMessageStore;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.persistence.EntityManager;
-import jakarta.persistence.LockModeType;
 import jakarta.persistence.PersistenceContext;
 import jakarta.persistence.TypedQuery;
 import java.time.Instant;
@@ -124,8 +124,8 @@ public class JpaQueueStore {
    * Returns the state of a queue, read without a lock. Not for decisions, because it may change.
    */
   public Optional<QueueState> read(QueueEntry entry) {
-    QueueCounterRow counters = entities.find(QueueCounterRow.class, entry.id());
-    return Optional.ofNullable(entities.find(Queue.class, entry.id()))
+    QueueCounterRow counters = Entities.find(entities, QueueCounterRow.class, entry.id());
+    return Optional.ofNullable(Entities.find(entities, Queue.class, entry.id()))
         .map(queue -> queue.state(entry.address(), counters));
   }
 
@@ -135,7 +135,7 @@ public class JpaQueueStore {
    * @throws RestanteException RECOVERY_REQUIRED if they are not
    */
   public void requireConsistent(QueueEntry entry) {
-    QueueCounterRow counters = entities.find(QueueCounterRow.class, entry.id());
+    QueueCounterRow counters = Entities.find(entities, QueueCounterRow.class, entry.id());
     if (counters != null) {
       counters.requireConsistent();
     }
@@ -143,9 +143,10 @@ public class JpaQueueStore {
 
   /** Locks a queue to change its policy. Returns nothing if it does not exist. */
   public Optional<Queue> lockToChange(long id) {
-    QueueCounterRow counters =
-        entities.find(QueueCounterRow.class, id, LockModeType.PESSIMISTIC_WRITE);
-    return counters == null ? Optional.empty() : Optional.of(entities.find(Queue.class, id));
+    QueueCounterRow counters = Entities.lock(entities, QueueCounterRow.class, id);
+    return counters == null
+        ? Optional.empty()
+        : Optional.of(Entities.find(entities, Queue.class, id));
   }
 
   /**
@@ -153,7 +154,7 @@ public class JpaQueueStore {
    * saved.
    */
   public QueueCounterRow locked(long id) {
-    QueueCounterRow counters = entities.find(QueueCounterRow.class, id);
+    QueueCounterRow counters = Entities.find(entities, QueueCounterRow.class, id);
     entities.refresh(counters);
     return counters;
   }

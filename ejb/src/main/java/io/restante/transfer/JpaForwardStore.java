@@ -1,5 +1,6 @@
 package io.restante.transfer;
 
+import io.restante.database.Entities;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.QueueEntry;
 import jakarta.ejb.Stateless;
@@ -7,7 +8,6 @@ import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
-import jakarta.persistence.LockModeType;
 import jakarta.persistence.PersistenceContext;
 import java.time.Clock;
 import java.util.List;
@@ -50,8 +50,7 @@ public class JpaForwardStore {
   }
 
   public Optional<Forward> lock(long queueId) {
-    return Optional.ofNullable(
-        entities.find(Forward.class, queueId, LockModeType.PESSIMISTIC_WRITE));
+    return Optional.ofNullable(Entities.lock(entities, Forward.class, queueId));
   }
 
   public void add(Forward forward) {

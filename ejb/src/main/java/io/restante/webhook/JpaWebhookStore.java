@@ -1,8 +1,8 @@
 package io.restante.webhook;
 
+import io.restante.database.Entities;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.persistence.EntityManager;
-import jakarta.persistence.LockModeType;
 import jakarta.persistence.PersistenceContext;
 import java.util.Optional;
 
@@ -21,12 +21,11 @@ class JpaWebhookStore {
 
   /** Reads a webhook without a lock. */
   Optional<MailboxWebhook> read(long mailboxId) {
-    return Optional.ofNullable(entities.find(MailboxWebhook.class, mailboxId));
+    return Optional.ofNullable(Entities.find(entities, MailboxWebhook.class, mailboxId));
   }
 
   Optional<MailboxWebhook> lock(long mailboxId) {
-    return Optional.ofNullable(
-        entities.find(MailboxWebhook.class, mailboxId, LockModeType.PESSIMISTIC_WRITE));
+    return Optional.ofNullable(Entities.lock(entities, MailboxWebhook.class, mailboxId));
   }
 
   void remove(MailboxWebhook webhook) {

@@ -163,6 +163,20 @@ class ArchitectureTest {
           .onlyHaveDependentClassesThat()
           .haveNameMatching(".*\\.(format1\\..*|Migrations|DeliveryTokens|IdempotencyKey)");
 
+  /** {@code EntityManager.find} can take a failure of the database for a missing row. */
+  @ArchTest
+  static final ArchRule onlyEntitiesFindsById =
+      noClasses()
+          .that()
+          .doNotHaveSimpleName("Entities")
+          .should()
+          .callMethodWhere(
+              DescribedPredicate.describe(
+                  "it is EntityManager.find",
+                  (JavaCall<?> call) ->
+                      call.getName().equals("find")
+                          && call.getTargetOwner().getSimpleName().equals("EntityManager")));
+
   @ArchTest
   static final ArchRule webDoesNotUsePersistence =
       noClasses()

@@ -1,5 +1,6 @@
 package io.restante.mailbox.store;
 
+import io.restante.database.Entities;
 import io.restante.database.JsonList;
 import io.restante.database.Sql;
 import io.restante.error.NotFoundException;
@@ -8,7 +9,6 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.FlushModeType;
-import jakarta.persistence.LockModeType;
 import jakarta.persistence.PersistenceContext;
 import jakarta.persistence.Query;
 import java.util.Collection;
@@ -123,7 +123,7 @@ public class JpaMailboxStore {
    * Returns a mailbox if it exists, read without a lock. Not for decisions, because it may change.
    */
   public Optional<Mailbox> read(long id) {
-    return Optional.ofNullable(entities.find(Mailbox.class, id));
+    return Optional.ofNullable(Entities.find(entities, Mailbox.class, id));
   }
 
   /** Locks a mailbox to change its settings. Returns nothing if it does not exist. */
@@ -133,7 +133,7 @@ public class JpaMailboxStore {
 
   /** Locks a mailbox to change its settings. Returns nothing if it does not exist. */
   public Optional<Mailbox> lockToChange(long id) {
-    return Optional.ofNullable(entities.find(Mailbox.class, id, LockModeType.PESSIMISTIC_WRITE));
+    return Optional.ofNullable(Entities.lock(entities, Mailbox.class, id));
   }
 
   /**

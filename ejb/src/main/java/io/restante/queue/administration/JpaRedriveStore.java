@@ -1,12 +1,12 @@
 package io.restante.queue.administration;
 
+import io.restante.database.Entities;
 import io.restante.database.FirstEntries;
 import io.restante.database.TimeIndex;
 import io.restante.error.NotFoundException;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
-import jakarta.persistence.LockModeType;
 import jakarta.persistence.PersistenceContext;
 import java.time.Instant;
 import java.util.List;
@@ -48,7 +48,7 @@ class JpaRedriveStore {
   }
 
   Optional<RedriveJob> lock(long id) {
-    return Optional.ofNullable(entities.find(RedriveJob.class, id, LockModeType.PESSIMISTIC_WRITE));
+    return Optional.ofNullable(Entities.lock(entities, RedriveJob.class, id));
   }
 
   /** Returns due redrive jobs, read without a lock. */

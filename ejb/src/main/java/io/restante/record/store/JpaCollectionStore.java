@@ -1,5 +1,6 @@
 package io.restante.record.store;
 
+import io.restante.database.Entities;
 import io.restante.database.JsonList;
 import io.restante.database.Row;
 import io.restante.database.RowLock;
@@ -59,7 +60,7 @@ public class JpaCollectionStore {
 
   /** Changes the settings of a locked collection. */
   public void change(long id, CollectionSettings settings) {
-    entities.find(RecordCollection.class, id).change(settings);
+    Entities.find(entities, RecordCollection.class, id).change(settings);
     entities.flush();
   }
 
@@ -98,7 +99,7 @@ public class JpaCollectionStore {
   /** Deletes a locked collection and its records. */
   public void delete(long id) {
     DELETE_RECORDS.execute(entities, id);
-    entities.remove(entities.find(RecordCollection.class, id));
+    entities.remove(Entities.find(entities, RecordCollection.class, id));
     entities.flush();
   }
 }

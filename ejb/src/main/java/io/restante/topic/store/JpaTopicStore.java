@@ -1,5 +1,6 @@
 package io.restante.topic.store;
 
+import io.restante.database.Entities;
 import io.restante.database.JsonList;
 import io.restante.database.RowLock;
 import io.restante.database.Sql;
@@ -109,7 +110,7 @@ public class JpaTopicStore {
 
   /** Returns a topic, read without a lock unless this transaction has locked it. */
   public Optional<Topic> topic(long id) {
-    return Optional.ofNullable(entities.find(Topic.class, id));
+    return Optional.ofNullable(Entities.find(entities, Topic.class, id));
   }
 
   /** Returns the counters of a topic, read without a lock unless this transaction has locked it. */
@@ -131,12 +132,12 @@ public class JpaTopicStore {
   public Optional<Topic> lockToChange(long id) {
     return lock(new TreeSet<>(List.of(id)), true).isEmpty()
         ? Optional.empty()
-        : Optional.of(entities.find(Topic.class, id));
+        : Optional.of(Entities.find(entities, Topic.class, id));
   }
 
   /** Returns the settings of a locked topic. */
   public TopicSettings settings(long id) {
-    return entities.find(Topic.class, id).settings();
+    return Entities.find(entities, Topic.class, id).settings();
   }
 
   /**
@@ -147,7 +148,7 @@ public class JpaTopicStore {
     if (!filter.headers().isEmpty()) {
       long first =
           events.firstFrom(id, checkpoint + 1).map(EventTotals::position).orElse(Long.MAX_VALUE);
-      entities.find(Topic.class, id).filterHeaders().requireStored(filter, first);
+      Entities.find(entities, Topic.class, id).filterHeaders().requireStored(filter, first);
     }
   }
 

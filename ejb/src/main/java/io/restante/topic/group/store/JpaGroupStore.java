@@ -1,5 +1,6 @@
 package io.restante.topic.group.store;
 
+import io.restante.database.Entities;
 import io.restante.database.JsonList;
 import io.restante.database.Row;
 import io.restante.database.RowLock;
@@ -166,7 +167,7 @@ public class JpaGroupStore {
   }
 
   public Optional<Group> group(long id) {
-    return Optional.ofNullable(entities.find(Group.class, id));
+    return Optional.ofNullable(Entities.find(entities, Group.class, id));
   }
 
   /**
