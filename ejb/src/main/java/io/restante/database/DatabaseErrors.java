@@ -32,9 +32,10 @@ public final class DatabaseErrors {
       Set.of(DEADLOCK, RECORD_CHANGED, LOCK_WAIT_TIMEOUT, DUPLICATE_KEY, PARENT_DELETED);
 
   /**
-   * The server's option read_only, a transaction that may only read, and InnoDB's read-only mode.
+   * The server's option read_only, a binary log of statements, a transaction that may only read,
+   * and InnoDB's read-only mode.
    */
-  private static final Set<Integer> READ_ONLY = Set.of(1290, 1792, 1836);
+  private static final Set<Integer> READ_ONLY = Set.of(1290, 1665, 1792, 1836);
 
   /**
    * A file cannot be written, the disk is full, a file or the binary log cannot be written, the
@@ -50,6 +51,9 @@ public final class DatabaseErrors {
    * without a password login.
    */
   private static final Set<Integer> LOGIN_REFUSED = Set.of(1044, 1045, 1049, 1130, 1698);
+
+  /** The driver has lost the connection and its transaction, and has connected again by itself. */
+  private static final String RECONNECTED = "25S03";
 
   /** InnoDB reports a full disk by this number of the operating system. */
   private static final String NO_SPACE_LEFT = "error 28 ";
@@ -126,7 +130,11 @@ public final class DatabaseErrors {
   private static boolean isConnectionFailure(Throwable failure) {
     return causes(failure).anyMatch(ResourceException.class::isInstance)
         || sqlErrors(failure)
-            .anyMatch(e -> e.getSQLState() != null && e.getSQLState().startsWith("08"));
+            .anyMatch(
+                e ->
+                    e.getSQLState() != null
+                        && (e.getSQLState().startsWith("08")
+                            || e.getSQLState().equals(RECONNECTED)));
   }
 
   private static boolean isExhausted(SQLException error) {

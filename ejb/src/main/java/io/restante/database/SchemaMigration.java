@@ -5,6 +5,7 @@ import io.restante.keys.Keys;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.sql.Connection;
 import java.sql.SQLException;
 import javax.sql.DataSource;
 import org.jboss.logging.Logger;
@@ -33,10 +34,16 @@ public class SchemaMigration {
     applies = settings.flag("restante.db.migrate", true);
   }
 
-  /** Applies the missing migrations, or checks that none is missing. */
+  /**
+   * Checks the options of the driver. Applies the missing migrations, or checks that none is
+   * missing.
+   */
   public void migrate() {
     Migrations migrations = new Migrations(dataSource);
     try {
+      try (Connection connection = dataSource.getConnection()) {
+        DriverOptions.requireSafe(connection);
+      }
       version = applies ? migrations.apply(keys) : migrations.check();
       lastMigration = migrations.last();
     } catch (SQLException e) {

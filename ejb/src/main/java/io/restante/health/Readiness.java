@@ -38,7 +38,8 @@ public class Readiness {
   private static final String QUERY =
       """
       SELECT CAST(UNIX_TIMESTAMP(SYSDATE(3)) * 1000 AS SIGNED INTEGER),
-             @@global.read_only IN ('0', 'OFF') AND NOT @@global.innodb_read_only
+             @@global.read_only IN ('0', 'OFF') AND NOT @@global.innodb_read_only,
+             @@global.log_bin AND @@global.binlog_format = 'STATEMENT'
       """;
 
   @Resource(lookup = "java:jboss/datasources/RestanteDS")
@@ -68,7 +69,7 @@ public class Readiness {
         rows.next();
         Instant database = Instant.ofEpochMilli(rows.getLong(1));
         return List.of(
-            rows.getBoolean(2) ? Check.up("database", null) : Check.down("database", "read-only"),
+            database(rows.getBoolean(2), rows.getBoolean(3)),
             start.isComplete()
                 ? Check.up("schema", schema.version())
                 : Check.down("schema", "the node has not started"),
@@ -79,6 +80,18 @@ public class Readiness {
     } catch (SQLException e) {
       return List.of(Check.down("database", "error " + DatabaseErrors.number(e)), messaging());
     }
+  }
+
+  /**
+   * With READ COMMITTED, InnoDB refuses each write that the binary log would keep as a statement.
+   */
+  private static Check database(boolean isWritable, boolean logsStatements) {
+    if (!isWritable) {
+      return Check.down("database", "read-only");
+    }
+    return logsStatements
+        ? Check.down("database", "binlog_format=STATEMENT")
+        : Check.up("database", null);
   }
 
   private Check nodes() {

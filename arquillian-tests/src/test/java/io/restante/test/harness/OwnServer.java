@@ -20,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
 import org.awaitility.Awaitility;
 
 /**
@@ -189,6 +190,7 @@ public final class OwnServer implements AutoCloseable {
     private final Map<String, String> properties = new LinkedHashMap<>();
     private final Map<String, String> environment = new LinkedHashMap<>();
     private final Map<Integer, Path> ears = new LinkedHashMap<>();
+    private UnaryOperator<String> databaseUrl = UnaryOperator.identity();
     private int nodes = 1;
 
     private Builder() {}
@@ -213,6 +215,12 @@ public final class OwnServer implements AutoCloseable {
     /** Adds an environment variable to every node. */
     public Builder environment(String name, String value) {
       environment.put(name, value);
+      return this;
+    }
+
+    /** Changes the URL with which the nodes reach the database. */
+    public Builder databaseUrl(UnaryOperator<String> change) {
+      databaseUrl = change;
       return this;
     }
 
@@ -252,6 +260,7 @@ public final class OwnServer implements AutoCloseable {
           TestNode.in(home, directory.resolve(name), database, adminToken, keyFile)
               .node(name)
               .ear(ears.getOrDefault(index, TestPaths.ear()))
+              .environment("RESTANTE_DB_URL", databaseUrl.apply(database.jdbcUrl()))
               .heap("512m");
       properties.forEach(node::property);
       environment.forEach(node::environment);

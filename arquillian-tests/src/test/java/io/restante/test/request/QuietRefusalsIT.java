@@ -10,6 +10,7 @@ import io.restante.test.harness.ServerLog;
 import io.restante.test.harness.TestServer;
 import io.restante.test.harness.Together;
 import io.restante.test.mailbox.RestMailbox;
+import io.restante.test.queue.RestQueue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
@@ -120,19 +121,19 @@ class QuietRefusalsIT {
     assertThat(log.size()).as(String.join("\n", log.lines())).isLessThan(5_000);
   }
 
-  /**
-   * The database refuses all but one of the equal names, and repeats the name in its error message.
-   */
+  /** The database refuses a repeated message, and all but one of equal names, as duplicate keys. */
   @Test
-  void logMasksTheValueThatTheDatabaseRefused() throws IOException {
-    for (int round = 0; round < 50 && !log().contains("Duplicate entry '...'"); round++) {
-      String name = MARK + fixture.domain() + round;
-      List<Reply> replies =
-          Together.call(8, i -> admin.post("/principals", Map.of("name", name, "kind", "DEVICE")));
-      assertThat(replies).filteredOn(reply -> reply.status() == 201).hasSize(1);
-    }
+  void duplicateKeysAreNotLogged() throws IOException {
+    RestQueue queue = RestQueue.in(fixture, Map.of());
+    String name = MARK + fixture.domain();
 
-    assertThat(log()).contains("Duplicate entry '...'").doesNotContain(MARK);
+    queue.enqueue("m").expect(201);
+    queue.enqueue("m").expect(200);
+    List<Reply> replies =
+        Together.call(8, i -> admin.post("/principals", Map.of("name", name, "kind", "DEVICE")));
+
+    assertThat(replies).filteredOn(reply -> reply.status() == 201).hasSize(1);
+    assertThat(log()).doesNotContain("Duplicate entry", MARK);
   }
 
   private static String log() throws IOException {

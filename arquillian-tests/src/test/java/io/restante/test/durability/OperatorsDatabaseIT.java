@@ -1,0 +1,195 @@
+package io.restante.test.durability;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.restante.database.DriverOptions;
+import io.restante.test.fixture.RestResource;
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.harness.OnOwnServer;
+import io.restante.test.harness.OwnServer;
+import io.restante.test.harness.Reply;
+import io.restante.test.harness.RestClient;
+import io.restante.test.harness.Together;
+import io.restante.test.queue.RestQueue;
+import io.restante.test.record.RestCollection;
+import io.restante.test.topic.RestTopic;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A node with a failover URL, on a database whose settings are not MariaDB's defaults. */
+@OnOwnServer
+class OperatorsDatabaseIT {
+  private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+  private static OwnServer own;
+
+  @BeforeAll
+  static void start() throws SQLException {
+    own =
+        OwnServer.builder()
+            .databaseUrl(url -> failover(url) + "?sessionVariables=wait_timeout=12345")
+            .databaseOption("--log-bin=binlog")
+            .databaseOption(
+                "--sql-mode=ONLY_FULL_GROUP_BY,ANSI_QUOTES,PIPES_AS_CONCAT,EMPTY_STRING_IS_NULL")
+            .start();
+    own.administerDatabase("CREATE TABLE shop.session (settings TEXT)");
+    own.administerDatabase(
+        """
+        CREATE TRIGGER note_session AFTER INSERT ON domain FOR EACH ROW INSERT INTO shop.session
+          VALUES (CONCAT_WS(' ', @@tx_isolation, @@innodb_lock_wait_timeout, @@wait_timeout))
+        """);
+  }
+
+  @AfterAll
+  static void stop() {
+    own.close();
+  }
+
+  @BeforeEach
+  void awaitWrites() {
+    awaitThatAllWritesSucceed();
+  }
+
+  @Test
+  void sessionsHaveTheSettingsOfRestanteAndOfTheUrlAfterEachReconnect() throws SQLException {
+    for (int reconnect = 0; reconnect < 3; reconnect++) {
+      endSessions();
+      Together.call(8, i -> write());
+    }
+
+    assertThat(sessionSettings()).containsExactly("READ-COMMITTED 5 12345");
+  }
+
+  /** The open sessions stay read-only and new ones are not, as after a switchover. */
+  @Test
+  void nodeLeavesConnectionsThatTakeNoWrites() throws SQLException {
+    try {
+      own.administerDatabase("SET GLOBAL tx_read_only = 1");
+      endSessions();
+      // Each connection of the pool reconnects when it is next used.
+      for (int round = 0; round < 5; round++) {
+        assertThat(Together.call(8, i -> createDomain().status())).containsOnly(503);
+      }
+    } finally {
+      own.administerDatabase("SET GLOBAL tx_read_only = 0");
+    }
+
+    awaitThatAllWritesSucceed();
+  }
+
+  @Test
+  void nodeIsNotReadyWhileTheBinaryLogHasStatements() throws SQLException {
+    try {
+      own.administerDatabase("SET GLOBAL binlog_format = 'STATEMENT'");
+      endSessions();
+
+      await()
+          .atMost(PATIENCE)
+          .untilAsserted(() -> assertThat(ready().text()).contains("binlog_format=STATEMENT"));
+      ready().expect(503);
+      TroubledDatabaseIT.assertUnavailable(createDomain());
+    } finally {
+      own.administerDatabase("SET GLOBAL binlog_format = 'MIXED'");
+    }
+
+    awaitThatAllWritesSucceed();
+    await().atMost(PATIENCE).until(() -> ready().status() == 200);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"mailbox", "queue", "topic", "collection"})
+  void checkAndRepairDoNotDependOnTheSqlModeOfTheServer(String kind) {
+    TestDomain domain = TestDomain.newDomain(own.admin(0));
+    RestResource<?> resource =
+        switch (kind) {
+          case "mailbox" -> domain.mailbox();
+          case "queue" -> RestQueue.in(domain, Map.of());
+          case "topic" -> RestTopic.in(domain, Map.of());
+          default -> RestCollection.in(domain, Map.of());
+        };
+
+    Reply check =
+        own.admin(0)
+            .post("/admin/check", Map.of("domain", domain.domain(), kind + "Pattern", "*"))
+            .expect(200);
+    Reply repair =
+        own.admin(0)
+            .post("/admin/check/repair", Map.of("domain", domain.domain(), kind, resource.name()))
+            .expect(200);
+
+    assertThat(check.json().path("checked")).hasToString("1");
+    assertThat(repair.json().path("after")).isNotEmpty().isEqualTo(repair.json().path("before"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "transactionIsolation=READ-COMMITTED&transactionReplay, a URL with transactionReplay",
+    "transactionIsolation=READ-COMMITTED&transactionReplay=1, a URL with transactionReplay",
+    "transactionIsolation=REPEATABLE-READ, a failover URL without transactionIsolation",
+    "useBulkStmts=true, a failover URL without transactionIsolation"
+  })
+  void optionsThatCanLoseWritesAreRefused(String options, String reason) throws SQLException {
+    String url = failover(own.database().jdbcUrl()) + "?" + options;
+    try (Connection connection =
+        DriverManager.getConnection(url, own.database().user(), own.database().password())) {
+      assertThatThrownBy(() -> DriverOptions.requireSafe(connection))
+          .hasMessageContaining(reason)
+          .hasMessageNotContaining(own.database().password());
+    }
+  }
+
+  private static String failover(String url) {
+    return url.replace("jdbc:mariadb:", "jdbc:mariadb:sequential:");
+  }
+
+  private static void endSessions() throws SQLException {
+    own.administerDatabase("KILL USER restante");
+  }
+
+  private static Reply createDomain() {
+    return own.admin(0).put("/domains/" + TestDomain.unique("domain"), Map.of());
+  }
+
+  private static Reply write() {
+    return Retries.untilSuccess(OperatorsDatabaseIT::createDomain);
+  }
+
+  private static void awaitThatAllWritesSucceed() {
+    await()
+        .atMost(PATIENCE)
+        .untilAsserted(
+            () -> assertThat(Together.call(8, i -> createDomain().status())).containsOnly(201));
+  }
+
+  private static Reply ready() {
+    return RestClient.at(own.rootUri(0).resolve("health")).get("/ready");
+  }
+
+  private static List<String> sessionSettings() throws SQLException {
+    try (Connection connection = own.openDatabase();
+        Statement statement = connection.createStatement();
+        ResultSet row = statement.executeQuery("SELECT DISTINCT settings FROM shop.session")) {
+      List<String> settings = new ArrayList<>();
+      while (row.next()) {
+        settings.add(row.getString(1));
+      }
+      return settings;
+    }
+  }
+}
