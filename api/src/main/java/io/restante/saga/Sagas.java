@@ -40,7 +40,9 @@ public interface Sagas {
   SagaStatus complete(Caller caller, SagaAddress saga, long revision, String data);
 
   /**
-   * Cancels a saga, and sends all its undo items, the last step first. Also locks their targets.
+   * Cancels a saga, and sends all its undo items, the last step first. Also locks their targets. If
+   * the principal that stored an item may no longer send it, the item is sent as the caller, who
+   * then needs the grant.
    *
    * @param data a JSON value that replaces the data, or null
    * @throws RestanteException the refusal of a target. Then no item is sent

@@ -28,6 +28,10 @@ public record Origin(
     String id,
     Map<String, String> headers,
     Instant expiresAt) {
+  Origin as(Caller sender) {
+    return new Origin(sender, domain, name, id, headers, expiresAt);
+  }
+
   OutgoingMessage message(SendItem.ToQueue item) {
     Map<String, String> all = new HashMap<>(item.headers());
     all.putAll(headers);

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /** The factory of commands that send stored items. Rate limits do not apply to them. */
 @ApplicationScoped
@@ -41,27 +42,27 @@ public class Sends {
    *     target does not exist
    */
   public Command<Boolean> of(SendItem item, Origin origin) {
-    Caller caller = origin.runsAs();
-    if (item instanceof SendItem.ToQueue message) {
-      requireGrant(Capability.QUEUE_ENQUEUE, item, origin);
-      return send(
-          item,
-          queues.enqueue(caller, origin.message(message), origin.name()),
-          EnqueueReceipt::duplicate);
+    return prepare(item, origin, refusal -> naming(item.target(), refusal));
+  }
+
+  /**
+   * Returns a command that sends an item at the request of a caller, who may not know the item.
+   *
+   * <p>If the item is refused for the principal that stored it, a caller with the grant sends it as
+   * itself. A caller without the grant learns only the code of a refusal.
+   */
+  public Command<Boolean> requestedBy(Caller caller, SendItem item, Origin origin) {
+    if (!access.allows(caller, capability(item), origin.domain(), item.target())) {
+      return prepare(item, origin, Sends::withoutNames);
     }
-    if (item instanceof SendItem.ToTopic event) {
-      requireGrant(Capability.TOPIC_PUBLISH, item, origin);
-      return send(
-          item,
-          topics.publish(caller, List.of(Decision.of(origin.event(event))), Optional.empty()),
-          PublishReceipt::duplicate);
+    try {
+      return of(item, origin);
+    } catch (RestanteException refusal) {
+      if (refusal.code().retryable() || caller.equals(origin.runsAs())) {
+        throw refusal;
+      }
+      return of(item, origin.as(caller));
     }
-    requireGrant(Capability.MAILBOX_SUBMIT, item, origin);
-    return send(
-        item,
-        envelopes.submit(
-            caller, null, List.of(Decision.of(origin.envelope((SendItem.ToMailbox) item)))),
-        SubmitReceipt::duplicate);
   }
 
   /**
@@ -72,22 +73,60 @@ public class Sends {
     if (!access.allows(origin.runsAs(), wanted, origin.domain(), item.target())) {
       throw new RestanteException(
           ErrorCode.FORBIDDEN,
-          "The item is sent as the principal %s, which lacks %s on %s. Ask an administrator."
-              .formatted(origin.runsAs().principalId(), wanted.text(), item.target()));
+          "The principal that stored the item lacks %s on its target. Ask an administrator."
+              .formatted(wanted.text()));
     }
+  }
+
+  /** Returns the command for an item. {@code shown} rewords the refusals of the target. */
+  private Command<Boolean> prepare(
+      SendItem item, Origin origin, UnaryOperator<RestanteException> shown) {
+    requireGrant(capability(item), item, origin);
+    Caller caller = origin.runsAs();
+    if (item instanceof SendItem.ToQueue message) {
+      return send(
+          shown,
+          queues.enqueue(caller, origin.message(message), origin.name()),
+          EnqueueReceipt::duplicate);
+    }
+    if (item instanceof SendItem.ToTopic event) {
+      return send(
+          shown,
+          topics.publish(caller, List.of(Decision.of(origin.event(event))), Optional.empty()),
+          PublishReceipt::duplicate);
+    }
+    return send(
+        shown,
+        envelopes.submit(
+            caller, null, List.of(Decision.of(origin.envelope((SendItem.ToMailbox) item)))),
+        SubmitReceipt::duplicate);
+  }
+
+  private static Capability capability(SendItem item) {
+    if (item instanceof SendItem.ToQueue) {
+      return Capability.QUEUE_ENQUEUE;
+    }
+    return item instanceof SendItem.ToTopic ? Capability.TOPIC_PUBLISH : Capability.MAILBOX_SUBMIT;
   }
 
   private static <T> Command<Boolean> send(
-      SendItem item, ItemsCommand<T> command, Predicate<T> isDuplicate) {
-    command.refusals().forEach(decision -> require(item.target(), decision));
-    return new Send<>(item.target(), command, isDuplicate);
+      UnaryOperator<RestanteException> shown, ItemsCommand<T> command, Predicate<T> isDuplicate) {
+    command.refusals().forEach(decision -> require(shown, decision));
+    return new Send<>(shown, command, isDuplicate);
   }
 
-  private static <T> T require(String target, Decision<T> decision) {
+  private static <T> T require(UnaryOperator<RestanteException> shown, Decision<T> decision) {
     if (decision.refusal() != null) {
-      throw naming(target, decision.refusal());
+      throw shown.apply(decision.refusal());
     }
     return decision.result();
+  }
+
+  private static RestanteException withoutNames(RestanteException refusal) {
+    return new RestanteException(
+        refusal.code(),
+        "An item was refused by a target to which you may not send. Ask an administrator.",
+        refusal.retryAfter().orElse(null));
   }
 
   /**
@@ -101,7 +140,8 @@ public class Sends {
         refusal.retryAfter().orElse(null));
   }
 
-  private record Send<T>(String target, ItemsCommand<T> command, Predicate<T> isDuplicate)
+  private record Send<T>(
+      UnaryOperator<RestanteException> shown, ItemsCommand<T> command, Predicate<T> isDuplicate)
       implements Command<Boolean> {
     private static final Set<ErrorCode> KNOWN_ID =
         Set.of(ErrorCode.CONFLICT, ErrorCode.MESSAGE_ID_CONFLICT);
@@ -126,7 +166,7 @@ public class Sends {
       Decision<T> decision = command.execute(work).get(0);
       boolean hasOtherContent =
           decision.refusal() != null && KNOWN_ID.contains(decision.refusal().code());
-      return !hasOtherContent && !isDuplicate.test(require(target, decision));
+      return !hasOtherContent && !isDuplicate.test(require(shown, decision));
     }
   }
 }

@@ -32,6 +32,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 
 /**
  * The factory of commands for sagas. It does everything that needs no lock: it checks grants and
@@ -64,7 +65,7 @@ public class SagaCommands implements DueWork {
         request.ifRevision(),
         request.next(),
         request.change() == null ? SagaContent.NONE : content(caller, saga, request.change()),
-        request.next() == SagaState.CANCELLED ? undo(request) : SagaItems.NONE,
+        request.next() == SagaState.CANCELLED ? undo(caller, request) : SagaItems.NONE,
         replay.map(how -> how.on(saga.resource(), false)));
   }
 
@@ -80,7 +81,8 @@ public class SagaCommands implements DueWork {
       store
           .find(row.id(), row.deadline().cancels() ? 1 : SagaPart.DEADLINE, SagaPart.DEADLINE)
           .filter(saga -> saga.row().equals(row) && row.dueAt() != null)
-          .ifPresent(saga -> commands.add(new DeadlineCommand(row, items(saga), reports)));
+          .map(saga -> items(saga, sends::of))
+          .ifPresent(items -> commands.add(new DeadlineCommand(row, items, reports)));
     }
     return commands;
   }
@@ -117,11 +119,11 @@ public class SagaCommands implements DueWork {
    * Reads the steps without a lock, to know their targets. The revision under the lock proves that
    * they are still the same.
    */
-  private SagaItems undo(SagaRequest request) {
+  private SagaItems undo(Caller caller, SagaRequest request) {
     return store
         .find(SagaRow.idOf(request.saga()), 1, SagaPart.LAST_STEP)
         .filter(saga -> saga.row().revision() == request.ifRevision())
-        .map(this::items)
+        .map(saga -> items(saga, (item, origin) -> sends.requestedBy(caller, item, origin)))
         .orElseGet(
             () ->
                 new SagaItems(
@@ -135,13 +137,14 @@ public class SagaCommands implements DueWork {
    * Returns the items that were read: that of the deadline first, and then those of the steps, from
    * the last one on.
    */
-  private SagaItems items(JpaSagaStore.WithParts saga) {
+  private SagaItems items(
+      JpaSagaStore.WithParts saga, BiFunction<SendItem, Origin, Command<Boolean>> sending) {
     try {
       return new SagaItems(
           saga.parts().stream()
               .filter(part -> part.content() != null && part.bytes() > 0)
               .sorted(Comparator.comparing(part -> -part.key().number()))
-              .map(part -> send(saga.row(), part))
+              .map(part -> send(saga.row(), part, sending))
               .toList(),
           null);
     } catch (RestanteException refusal) {
@@ -149,12 +152,13 @@ public class SagaCommands implements DueWork {
     }
   }
 
-  private Command<Boolean> send(SagaRow saga, SagaPart part) {
+  private Command<Boolean> send(
+      SagaRow saga, SagaPart part, BiFunction<SendItem, Origin, Command<Boolean>> sending) {
     String suffix =
         part.step() == null
             ? "@deadline-" + saga.deadline().revision()
             : "@undo-" + part.key().number();
-    return sends.of(
+    return sending.apply(
         ItemFormat.read(encryption.decrypt(part)), origin(part.runsAs(), saga.address(), suffix));
   }
 

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.test.contract.OwnResources;
 import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
 import io.restante.test.harness.Together;
@@ -88,6 +89,57 @@ record SagaIT(TestDomain domain, RestQueue queue) {
     Refusals.require(saga().end("cancel", 1), 500, "STORAGE_DAMAGED");
     assertThat(queue.drain()).containsExactly("order@undo-1");
     saga().end("complete", 1).expect(200);
+  }
+
+  @Test
+  void callerWithTheGrantsTakesOverTheStepsOfADisabledPrincipal(
+      RestMailbox mailbox, RestTopic topic) {
+    TestPrincipal owner = domain.principal(domain.grant("admin", "*"));
+    List<?> steps =
+        List.of(
+            step("message", item(queue, 1)),
+            step("mail", Map.of("mailbox", mailbox.name(), "body", "AA==")),
+            step("event", Map.of("topic", topic.name(), "type", "undone", "payload", 1)));
+    saga().as(owner.client()).put(0, Map.of("steps", steps)).expect(201);
+    domain.admin().delete("/principals/" + owner.id()).expect(204);
+
+    saga().end("cancel", 1).expect(200);
+
+    assertThat(queue.drain()).containsExactly("order@undo-1");
+    assertThat(mailbox.pendingIds()).containsExactly("order@undo-2");
+    assertThat(RestTopic.ids(topic.read(""))).containsExactly("order@undo-3");
+  }
+
+  @Test
+  void stepKeepsItsSenderWhileThisPrincipalMaySendIt(RestMailbox mailbox) {
+    TestPrincipal owner = domain.principal(domain.grant("admin", "*"));
+    Map<String, Object> mail = step("mail", Map.of("mailbox", mailbox.name(), "body", "AA=="));
+    saga().as(owner.client()).put(0, Map.of("steps", List.of(mail))).expect(201);
+
+    saga().end("cancel", 1).expect(200);
+
+    assertThat(mailbox.pull("").json().findValuesAsText("sender")).containsExactly(owner.id());
+  }
+
+  @Test
+  void refusedCancellationNamesNoPrincipalAndNoTargetThatIsHiddenFromTheCaller() {
+    TestDomain.Grant manage = domain.grant("saga:manage", "sagas/*");
+    TestDomain.Grant send = domain.grant("queue:enqueue", "queues/*");
+    TestPrincipal owner = domain.principal(manage, send);
+    RestSaga ofManager = saga().as(domain.principal(manage).client());
+    saga().as(owner.client()).put(0, steps(queue, 1, 2)).expect(201);
+    queue.put(Map.of("maxStoredMessages", 1)).expect(200);
+
+    Reply full = Refusals.require(ofManager.end("cancel", 1), 429, "RESOURCE_EXHAUSTED");
+    domain.replaceGrants(owner, manage);
+    Reply forbidden = Refusals.require(ofManager.end("cancel", 1), 403, "FORBIDDEN");
+
+    assertThat(full.text() + forbidden.text()).doesNotContain(queue.name(), owner.id());
+    assertThat(saga().end("cancel", 1).expect(429).text("detail")).contains(queue.name());
+    domain.replaceGrants(owner, manage, send);
+    queue.put(Map.of("maxStoredMessages", 2)).expect(200);
+    ofManager.end("cancel", 1).expect(200);
+    assertThat(queue.drain()).containsExactly("order@undo-2", "order@undo-1");
   }
 
   @Test
