@@ -111,13 +111,15 @@ class ForwardBatches {
   }
 
   /**
-   * Checks without an audit entry, because the check repeats without any request of the principal.
+   * Returns true if the principal still has all grants that it needed to set the forward. Audits
+   * nothing, because the check repeats without any request of the principal.
    */
   private boolean hasGrants(SourceQueue source) {
     Caller caller = source.forward().runsAs();
     QueueAddress queue = source.entry().address();
     ForwardTarget target = source.forward().target();
-    return access.allows(caller, Capability.QUEUE_CONSUME, queue.domain(), queue.resource())
+    return access.allows(caller, Capability.TRANSFER_OPERATE, queue.domain(), queue.resource())
+        && access.allows(caller, Capability.QUEUE_CONSUME, queue.domain(), queue.resource())
         && (target.peer() != null
             || access.allows(
                 caller, Capability.QUEUE_ENQUEUE, target.domain(), target.address().resource()));

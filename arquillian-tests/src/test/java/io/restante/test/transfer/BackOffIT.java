@@ -102,6 +102,11 @@ class BackOffIT extends ForwardCase {
   }
 
   @Test
+  void revokedGrantToOperateLosesNothing() {
+    requireRecoveryWithout("transfer:operate");
+  }
+
+  @Test
   void wrongSettingParksOneBatchInATrialAndOneRedriveSendsItAgain() {
     List<String> ids = ids("m", 251);
     target.enqueueAll(ids);

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.StoppedClock;
 import io.restante.test.harness.TestServer;
 import io.restante.test.proxy.Fault;
@@ -59,6 +61,24 @@ class PeerAnswersIT extends PeerCase {
 
     proxy.always(Fault.NONE);
     TestServer.advanceClock(LONGEST_BACK_OFF);
+    requireRecovery();
+  }
+
+  @Test
+  @Tag("slow")
+  void peerGetsNoRequestAfterThePrincipalHasLostTheGrantToOperate() {
+    TestDomain.Grant consume = sourceDomain.grant("queue:consume", "queues/*");
+    TestDomain.Grant operate = sourceDomain.grant("transfer:operate", "queues/*");
+    TestPrincipal operator = sourceDomain.principal(consume, operate);
+    transfer.forwardTo(peer, operator.client());
+    sourceDomain.replaceGrants(operator, consume);
+
+    transfer.send(2);
+
+    assertThat(transfer.awaitFailing().path("code").asText()).isEqualTo("FORBIDDEN");
+    assertThat(proxy.requests()).isZero();
+    assertThat(transfer.source().counter("storedMessages")).isEqualTo(2);
+    sourceDomain.replaceGrants(operator, consume, operate);
     requireRecovery();
   }
 

@@ -23,8 +23,8 @@ abstract class PeerCase {
   private final TestDomain targetDomain = TestDomain.newDomain();
   private final List<String> shown = new ArrayList<>();
 
-  final Transfer transfer =
-      new Transfer(TestDomain.newDomain(), targetDomain, Transfer.COMPETING, 60);
+  final TestDomain sourceDomain = TestDomain.newDomain();
+  final Transfer transfer = new Transfer(sourceDomain, targetDomain, Transfer.COMPETING, 60);
   FaultProxy proxy;
   PeerSettings peer;
 

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.restante.test.durability.Retries;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Reply;
+import io.restante.test.harness.RestClient;
 import io.restante.test.harness.Soak;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.queue.RestQueue.Given;
@@ -62,9 +63,13 @@ final class Transfer implements AutoCloseable {
 
   /** Sets up the forward, as soon as the node has read the settings of the peer. */
   void forwardTo(PeerSettings peer) {
+    forwardTo(peer, source.caller());
+  }
+
+  void forwardTo(PeerSettings peer, RestClient operator) {
     Map<String, String> forward =
         Map.of("peer", peer.name(), "domain", target.domain(), "queue", target.name());
-    await().untilAsserted(() -> source.caller().put(path(), forward).expect(201));
+    await().untilAsserted(() -> operator.put(path(), forward).expect(201));
   }
 
   /** Returns the field {@code failing} of the forward, which may be a missing node. */
