@@ -16,7 +16,8 @@ import java.util.Optional;
  *       transaction, a write has one of its own.
  *   <li><b>Locks.</b> A write locks the schedule, which sends nothing until the transaction ends.
  *       Use mailboxes, records and sagas before schedules, and schedules before topics and queues.
- *   <li><b>Grants.</b> The caller needs {@code schedule:manage}.
+ *   <li><b>Grants.</b> The caller needs {@code schedule:manage}. For {@code put} and {@code run},
+ *       it also needs the grant to send to the target.
  * </ul>
  *
  * <p>A refused call throws a {@link RestanteException}, which marks the transaction for rollback.

@@ -9,6 +9,7 @@ import io.restante.command.Command;
 import io.restante.command.CommandTransaction;
 import io.restante.due.SendItem;
 import io.restante.due.Sends;
+import io.restante.due.TargetCheck;
 import io.restante.error.NotFoundException;
 import io.restante.error.ValidationFailedException;
 import io.restante.schedule.HistoryEntry.Source;
@@ -36,6 +37,7 @@ public class UnplannedSends {
   @Inject private ScheduleContents contents;
   @Inject private JpaHistoryStore history;
   @Inject private Sends sends;
+  @Inject private TargetCheck targets;
   @Inject private CommandTransaction transaction;
   @Inject private AccessControl access;
   @Inject private AuditTrail audit;
@@ -43,8 +45,9 @@ public class UnplannedSends {
 
   public Occurrence run(Caller caller, ScheduleAddress address) {
     Schedule schedule = require(caller, address);
+    SendItem item = requireSendable(caller, schedule);
     Instant instant = schedule.progress().nextRun(clock.instant());
-    if (send(schedule, Source.RUN, List.of(instant)).isEmpty()) {
+    if (send(schedule, item, Source.RUN, List.of(instant)).isEmpty()) {
       return run(caller, address);
     }
     audit.record(entry(caller, "schedule.run", address));
@@ -57,6 +60,7 @@ public class UnplannedSends {
     if (range.to().isAfter(clock.instant())) {
       throw new ValidationFailedException("to", "must not be in the future");
     }
+    SendItem item = requireSendable(caller, schedule);
     int most = schedule.share(1);
     List<Instant> found = instants(schedule.plan(), range).limit(most + 1L).toList();
     List<Instant> batch = found.stream().limit(most).toList();
@@ -66,7 +70,7 @@ public class UnplannedSends {
     List<Instant> open = batch.stream().filter(instant -> !known.contains(instant)).toList();
     int sent = open.size();
     if (!range.dryRun() && sent > 0) {
-      OptionalInt stored = send(schedule, Source.BACKFILL, open);
+      OptionalInt stored = send(schedule, item, Source.BACKFILL, open);
       if (stored.isEmpty()) {
         return backfill(caller, address, range);
       }
@@ -90,8 +94,18 @@ public class UnplannedSends {
         .takeWhile(range.to()::isAfter);
   }
 
-  private OptionalInt send(Schedule schedule, Source origin, List<Instant> instants) {
+  /**
+   * Returns the item of a schedule, if the caller may send it too. Otherwise a caller could send
+   * any number of messages with the grants of the schedule's principal.
+   */
+  private SendItem requireSendable(Caller caller, Schedule schedule) {
     SendItem item = contents.item(schedule.id());
+    targets.require(item, schedule.origin(caller, Source.RUN, clock.instant()));
+    return item;
+  }
+
+  private OptionalInt send(
+      Schedule schedule, SendItem item, Source origin, List<Instant> instants) {
     SortedMap<Instant, Command<Boolean>> commands = new TreeMap<>();
     instants.forEach(
         instant -> commands.put(instant, sends.of(item, schedule.origin(origin, instant))));

@@ -21,7 +21,7 @@ public final class ScheduleCalls {
   static final List<Sample> SAMPLES =
       List.of(
           new Sample("GET", SCHEDULES, MANAGE, null),
-          // A change also needs the grant to send to the target.
+          // A change, a run and a backfill also need the grant to send to the target.
           new Sample("PUT", SCHEDULE, MANAGE, "{\"catchUp\":3}"),
           new Sample("GET", SCHEDULE, MANAGE, null),
           new Sample("DELETE", SCHEDULE, MANAGE, null),

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.Together;
 import io.restante.test.mailbox.RestMailbox;
@@ -75,6 +76,35 @@ class ScheduleRunIT extends ScheduleCase {
     assertThat(schedule.occurrences("outcome=SENT").json().findValuesAsText("origin"))
         .containsExactly("PLANNED", "BACKFILL", "BACKFILL", "BACKFILL");
     assertThat(schedule.history(1)).hasSize(6).isEqualTo(schedule.history());
+  }
+
+  @Test
+  void runAndBackfillNeedTheGrantToSendAsAPutDoes() {
+    RestMailbox mailbox = domain.mailbox();
+    RestTopic topic = RestTopic.in(domain, Map.of());
+    TestPrincipal manager = domain.principal(domain.grant("schedule:manage", "schedules/*"));
+    TestPrincipal reader = owner("queue:consume", "mailbox:receive", "topic:read");
+    TestPrincipal sender = owner("queue:enqueue", "mailbox:submit", "topic:publish");
+
+    for (Map<String, Object> item : List.of(to(queue), to(mailbox), to(topic))) {
+      RestSchedule schedule = create(TestDomain.unique("s"), with(EACH_MINUTE, "send", item));
+      requireRefused(schedule.as(manager), 404, "NOT_FOUND");
+      requireRefused(schedule.as(reader), 403, "FORBIDDEN");
+      assertThat(schedule.history()).isEmpty();
+      schedule.as(sender).run().expect(201);
+      requireResult(schedule.as(sender).backfill(range(-120, 0)), 2, 0, false);
+    }
+
+    assertThat(receiveAll(queue)).hasSize(3);
+    assertThat(mailbox.count()).isEqualTo(3);
+    assertThat(topic.readAll(10)).hasSize(3);
+  }
+
+  private void requireRefused(RestSchedule schedule, int status, String code) {
+    Refusals.require(schedule.put(Map.of()), status, code);
+    Refusals.require(schedule.run(), status, code);
+    Refusals.require(schedule.backfill(range(-120, 0)), status, code);
+    Refusals.require(schedule.backfill(with(range(-120, 0), "dryRun", true)), status, code);
   }
 
   @Test
