@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.restante.test.contract.OwnResources;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Reply;
+import io.restante.test.harness.RestClient;
 import io.restante.test.harness.TestServer;
 import io.restante.test.harness.Together;
 import io.restante.test.request.Refusals;
@@ -102,6 +103,29 @@ record GroupSettingsIT(TestDomain domain, RestTopic topic) {
     assertThat(lag.path("events").asInt(-1)).isEqualTo(events);
     assertThat(lag.path("bytes").asInt(-1)).isEqualTo(bytes);
     assertThat(lag.path("seconds").asInt(-1)).isBetween(seconds, seconds == 0 ? 0 : seconds + 600);
+  }
+
+  @Test
+  void groupThatTheCallerMayNotSeeIsNoPlaceToBeginOrToMoveTo() {
+    RestGroup secret = startingAt("END");
+    RestGroup visible = startingAt("END");
+    RestGroup own = absent();
+    RestClient caller =
+        domain
+            .principal(
+                domain.grant("topic:read", topic.resource()),
+                domain.grant("group:manage", visible.resource()),
+                domain.grant("group:manage", own.resource()))
+            .client();
+
+    Reply hidden = own.as(caller).put(Map.of("start", Map.of("group", secret.name())));
+    Reply unknown = own.as(caller).put(Map.of("start", Map.of("group", "unknown")));
+
+    Refusals.require(hidden, 404, "NOT_FOUND");
+    assertThat(Refusals.withoutRequestId(hidden)).isEqualTo(Refusals.withoutRequestId(unknown));
+    own.as(caller).put(Map.of("start", Map.of("group", visible.name()))).expect(201);
+    Refusals.require(own.as(caller).seek(Map.of("group", secret.name())), 404, "NOT_FOUND");
+    own.as(caller).seek(Map.of("group", visible.name())).expect(200);
   }
 
   @Test

@@ -83,6 +83,7 @@ public class GroupAdministration {
       throw new ValidationFailedException(
           "expectedGeneration", "must be absent if start is present");
     }
+    requireVisible(caller, address, start);
     TopicCounters topic = lockTopic(address);
     Optional<GroupEntry> present = store.find(address);
     if (present.isPresent()) {
@@ -208,6 +209,7 @@ public class GroupAdministration {
   public GroupState seek(
       Caller caller, GroupAddress address, GroupStart to, long expectedGeneration, boolean resume) {
     requireManager(caller, address);
+    requireVisible(caller, address, to);
     TopicCounters topic = lockTopic(address);
     GroupProgress progress = lock(require(address)).progress();
     requireGeneration(progress, expectedGeneration);
@@ -318,6 +320,13 @@ public class GroupAdministration {
   private void requireManager(Caller caller, GroupAddress address) {
     access.require(caller, Capability.GROUP_MANAGE, address.domain(), address.resource());
     access.require(caller, Capability.TOPIC_READ, address.domain(), address.topic().resource());
+  }
+
+  /** Requires that the caller may read the checkpoint of the group that a place names. */
+  private void requireVisible(Caller caller, GroupAddress address, GroupStart place) {
+    if (place != null && place.group() != null) {
+      requireManager(caller, new GroupAddress(address.topic(), place.group()));
+    }
   }
 
   private void record(Caller caller, String action, GroupAddress address) {
