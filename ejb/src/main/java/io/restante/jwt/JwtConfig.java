@@ -5,6 +5,7 @@ import io.restante.config.Settings;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
@@ -16,13 +17,15 @@ import java.util.Set;
  * @param jwks the place of the provider's public keys
  * @param clockSkew the allowed difference between the clocks of the provider and this node
  * @param algorithms the algorithms with which a token may be signed
+ * @param type the {@code typ} that a token must have; empty if any is accepted
  */
 record JwtConfig(
     Optional<String> issuer,
     List<String> audiences,
     JwksLocation jwks,
     Duration clockSkew,
-    List<String> algorithms) {
+    List<String> algorithms,
+    Optional<String> type) {
   private static final String ISSUER = "restante.jwt.issuer";
   private static final String AUDIENCE = "restante.jwt.audience";
   private static final String JWKS = "restante.jwt.jwks";
@@ -56,7 +59,18 @@ record JwtConfig(
             Duration.ofSeconds(30),
             Duration.ZERO,
             Duration.ofMinutes(5)),
-        algorithms(settings.text(ALGORITHMS).orElse("RS256,ES256")));
+        algorithms(settings.text(ALGORITHMS).orElse("RS256,ES256")),
+        settings.text("restante.jwt.type").map(JwtConfig::normalType));
+  }
+
+  /** Returns true if the value of a {@code typ}, which may be null, is the required one. */
+  boolean acceptsType(Object typ) {
+    return type.isEmpty() || (typ instanceof String text && normalType(text).equals(type.get()));
+  }
+
+  /** RFC 7515 ignores the case of a type, and lets a token omit the prefix. */
+  private static String normalType(String text) {
+    return text.strip().toLowerCase(Locale.ROOT).replaceFirst("^application/", "");
   }
 
   private static void requireSet(String setting, boolean isSet) {
@@ -83,6 +97,7 @@ record JwtConfig(
   public String toString() {
     return issuer
         .map(i -> "tokens of " + i + " for " + audiences + ", signed with " + algorithms)
+        .map(text -> text + type.map(required -> ", with the type " + required).orElse(""))
         .orElse("no tokens of an identity provider");
   }
 }

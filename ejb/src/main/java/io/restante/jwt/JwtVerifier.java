@@ -21,14 +21,15 @@ import org.jose4j.jwt.MalformedClaimException;
 import org.jose4j.jwt.NumericDate;
 import org.jose4j.jwt.consumer.InvalidJwtException;
 import org.jose4j.jwt.consumer.JwtConsumerBuilder;
+import org.jose4j.jwt.consumer.JwtContext;
 import org.jose4j.jwx.JsonWebStructure;
 import org.jose4j.keys.resolvers.JwksVerificationKeyResolver;
 import org.jose4j.lang.UnresolvableKeyException;
 
 /**
- * Verifies tokens of the identity provider: signature, algorithm, issuer, audience, subject and
- * times. The reason for a refusal is neither logged nor returned, because it contains parts of the
- * token.
+ * Verifies tokens of the identity provider: signature, algorithm, issuer, audience, type, subject
+ * and times. The reason for a refusal is neither logged nor returned, because it contains parts of
+ * the token.
  */
 @ApplicationScoped
 public class JwtVerifier {
@@ -70,7 +71,10 @@ public class JwtVerifier {
       return Optional.empty();
     }
     try {
-      return verified(provider, claims(provider, token));
+      JwtContext signed = process(provider, token);
+      return hasType(provider, signed)
+          ? verified(provider, signed.getJwtClaims())
+          : Optional.empty();
     } catch (InvalidJwtException | MalformedClaimException e) {
       return Optional.empty();
     }
@@ -81,7 +85,7 @@ public class JwtVerifier {
     return config.get().toString();
   }
 
-  private JwtClaims claims(JwtConfig provider, String token) throws InvalidJwtException {
+  private JwtContext process(JwtConfig provider, String token) throws InvalidJwtException {
     SigningKeys known = keysOf(provider);
     return new JwtConsumerBuilder()
         .setExpectedIssuer(provider.issuer().orElseThrow())
@@ -94,7 +98,13 @@ public class JwtVerifier {
             ConstraintType.PERMIT, provider.algorithms().toArray(String[]::new))
         .setVerificationKeyResolver((jws, outer) -> key(known, jws, outer))
         .build()
-        .processToClaims(token);
+        .process(token);
+  }
+
+  /** RFC 9068 puts the type of an access token into the header, and Keycloak into the claims. */
+  private static boolean hasType(JwtConfig provider, JwtContext token) {
+    return provider.acceptsType(token.getJoseObjects().get(0).getObjectHeader("typ"))
+        || provider.acceptsType(token.getJwtClaims().getClaimValue("typ"));
   }
 
   private static Key key(SigningKeys known, JsonWebSignature jws, List<JsonWebStructure> outer)

@@ -116,6 +116,42 @@ class JwtVerifierTest {
     assertThat(other.verify(Provider.sign(rsa, "RS256", provider.claims("anna")))).isEmpty();
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    // setting, header, claim, accepted
+    ",                   JWT,                ID,     true",
+    "at+jwt,             at+jwt,             ,       true",
+    "at+jwt,             application/AT+JWT, ,       true",
+    "application/at+jwt, at+jwt,             ,       true",
+    "at+jwt,             JWT,                ,       false",
+    "at+jwt,             ,                   ,       false",
+    "Bearer,             JWT,                Bearer, true",
+    "Bearer,             JWT,                ID,     false",
+  })
+  void configuredTypeIsRequiredInTheHeaderOrTheClaims(
+      String setting, String header, String claim, boolean accepted) {
+    JwtClaims claims = provider.claims("anna");
+    if (setting != null) {
+      settings.put("restante.jwt.type", setting);
+    }
+    if (claim != null) {
+      claims.setClaim("typ", claim);
+    }
+    String token =
+        Provider.sign(
+            ec.getPrivateKey(),
+            "ec-1",
+            "ES256",
+            claims.toJson(),
+            jws -> {
+              if (header != null) {
+                jws.setHeader("typ", header);
+              }
+            });
+
+    assertThat(verifier().verify(token).isPresent()).isEqualTo(accepted);
+  }
+
   @Test
   void unsignedTokenIsRefused() {
     String unsigned =
