@@ -36,7 +36,9 @@ public class JwtVerifier {
   /** A signed token has three parts. Encrypted tokens have five, and are not accepted. */
   private static final Pattern FORM = Pattern.compile("[\\w-]+\\.[\\w-]+\\.[\\w-]+");
 
-  private static final int MOST = 8_192;
+  /** A token with 200 groups has about 11 KiB. The listeners accept 32 KiB of headers. */
+  private static final int MOST = 16 << 10;
+
   private static final int MOST_SUBJECT = 255;
 
   /**

@@ -270,9 +270,9 @@ class JwtVerifierTest {
   }
 
   @Test
-  void tooLongTokenIsRefused() {
-    assertThat(accepts(claims -> claims.setClaim("groups", "x".repeat(5_000)))).isTrue();
-    assertThat(accepts(claims -> claims.setClaim("groups", "x".repeat(10_000)))).isFalse();
+  void tokenIsAcceptedUpTo16KiB() {
+    assertThat(accepts(claims -> claims.setClaim("groups", "x".repeat(12_000)))).isTrue();
+    assertThat(accepts(claims -> claims.setClaim("groups", "x".repeat(12_300)))).isFalse();
   }
 
   @Test

@@ -83,6 +83,16 @@ class JwtIT {
   }
 
   @Test
+  void tokenOfAlmost16KiBIsAccepted() {
+    TestPrincipal principal = fixture.principal();
+    String token = changed(newSubject(principal), c -> c.put("groups", "x".repeat(11_500)));
+
+    assertThat(token.length()).isBetween(15 << 10, 16 << 10);
+    assertThat(RestClient.as(token).get("/whoami").expect(200).text("principalId"))
+        .isEqualTo(principal.id());
+  }
+
+  @Test
   void invalidTokensAreUnauthenticatedAndNotLogged() throws Exception {
     TestPrincipal principal = fixture.principal();
     String subject = newSubject(principal);
@@ -101,7 +111,7 @@ class JwtIT {
     tokens.put("shared secret", withPublicKeyAsSecret(subject));
     tokens.put("cut short", cut(provider.token("ec", subject)));
     tokens.put("other claims", withClaimsOf(subject, provider.token("rsa", subject + "-unknown")));
-    tokens.put("too long", changed(subject, c -> c.put("groups", "x".repeat(9_000))));
+    tokens.put("too long", changed(subject, c -> c.put("groups", "x".repeat(12_300))));
     tokens.put("garbage", "e30.e30." + subject);
     String expected =
         Refusals.withoutRequestId(
