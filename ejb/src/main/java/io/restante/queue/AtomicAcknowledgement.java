@@ -51,6 +51,7 @@ public final class AtomicAcknowledgement implements SingleItem<MessageState> {
   public MessageState decide(UnitOfWork work) {
     LockedQueues queues = LockedQueues.of(work);
     LockedQueue locked = queues.queue(queue);
+    locked.requireIncarnation(queue);
     return queues.decide(
         () -> locked.acknowledge(queues.requireDelivered(token.message()), token.fence(), digest));
   }

@@ -49,11 +49,7 @@ class DeliveryTokens {
     ByteBuffer bytes =
         keys.decryptText(token, purpose(queue, principalId))
             .map(ByteBuffer::wrap)
-            .orElseThrow(
-                () ->
-                    new RestanteException(
-                        ErrorCode.TOKEN_INVALID,
-                        "The token is not valid for this queue and caller."));
+            .orElseThrow(DeliveryTokens::invalid);
     long sequence = bytes.getLong();
     long lease = bytes.getLong();
     return new Content(
@@ -61,6 +57,11 @@ class DeliveryTokens {
         bytes.limit() == Format1Leases.TOKEN_BYTES
             ? format1.fence(queue.id(), sequence, lease)
             : lease);
+  }
+
+  static RestanteException invalid() {
+    return new RestanteException(
+        ErrorCode.TOKEN_INVALID, "The token is not valid for this queue and caller.");
   }
 
   private static String purpose(QueueEntry queue, String principalId) {

@@ -72,6 +72,25 @@ public final class LockedQueue {
     this.wasAtLimit = !counters.hasRoomInFlight(policy.payloadLimitBytes(), policy);
   }
 
+  /**
+   * Returns the entry that a command has read without a lock, with the present incarnation. After a
+   * restore, the node also forgets its outdated entry, so that it accepts the new tokens.
+   */
+  QueueEntry current(QueueEntry read) {
+    if (read.incarnation().equals(queue.incarnation())) {
+      return read;
+    }
+    beans.directory().forget(read.address());
+    return new QueueEntry(read.id(), read.address(), queue.incarnation());
+  }
+
+  /** Throws TOKEN_INVALID if a token was decrypted for an earlier incarnation of the queue. */
+  void requireIncarnation(QueueEntry ofToken) {
+    if (!current(ofToken).equals(ofToken)) {
+      throw DeliveryTokens.invalid();
+    }
+  }
+
   QueuePolicy policy() {
     return policy;
   }

@@ -20,6 +20,7 @@ class LockedQueuesFactory implements ParticipantFactory {
   private final RandomGenerator random = new SecureRandom();
 
   @Inject private JpaQueueStore queues;
+  @Inject private QueueDirectory directory;
   @Inject private JpaMessageStore messages;
   @Inject private JpaMessageListStore lists;
   @Inject private JpaPlaceStore places;
@@ -41,6 +42,10 @@ class LockedQueuesFactory implements ParticipantFactory {
 
   JpaQueueStore queues() {
     return queues;
+  }
+
+  QueueDirectory directory() {
+    return directory;
   }
 
   JpaMessageStore messages() {

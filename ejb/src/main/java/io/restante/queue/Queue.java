@@ -60,8 +60,7 @@ public class Queue {
   @Column(updatable = false)
   private String name;
 
-  /** Delivery tokens are valid for one incarnation. {@link JpaQueueStore#find} reads it. */
-  @SuppressWarnings("UnusedVariable")
+  /** Delivery tokens are valid for one incarnation. */
   private String incarnation;
 
   @Column(name = "max_attempts")
@@ -153,6 +152,10 @@ public class Queue {
 
   public long id() {
     return id;
+  }
+
+  String incarnation() {
+    return incarnation;
   }
 
   /**

@@ -117,15 +117,21 @@ public class QueueCommands {
         replay);
   }
 
-  /** Returns a delivery for the consumer, with its token. */
-  Delivery delivery(ReceiveCommand command, Leased leased) {
+  /** Returns the deliveries for the consumer, with their tokens. */
+  List<Delivery> deliveries(ReceiveCommand command, ReceiveCommand.Received received) {
+    return received.leased().stream()
+        .map(leased -> delivery(received.queue(), command.principalId(), leased))
+        .toList();
+  }
+
+  private Delivery delivery(QueueEntry queue, String principalId, Leased leased) {
     QueueMessage message = leased.message();
     return new Delivery(
         message.messageId(),
         leased.body().payload(),
         leased.body().headers(),
         message.orderingKey(),
-        tokens.encrypt(command.queue(), command.principalId(), message),
+        tokens.encrypt(queue, principalId, message),
         message.fence(),
         message.attempts(),
         message.dueAt(),

@@ -111,7 +111,8 @@ public class QueueService {
               answer ->
                   answer.outcome().postponed()
                       ? repeatNow(poll)
-                      : CompletableFuture.completedStage(deliveries(command, answer.outcome())));
+                      : CompletableFuture.completedStage(
+                          commands.deliveries(command, answer.outcome())));
     }
     Arrivals.Waiter waiter = arrivals.listen(command.queue().resource());
     return bus.run(command)
@@ -124,7 +125,8 @@ public class QueueService {
               }
               return answer.outcome().leased().isEmpty()
                   ? repeatAfterArrival(poll, waiter, answer.outcome())
-                  : CompletableFuture.completedStage(deliveries(command, answer.outcome()));
+                  : CompletableFuture.completedStage(
+                      commands.deliveries(command, answer.outcome()));
             });
   }
 
@@ -151,10 +153,6 @@ public class QueueService {
     if (answer == null || !answer.outcome().leased().isEmpty()) {
       waiter.leave();
     }
-  }
-
-  private List<Delivery> deliveries(ReceiveCommand command, ReceiveCommand.Received received) {
-    return received.leased().stream().map(leased -> commands.delivery(command, leased)).toList();
   }
 
   private static String resource(List<Decision<OutgoingMessage>> messages) {

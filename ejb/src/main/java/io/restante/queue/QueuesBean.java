@@ -36,9 +36,7 @@ public class QueuesBean implements Queues {
   @Override
   public List<Delivery> receive(Caller caller, QueueAddress queue, ReceiveRequest request) {
     ReceiveCommand command = commands.receive(caller, queue, request, false);
-    return run(command).leased().stream()
-        .map(leased -> commands.delivery(command, leased))
-        .toList();
+    return commands.deliveries(command, run(command));
   }
 
   @Override

@@ -49,15 +49,15 @@ public record ReceiveCommand(
   /**
    * The result of a receive.
    *
+   * @param queue the queue with the incarnation that it had under the lock, for the tokens
    * @param nextDue when the next transition is due, for a caller that waits; null if there is none,
    *     or if the receive got messages
    * @param arrivals the number of arrivals of the queue, for {@link Arrivals}
    * @param postponed whether the receive got nothing only because other receives of the transaction
    *     have used up the memory for bodies. The caller must repeat it
    */
-  public record Received(List<Leased> leased, Instant nextDue, long arrivals, boolean postponed) {
-    private static final Received POSTPONED = new Received(List.of(), null, 0, true);
-
+  public record Received(
+      QueueEntry queue, List<Leased> leased, Instant nextDue, long arrivals, boolean postponed) {
     /**
      * Returns how long to wait for new messages: until the next transition is due, or for the
      * longest time.
@@ -104,9 +104,10 @@ public record ReceiveCommand(
   public Received execute(UnitOfWork work) {
     LockedQueues queues = LockedQueues.of(work);
     LockedQueue locked = queues.queue(queue);
+    QueueEntry current = locked.current(queue);
     locked.receives().begin(request);
     if (!present.getAsBoolean()) {
-      return new Received(List.of(), null, locked.counters().arrivals(), false);
+      return new Received(current, List.of(), null, locked.counters().arrivals(), false);
     }
     Optional<QueueReceipt> earlier = receipt().flatMap(queues::receipt);
     LeaseBatch.Page page =
@@ -114,18 +115,18 @@ public record ReceiveCommand(
             ? locked.receives().repeat(deliveries(earlier.get()))
             : queues.decide(() -> locked.receives().receive(this));
     if (page.postponed()) {
-      return Received.POSTPONED;
+      return new Received(current, List.of(), null, 0, true);
     }
     if (page.leased().isEmpty()) {
       Instant nextDue = waits ? next(locked, page) : null;
-      return new Received(List.of(), nextDue, locked.counters().arrivals(), false);
+      return new Received(current, List.of(), nextDue, locked.counters().arrivals(), false);
     }
     if (earlier.isEmpty()) {
       receipt()
           .map(key -> new QueueReceipt(key, request.fingerprint(), page.leased(), locked.now()))
           .ifPresent(queues::store);
     }
-    return new Received(page.leased(), null, 0, false);
+    return new Received(current, page.leased(), null, 0, false);
   }
 
   private static Instant next(LockedQueue locked, LeaseBatch.Page page) {

@@ -84,6 +84,7 @@ record SettleCommand(
     if (item.refusal() != null) {
       throw item.refusal();
     }
+    locked.requireIncarnation(queue);
     QueueMessage message = queues.requireDelivered(item.token().message());
     DeliverySettlement delivery = item.delivery();
     long fence = item.token().fence();

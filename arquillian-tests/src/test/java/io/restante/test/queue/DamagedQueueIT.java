@@ -1,14 +1,16 @@
 package io.restante.test.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.restante.test.contract.OwnResources;
 import io.restante.test.queue.RestQueue.Given;
-import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Queues with damaged rows. Only the requests that need these rows fail. */
 @ExtendWith(OwnResources.class)
@@ -43,19 +45,46 @@ record DamagedQueueIT(RestQueue queue) {
     assertThat(queue.result("ack", held)).isEqualTo("ACKED");
   }
 
-  /** {@code POST /admin/restored} gives each queue a new incarnation. */
-  @Test
-  void deliveryTokensAreInvalidAfterARestore() {
+  @ParameterizedTest
+  @ValueSource(strings = {"ack", "nack", "renew", "release"})
+  void deliveryTokensAreInvalidAtOnceAfterARestore(String how) {
     queue.enqueue("m1").expect(201);
     Given before = queue.take();
-    assertThat(queue.result("renew", before)).isEqualTo("LEASED");
 
-    QueueRows.change(queue, "UPDATE queue SET incarnation = UUID() WHERE id = %d");
+    restore();
 
-    await()
-        .atMost(Duration.ofSeconds(30))
-        .until(() -> queue.result("renew", before).equals("TOKEN_INVALID"));
+    assertThat(queue.result(how, before)).isEqualTo("TOKEN_INVALID");
+    assertThat(queue.state("m1")).isEqualTo("LEASED");
+  }
+
+  @Test
+  void atomicCommandRefusesATokenAtOnceAfterARestore() {
+    queue.enqueue("m1").expect(201);
+    List<?> acks = List.of(Map.of("queue", queue.name(), "token", queue.take().token()));
+
+    restore();
+
+    String commands = "/domains/" + queue.domain() + "/commands";
+    assertThat(queue.caller().post(commands, Map.of("acks", acks)).code())
+        .isEqualTo("TOKEN_INVALID");
+    assertThat(queue.state("m1")).isEqualTo("LEASED");
+  }
+
+  @Test
+  void firstReceiveAfterARestoreGetsAValidToken() {
+    queue.enqueue("m1").expect(201);
     queue.enqueue("m2").expect(201);
-    assertThat(queue.result("ack", queue.take())).isEqualTo("ACKED");
+    Given before = queue.take();
+
+    restore();
+    Given after = queue.take();
+
+    assertThat(queue.result("ack", after)).isEqualTo("ACKED");
+    assertThat(queue.result("ack", before)).isEqualTo("TOKEN_INVALID");
+  }
+
+  /** Gives the queue a new incarnation, as {@code POST /admin/restored} does on any node. */
+  private void restore() {
+    QueueRows.change(queue, "UPDATE queue SET incarnation = UUID() WHERE id = %d");
   }
 }
