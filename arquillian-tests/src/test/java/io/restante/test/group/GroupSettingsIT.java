@@ -129,6 +129,21 @@ record GroupSettingsIT(TestDomain domain, RestTopic topic) {
   }
 
   @Test
+  void wrongGenerationRefusesTheChangeOfAnySetting() {
+    RestGroup group = RestGroup.of(topic, Map.of("maxAttempts", 3));
+
+    for (String setting : List.of("maxAttempts", "maxWindow", "retryBaseMillis")) {
+      Refusals.require(
+          group.put(Map.of(setting, 100, "expectedGeneration", 2)), 409, "REVISION_CONFLICT");
+    }
+
+    assertThat(group.counter("maxAttempts")).isEqualTo(3);
+    group.put(Map.of("maxAttempts", 3, "expectedGeneration", 2)).expect(200);
+    group.put(Map.of("maxAttempts", 7, "expectedGeneration", 1)).expect(200);
+    assertThat(group.counter("maxAttempts")).isEqualTo(7);
+  }
+
+  @Test
   void newGroupBeginsAtEachKindOfPlace() {
     topic.publishAll(List.of("e1", "e2"));
     TestServer.advanceClock(Duration.ofMinutes(1));

@@ -69,8 +69,8 @@ public class GroupAdministration {
    *
    * @param settings returns the new settings for the present ones, or for the default
    * @param start where a new group begins; null for the beginning
-   * @param expectedGeneration the generation that the group must have to change its filter or
-   *     ordering, or null
+   * @param expectedGeneration the generation that the group must have if a setting changes, or
+   *     null. A change of the filter or the ordering needs it
    */
   public Change<GroupState> put(
       Caller caller,
@@ -125,13 +125,16 @@ public class GroupAdministration {
     GroupProgress progress = locked.progress();
     Group group = store.group(entry.id()).orElseThrow(NotFoundException::new);
     GroupSettings wanted = settings.apply(group.settings());
+    // A retry changes nothing, and succeeds although the first request raised the generation.
+    if (expectedGeneration != null && !wanted.equals(group.settings())) {
+      requireGeneration(progress, expectedGeneration);
+    }
     if (!wanted.filter().equals(group.settings().filter())
         || wanted.ordering() != group.settings().ordering()) {
       if (expectedGeneration == null) {
         throw new RestanteException(
             ErrorCode.CONFLICT, "A change of the filter or the ordering needs expectedGeneration.");
       }
-      requireGeneration(progress, expectedGeneration);
       if (progress.pause() == null) {
         throw new RestanteException(
             ErrorCode.CONFLICT, "Pause the group before you change its filter or ordering.");

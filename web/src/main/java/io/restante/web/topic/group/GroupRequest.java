@@ -24,8 +24,8 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
  *
  * @param start where a new group begins: {@code "BEGINNING"}, {@code "END"}, or an object with
  *     {@code after}, {@code time} or {@code group}
- * @param expectedGeneration the generation of the group. Needed to change the filter or the
- *     ordering
+ * @param expectedGeneration the generation that the group must have if a setting changes. Needed to
+ *     change the filter or the ordering
  */
 public record GroupRequest(
     Filter filter,
