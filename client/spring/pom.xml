@@ -15,7 +15,9 @@
   <!-- Spring Boot's BOM is not imported: Maven would download its many BOMs before it builds any module. -->
   <properties>
     <version.spring.boot>4.2.0</version.spring.boot>
+    <version.spring>7.1.0</version.spring>
     <!-- The versions of Spring Boot replace those of WildFly. -->
+    <version.hibernate>7.2.0.Final</version.hibernate>
     <version.micrometer>1.18.0</version.micrometer>
   </properties>
 
@@ -83,6 +85,28 @@
     <dependency>
       <groupId>org.mariadb.jdbc</groupId>
       <artifactId>mariadb-java-client</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.xerial</groupId>
+      <artifactId>sqlite-jdbc</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-orm</artifactId>
+      <version>${version.spring}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.hibernate.orm</groupId>
+      <artifactId>hibernate-core</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>jakarta.persistence</groupId>
+      <artifactId>jakarta.persistence-api</artifactId>
+      <version>3.2.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -7,6 +7,7 @@ import io.restante.client.worker.ReceivedEvent;
 import io.restante.client.worker.ReceivedMessage;
 import io.restante.mailbox.EnvelopeKind;
 import io.restante.mailbox.PendingEnvelope;
+import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.springframework.aop.support.AopUtils;
+import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.util.ReflectionUtils;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -21,6 +23,13 @@ import tools.jackson.databind.json.JsonMapper;
 final class ListenerMethod {
   private static final Set<Class<?>> MESSAGE_TYPES =
       Set.of(ReceivedMessage.class, ReceivedEvent.class, PendingEnvelope.class);
+
+  /** With {@code @EnableAsync}, Spring runs a method with one of these in another thread. */
+  private static final Set<String> ASYNCHRONOUS =
+      Set.of(
+          "org.springframework.scheduling.annotation.Async",
+          "jakarta.ejb.Asynchronous",
+          "jakarta.enterprise.concurrent.Asynchronous");
 
   private final Object bean;
   private final Method declared;
@@ -41,6 +50,11 @@ final class ListenerMethod {
     if (declared.getReturnType() != void.class
         && (!returnsCommand() || messageType == PendingEnvelope.class)) {
       throw invalid("must return void, or an AtomicCommand for a queue or group.");
+    }
+    if (isAsynchronous(declared) || isAsynchronous(AopUtils.getTargetClass(bean))) {
+      throw invalid(
+          "is asynchronous, so its message would be acknowledged before it is handled."
+              + " Remove @Async, and set the concurrency of the listener.");
     }
     if (MESSAGE_TYPES.stream().anyMatch(type -> type != messageType && takes(type))) {
       throw invalid("gets a " + messageType.getSimpleName() + ". Change its parameter.");
@@ -82,6 +96,12 @@ final class ListenerMethod {
     return new IllegalStateException(
         "The listener %s.%s %s"
             .formatted(declared.getDeclaringClass().getName(), declared.getName(), problem));
+  }
+
+  private static boolean isAsynchronous(AnnotatedElement element) {
+    MergedAnnotations annotations =
+        MergedAnnotations.from(element, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY);
+    return ASYNCHRONOUS.stream().anyMatch(annotations::isPresent);
   }
 
   private boolean takes(Class<?> type) {

@@ -11,11 +11,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
-import org.springframework.core.MethodIntrospector;
-import org.springframework.core.annotation.AnnotatedElementUtils;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -38,12 +35,14 @@ final class ListenerWorkers implements SmartLifecycle {
   @Override
   public void start() {
     Map<String, Supplier<Worker>> starters = new TreeMap<>();
-    for (String bean : context.getBeanNamesForType(Object.class, false, false)) {
-      listenersOf(bean)
-          .forEach(
-              (method, annotation) ->
-                  starters.put(nameOf(bean, method), prepare(bean, method, annotation)));
-    }
+    context
+        .getBean(ListenerBeans.class)
+        .find(context.getBeanFactory())
+        .forEach(
+            (bean, listeners) ->
+                listeners.forEach(
+                    (method, annotation) ->
+                        starters.put(nameOf(bean, method), prepare(bean, method, annotation))));
     starters.forEach((name, starter) -> workers.put(name, starter.get()));
   }
 
@@ -79,13 +78,6 @@ final class ListenerWorkers implements SmartLifecycle {
     return new ListenerDefinition(
             annotation, listener, context.getEnvironment(), context.getBean(Traces.class))
         .prepare(client);
-  }
-
-  private Map<Method, RestanteListener> listenersOf(String bean) {
-    Class<?> type = AutoProxyUtils.determineTargetClass(context.getBeanFactory(), bean);
-    MethodIntrospector.MetadataLookup<RestanteListener> annotation =
-        method -> AnnotatedElementUtils.findMergedAnnotation(method, RestanteListener.class);
-    return type == null ? Map.of() : MethodIntrospector.selectMethods(type, annotation);
   }
 
   /** Includes the parameters, because methods can be overloaded. */

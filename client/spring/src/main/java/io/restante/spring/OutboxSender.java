@@ -8,13 +8,12 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
  * Writes to the outbox with the connection of Spring's transaction. It locks only its own new row.
  * A crash before the commit leaves neither this row nor the application's change.
  */
-record OutboxSender(Outbox outbox, JdbcTemplate jdbc) implements Sender {
+record OutboxSender(Outbox outbox, JdbcTemplate jdbc, Transactions transactions) implements Sender {
   private interface Insert {
     void run(Connection connection) throws SQLException;
   }
@@ -39,27 +38,55 @@ record OutboxSender(Outbox outbox, JdbcTemplate jdbc) implements Sender {
     return inTransaction(connection -> outbox.once(connection, scope, id));
   }
 
-  private void store(Insert joining, Runnable alone) {
-    if (TransactionSynchronizationManager.isActualTransactionActive()) {
-      inTransaction(
-          connection -> {
-            joining.run(connection);
-            return null;
-          });
-    } else {
-      alone.run();
+  private void store(Insert insert, Runnable alone) {
+    switch (state()) {
+      case NONE -> alone.run();
+      case ENDED -> jdbc.execute((Connection connection) -> commit(connection, insert));
+      case OPEN, FOREIGN ->
+          inTransaction(
+              connection -> {
+                insert.run(connection);
+                return null;
+              });
+    }
+  }
+
+  /**
+   * Commits on the connection that the thread still holds. If all threads waited for a second one,
+   * they would exhaust the pool.
+   */
+  private static Void commit(Connection connection, Insert insert) throws SQLException {
+    boolean autoCommit = connection.getAutoCommit();
+    connection.setAutoCommit(false);
+    try {
+      insert.run(connection);
+      connection.commit();
+      return null;
+    } finally {
+      connection.setAutoCommit(autoCommit);
     }
   }
 
   private <T> T inTransaction(ConnectionCallback<T> work) {
+    if (state() != Transactions.State.OPEN) {
+      throw noTransaction();
+    }
     return jdbc.execute(
         (Connection connection) -> {
-          if (!TransactionSynchronizationManager.isActualTransactionActive()
-              || connection.getAutoCommit()) {
-            throw new IllegalStateException(
-                "The DataSource of the outbox has no transaction. Use @Transactional with its transaction manager.");
+          if (connection.getAutoCommit()) {
+            throw noTransaction();
           }
           return work.doInConnection(connection);
         });
+  }
+
+  private Transactions.State state() {
+    return transactions.stateOf(jdbc.getDataSource());
+  }
+
+  private static IllegalStateException noTransaction() {
+    return new IllegalStateException(
+        "The DataSource of the outbox has no open transaction."
+            + " Use @Transactional with its transaction manager.");
   }
 }

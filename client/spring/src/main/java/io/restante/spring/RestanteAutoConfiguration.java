@@ -83,6 +83,11 @@ public final class RestanteAutoConfiguration {
   }
 
   @Bean
+  static ListenerBeans restanteListenerBeans() {
+    return new ListenerBeans();
+  }
+
+  @Bean
   ListenerWorkers restanteListeners(
       ConfigurableApplicationContext context, RestanteClient client, JsonMapper json) {
     return new ListenerWorkers(context, client, json);
@@ -110,8 +115,13 @@ public final class RestanteAutoConfiguration {
     }
 
     @Bean
-    Sender restanteOutboxSender(Outbox outbox, DataSource database) {
-      return new OutboxSender(outbox, new JdbcTemplate(database));
+    static Transactions restanteTransactions() {
+      return new Transactions();
+    }
+
+    @Bean
+    Sender restanteOutboxSender(Outbox outbox, DataSource database, Transactions transactions) {
+      return new OutboxSender(outbox, new JdbcTemplate(database), transactions);
     }
   }
 

@@ -60,7 +60,7 @@ public final class RestanteTemplate {
    * Returns true the first time for a scope and an id. A rollback of the current transaction undoes
    * the call.
    *
-   * @throws IllegalStateException if there is no transaction or no outbox
+   * @throws IllegalStateException if there is no outbox, or its data source has no open transaction
    */
   public boolean once(String scope, String id) {
     return sender.once(scope, id);

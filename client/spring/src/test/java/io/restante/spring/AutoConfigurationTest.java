@@ -10,6 +10,7 @@ import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.jackson.autoconfigure.JacksonAutoConfiguration;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.scheduling.annotation.Async;
 
 class AutoConfigurationTest {
   private final ApplicationContextRunner configured =
@@ -66,6 +67,15 @@ class AutoConfigurationTest {
   }
 
   @Test
+  void asyncIsRefusedBecauseItsMessageWouldBeAcknowledgedTooEarly() {
+    ApplicationContextRunner offline =
+        application().withBean(RestanteClient.class, Offline::client);
+
+    assertFailure(offline.withBean(WithAsyncMethod.class), "Remove @Async");
+    assertFailure(offline.withBean(WithAsyncClass.class), "Remove @Async");
+  }
+
+  @Test
   void aQueueHasNoEvents() {
     assertFailure(configured.withBean(WithWrongParameter.class), "gets a ReceivedMessage");
   }
@@ -85,6 +95,18 @@ class AutoConfigurationTest {
     CompletableFuture<Void> handle() {
       return new CompletableFuture<>();
     }
+  }
+
+  static class WithAsyncMethod {
+    @Async
+    @RestanteListener(queue = "orders")
+    void handle() {}
+  }
+
+  @Async
+  static class WithAsyncClass {
+    @RestanteListener(queue = "orders")
+    void handle() {}
   }
 
   static class WithWrongParameter {
