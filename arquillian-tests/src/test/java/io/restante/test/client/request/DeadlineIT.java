@@ -10,6 +10,7 @@ import io.restante.client.error.TransientFailureException;
 import io.restante.client.error.UnknownOutcomeException;
 import io.restante.queue.EnqueueReceipt;
 import io.restante.queue.ReceiveRequest;
+import io.restante.test.proxy.DeadEndpoint;
 import io.restante.test.proxy.Fault;
 import io.restante.test.proxy.ProxiedRequest;
 import java.io.IOException;
@@ -21,6 +22,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The ends of a call that gets no answer: deadline, interrupt, cancellation and close. */
@@ -64,14 +66,30 @@ class DeadlineIT extends ProxiedCase {
 
   @Test
   void aCallWithoutAConnectionIsRetriedUntilShortlyBeforeItsDeadline() {
-    RestanteClient client =
-        client(builder -> builder.endpoint("http://127.0.0.1:9/restante/v1").timeout(SHORT));
+    RestanteClient client = client(builder -> builder.endpoint(refusing.url()).timeout(SHORT));
     long began = System.nanoTime();
 
     assertThatThrownBy(() -> client.queues().find(queue))
         .isInstanceOf(TransientFailureException.class);
 
     assertThat(System.nanoTime() - began).isGreaterThanOrEqualTo(SHORT.toNanos() * 9 / 10);
+  }
+
+  @Test
+  @Tag("slow")
+  void aSilentEndpointLeavesTimeForTheNext() throws IOException {
+    try (DeadEndpoint silent = DeadEndpoint.silent()) {
+      RestanteClient client =
+          client(
+              builder ->
+                  builder
+                      .endpoint(silent.url(), proxy.uri().toString())
+                      .timeout(Duration.ofSeconds(24)));
+
+      enqueue(client);
+
+      assertThat(stored.state("m1")).isEqualTo("READY");
+    }
   }
 
   @Test

@@ -6,6 +6,7 @@ import io.restante.queue.OutgoingMessage;
 import io.restante.queue.QueueAddress;
 import io.restante.test.contract.OwnResources;
 import io.restante.test.harness.TestServer;
+import io.restante.test.proxy.DeadEndpoint;
 import io.restante.test.proxy.FaultProxy;
 import io.restante.test.queue.RestQueue;
 import java.io.IOException;
@@ -29,18 +30,21 @@ abstract class ProxiedCase {
   RestQueue stored;
   QueueAddress queue;
   FaultProxy proxy;
+  DeadEndpoint refusing;
 
   @BeforeEach
   void startProxy(RestQueue own) throws IOException {
     stored = own;
     queue = new QueueAddress(own.domain(), own.name());
     proxy = FaultProxy.to(TestServer.baseUri());
+    refusing = DeadEndpoint.refusing();
   }
 
   @AfterEach
-  void closeAll() {
+  void closeAll() throws IOException {
     clients.forEach(RestanteClient::close);
     proxy.close();
+    refusing.close();
   }
 
   RestanteClient client() {

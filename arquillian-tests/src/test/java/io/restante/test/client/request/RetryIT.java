@@ -189,7 +189,7 @@ class RetryIT extends ProxiedCase {
         client(
             builder ->
                 builder.endpoint(
-                    "http://127.0.0.1:9/restante/v1",
+                    refusing.url(),
                     proxy.uri().toString(),
                     TestServer.baseUri().toString()));
 

@@ -26,6 +26,8 @@ import javax.net.ssl.SSLHandshakeException;
  * that node has failed.
  */
 public final class Endpoints {
+  static final String TIMEOUT = "TIMEOUT";
+
   /** With these statuses, a server or proxy has not passed the request to Restante. */
   private static final Set<Integer> NO_ROUTE = Set.of(404, 405);
 
@@ -38,6 +40,10 @@ public final class Endpoints {
     this.urls = List.copyOf(urls);
     this.token = token;
     this.http = http;
+  }
+
+  int count() {
+    return urls.size();
   }
 
   /**
@@ -92,7 +98,7 @@ public final class Endpoints {
       boolean late = e instanceof HttpTimeoutException || System.nanoTime() - deadline >= 0;
       throw new UnknownOutcomeException(
           late
-              ? problem("TIMEOUT", node + " has not answered in time.")
+              ? problem(TIMEOUT, node + " has not answered in time.")
               : problem("CONNECTION_FAILED", "The connection to " + node + " is broken."),
           key,
           e);

@@ -141,8 +141,8 @@ public final class Request {
     return status / 100 == 2 || status == acceptedStatus;
   }
 
-  Duration limit(Duration ofClient) {
-    return Objects.requireNonNullElse(timeout, ofClient).plus(wait);
+  CallTime time(long began, Duration ofClient, int endpoints) {
+    return new CallTime(began, Objects.requireNonNullElse(timeout, ofClient), wait, endpoints);
   }
 
   /** Returns the request id that the caller has chosen, or else the given key. */

@@ -140,7 +140,7 @@ public final class Transport implements AutoCloseable {
     private final Request request;
     private final String key;
     private final long began = System.nanoTime();
-    private final long deadline;
+    private final CallTime time;
     private EventStream stream;
     private int failures;
     private boolean hadNewToken;
@@ -152,7 +152,7 @@ public final class Transport implements AutoCloseable {
       }
       this.request = request;
       this.key = request.keyOr(keys.get());
-      this.deadline = began + request.limit(timeout).toNanos();
+      this.time = request.time(began, timeout, retries ? endpoints.count() : 1);
     }
 
     Response run() {
@@ -189,9 +189,12 @@ public final class Transport implements AutoCloseable {
     private Response attempts() throws InterruptedException {
       while (true) {
         try {
-          return endpoints.send(request, key, deadline, stream);
+          return endpoints.send(request, key, time.endOfAttempt(System.nanoTime()), stream);
         } catch (RestanteClientException failure) {
           mayBeDone |= failure instanceof UnknownOutcomeException && !request.isRead();
+          if (failure.codeName().equals(Endpoints.TIMEOUT)) {
+            time.timedOut();
+          }
           Duration delay = delayAfter(failure).orElseThrow(() -> failure);
           listeners.report(listener -> listener.requestRetried(request.route(), failure));
           TimeUnit.NANOSECONDS.sleep(delay.toNanos());
@@ -208,8 +211,7 @@ public final class Transport implements AutoCloseable {
       if (failure instanceof RequestRejectedException || !retries || async.isClosed()) {
         return Optional.empty();
       }
-      // The last attempt gets a tenth of the time. With less, it would end with an unknown outcome.
-      Duration longest = Duration.ofNanos(deadline - (deadline - began) / 10 - System.nanoTime());
+      Duration longest = time.longestDelay(System.nanoTime());
       if (longest.compareTo(failure.retryAfter().orElse(Duration.ZERO)) < 0
           || !budget.takeRetry()) {
         return Optional.empty();
