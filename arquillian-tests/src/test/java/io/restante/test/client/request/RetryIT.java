@@ -64,6 +64,24 @@ class RetryIT extends ProxiedCase {
     assertThat(proxy.requests()).isEqualTo(2);
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {413, 414, 431})
+  void aRequestThatIsTooLargeForAProxyIsNotRetried(int status) {
+    proxy.next(Fault.answer(status, "<html>"));
+
+    assertThatThrownBy(() -> enqueue(client()))
+        .isInstanceOf(RequestRejectedException.class)
+        .hasMessageContainingAll("HTTP_" + status, "too large");
+    assertThat(proxy.requests()).isOne();
+  }
+
+  @Test
+  void theRefusalOfAProxyAfterALostAnswerLeavesTheOutcomeUnknown() {
+    proxy.next(Fault.CUT_AFTER_ANSWER, Fault.answer(413, "<html>"));
+
+    assertThatThrownBy(() -> enqueue(client())).isInstanceOf(UnknownOutcomeException.class);
+  }
+
   @Test
   void aNewerCodeThatIsNotRetryableIsARejection() {
     proxy.next(problem(503, "NEWER", false));
@@ -189,9 +207,7 @@ class RetryIT extends ProxiedCase {
         client(
             builder ->
                 builder.endpoint(
-                    refusing.url(),
-                    proxy.uri().toString(),
-                    TestServer.baseUri().toString()));
+                    refusing.url(), proxy.uri().toString(), TestServer.baseUri().toString()));
 
     assertThat(enqueue(client).duplicate()).isFalse();
     assertThat(enqueue(client).duplicate()).isTrue();

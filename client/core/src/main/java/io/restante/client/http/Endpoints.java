@@ -31,6 +31,11 @@ public final class Endpoints {
   /** With these statuses, a server or proxy has not passed the request to Restante. */
   private static final Set<Integer> NO_ROUTE = Set.of(404, 405);
 
+  /**
+   * With these statuses, a server or proxy refuses the size of the body, the URL or the headers.
+   */
+  private static final Set<Integer> TOO_LARGE = Set.of(413, 414, 431);
+
   private final List<String> urls;
   private final Supplier<String> token;
   private final HttpClient http;
@@ -124,20 +129,30 @@ public final class Endpoints {
     JsonObject problem =
         ofRestante
             .map(json -> explained(json, request))
-            .orElseGet(
-                () ->
-                    problem(
-                        "HTTP_" + status,
-                        "The answer is not from Restante. Check that the endpoint ends in"
-                            + " /restante/v1, and check its proxies."))
+            .orElseGet(() -> ofProxy(status))
             .with("retryAfterSeconds", retryAfter);
     RestanteClientException failure = RestanteClientException.of(problem);
     boolean mayBeDone =
-        (ofRestante.isEmpty() && !NO_ROUTE.contains(status))
+        (ofRestante.isEmpty() && !NO_ROUTE.contains(status) && !TOO_LARGE.contains(status))
             || failure.code() == ErrorCode.UNKNOWN_OUTCOME
             || failure.code() == ErrorCode.INTERNAL
             || failure.code() == ErrorCode.IDEMPOTENCY_IN_PROGRESS;
     throw mayBeDone ? new UnknownOutcomeException(problem, key, null) : failure;
+  }
+
+  private static JsonObject ofProxy(int status) {
+    if (TOO_LARGE.contains(status)) {
+      return JsonObject.of("code", "HTTP_" + status)
+          .with(
+              "detail",
+              "The request is too large for a proxy or the HTTP server."
+                  + " Send less, or raise the limit there.")
+          .with("retryable", false);
+    }
+    return problem(
+        "HTTP_" + status,
+        "The answer is not from Restante. Check that the endpoint ends in /restante/v1, and check"
+            + " its proxies.");
   }
 
   /** The server gives the same answer for all that is missing or hidden. */

@@ -221,8 +221,8 @@ public final class Transport implements AutoCloseable {
     }
 
     /**
-     * The server checks token and grants before the key, so these refusals say nothing about an
-     * earlier attempt.
+     * The server checks token and grants before the key, and a proxy knows no keys. So their
+     * refusals say nothing about an earlier attempt.
      */
     private RestanteClientException ofAllAttempts(RestanteClientException last) {
       if (last instanceof UnknownOutcomeException) {
@@ -231,7 +231,8 @@ public final class Transport implements AutoCloseable {
       boolean decides =
           last instanceof RequestRejectedException
               && last.code() != ErrorCode.UNAUTHENTICATED
-              && last.code() != ErrorCode.FORBIDDEN;
+              && last.code() != ErrorCode.FORBIDDEN
+              && !last.codeName().startsWith("HTTP_");
       return mayBeDone && !decides
           ? new UnknownOutcomeException(last.problem(), key, last.getCause())
           : last;

@@ -37,9 +37,9 @@ final class Round {
     if (failure instanceof UnknownOutcomeException) {
       mayBeStored = true;
     } else if (failure instanceof RequestRejectedException rejection) {
-      // A refused token or grant says nothing about an earlier attempt.
+      // A refused token or grant, or the refusal of a proxy, says nothing about an earlier attempt.
       mayBeStored &=
-          rejection.code() == ErrorCode.UNAUTHENTICATED || rejection.code() == ErrorCode.FORBIDDEN;
+          rejection.code() == ErrorCode.UNAUTHENTICATED || rejection.code() == ErrorCode.FORBIDDEN || rejection.codeName().startsWith("HTTP_");
     }
   }
 
