@@ -73,6 +73,10 @@ final class ClientThreads {
     return sending;
   }
 
+  StepLoop handling() {
+    return handling;
+  }
+
   void start() {
     sending.start(parts.store().sent().peers());
     acknowledging.start(List.of(MAILBOX));

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.Semaphore;
@@ -156,6 +157,16 @@ public final class SecureMessageClient implements AutoCloseable {
   }
 
   /**
+   * Deletes the received messages that cannot be decrypted, and returns their number. They are not
+   * acknowledged, so the next retry of their senders brings them again, as new messages.
+   */
+  public int forgetDamaged() {
+    List<String> senders = store.transaction(() -> store.received().deleteDamaged());
+    senders.forEach(threads.handling()::wakeNow);
+    return senders.size();
+  }
+
+  /**
    * Forgets the messages that were committed or discarded at least {@code maxAge} ago, and returns
    * their number. A later copy of such a message is a new message.
    */
@@ -176,7 +187,8 @@ public final class SecureMessageClient implements AutoCloseable {
    * afterwards.
    *
    * @throws StoreException {@code STORAGE_DAMAGED} if only damaged rows have the old key, which
-   *     then stays
+   *     then stays. Remove them with {@link #forgetDamaged}, {@link #abandon}, {@link #reset} or
+   *     {@link #prune}
    */
   public RotationPhase resumeRotation(int limit) {
     return store.rotation().resume(limit);

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -67,6 +68,33 @@ class KeyRotationTest extends OfflineCase {
     assertThat(keys.find(1)).isPresent();
     assertThat(query("SELECT substr(content, 5, 1) FROM received_message ORDER BY sequence"))
         .containsExactly("01", "02");
+  }
+
+  @Test
+  void rotationEndsAfterEachKindOfDamagedRowIsRemoved() throws Exception {
+    chat.commit(BOB, receive(BOB, "decided"));
+    UUID received = receive(ALICE, "damaged");
+    receive(ALICE, "intact");
+    UUID sent = send(BOB, "sent");
+    damage("received_message", "id = '" + received + "'");
+    for (String table : List.of("session", "sent_message", "finalized_message")) {
+      damage(table, "peer = 'bob'");
+    }
+    int due = dueAcknowledgements();
+    chat.rotateKeys();
+    chat.resumeRotation(10);
+    chat.reset(BOB);
+    chat.abandon(sent);
+    chat.prune(Duration.ZERO);
+    assertFails(ErrorCode.STORAGE_DAMAGED, () -> chat.resumeRotation(10));
+
+    assertThat(chat.forgetDamaged()).isOne();
+
+    assertThat(Stream.generate(chat::rotateKeys).limit(2)).containsExactly(RETIRING, STABLE);
+    assertThat(keys.find(1)).isEmpty();
+    assertThat(dueAcknowledgements()).isEqualTo(due);
+    receive(ALICE, received, "damaged");
+    assertThat(pending()).containsExactly("intact", "damaged");
   }
 
   @Test
