@@ -58,9 +58,10 @@ public final class ModelProtocol implements SessionProtocol {
     Header header = readHeader(ByteBuffer.wrap(ciphertext));
     ModelSession before = read(session);
     byte[] after = write(before.receive(header));
+    byte[] plaintext = Arrays.copyOfRange(ciphertext, HEADER_BYTES, ciphertext.length);
     return switch (before.outcomeOf(header)) {
-      case DECRYPTED, ACCEPTED ->
-          new Result(after, Arrays.copyOfRange(ciphertext, HEADER_BYTES, ciphertext.length));
+      case DECRYPTED -> new Result(after, plaintext);
+      case ACCEPTED -> new Result(after, plaintext, before.exists());
       case COLLISION -> new Result(after, null);
       case STALE_INITIATION -> throw new GeneralSecurityException("The initiation is retired.");
       case UNKNOWN_SESSION ->

@@ -48,6 +48,27 @@ class SendLockIT {
   }
 
   @Test
+  void loserSendsItsPendingMessagesAgainAtOnce() throws Exception {
+    cross(builder -> {});
+
+    released.countDown();
+
+    winner.awaitPending("l1");
+    assertOneSession();
+  }
+
+  @Test
+  void newMessageOfTheLoserDoesNotOvertakeItsFirst() throws Exception {
+    cross(builder -> {});
+    loser.send(winner, "l2");
+
+    released.countDown();
+
+    Device.await().until(() -> winner.pending().contains("l2"));
+    assertThat(winner.pending()).containsExactly("l1", "l2");
+  }
+
+  @Test
   void withoutTheSendLockSessionsSplitUntilTheyAreReset() throws Exception {
     cross(builder -> SendLocks.replace(builder, new Semaphore(2)));
     loser.chat.retry(winner.id());
@@ -56,7 +77,8 @@ class SendLockIT {
     loser.send(winner, "l2");
     winner.awaitEvents("rejected", 1);
     winner.send(loser, "w2");
-    loser.awaitEvents("rejected", 1);
+    // The late initiation has replaced the winner's session, so it has also sent w1 again.
+    loser.awaitEvents("rejected", 2);
     assertThat(winner.pending()).containsExactly("l1");
     assertThat(loser.pending()).containsExactly("w1");
 

@@ -46,7 +46,7 @@ final class ClientThreads {
     this.parts = parts;
     this.handler = handler;
     this.sender = sender;
-    this.receiver = new Receiver(parts.store(), parts.protocol());
+    this.receiver = new Receiver(parts.store(), parts.protocol(), this::sendAgain);
     this.sending =
         new StepLoop(
             "sender",
@@ -86,6 +86,11 @@ final class ClientThreads {
 
   void stop() {
     List.of(receiving, handling, sending, acknowledging).forEach(StepLoop::stop);
+  }
+
+  private void sendAgain(String peer) {
+    sender.sessionReplaced(peer);
+    sending.wake(peer);
   }
 
   private Optional<Duration> receivePage() {

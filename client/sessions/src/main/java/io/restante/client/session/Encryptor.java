@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.LongSupplier;
 
 /** Turns stored messages into envelopes. The caller holds the send lock. */
 final class Encryptor {
@@ -28,9 +29,13 @@ final class Encryptor {
    * Encrypts the peer's first message after a sequence, if there is one. The session and the id of
    * the envelope commit before the envelope is returned. So a crash can lose an envelope, but no
    * key is used for two.
+   *
+   * @param after returns the sequence. It is called again in the transaction, because a receive may
+   *     have replaced the session
    */
-  Optional<Envelope> next(String peer, long after) throws IOException, GeneralSecurityException {
-    while (store.sent().existsAfter(after, peer)) {
+  Optional<Envelope> next(String peer, LongSupplier after)
+      throws IOException, GeneralSecurityException {
+    while (store.sent().existsAfter(after.getAsLong(), peer)) {
       Session seen = store.sessions().of(peer);
       byte[] prepared =
           seen.canEncrypt() ? null : Objects.requireNonNull(protocol.prepare(peer, seen.bytes()));
@@ -38,7 +43,7 @@ final class Encryptor {
           store.transaction(
               () -> {
                 byte[] session = choose(store.sessions().of(peer), seen, prepared);
-                List<MessageRow> next = store.sent().after(after, 1, peer);
+                List<MessageRow> next = store.sent().after(after.getAsLong(), 1, peer);
                 return session == null || next.isEmpty()
                     ? Optional.empty()
                     : Optional.of(encrypt(next.get(0), session));

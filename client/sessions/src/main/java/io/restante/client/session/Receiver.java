@@ -23,8 +23,14 @@ import java.util.function.Consumer;
 final class Receiver {
   private final SessionStore store;
   private final SessionProtocol protocol;
+  private final Consumer<String> onReplaced;
 
-  Receiver(SessionStore store, SessionProtocol protocol) {
+  /**
+   * @param onReplaced gets a peer that has replaced its session. It runs inside the transaction, so
+   *     before any message is encrypted with the new session
+   */
+  Receiver(SessionStore store, SessionProtocol protocol, Consumer<String> onReplaced) {
+    this.onReplaced = onReplaced;
     this.store = store;
     this.protocol = protocol;
   }
@@ -78,9 +84,14 @@ final class Receiver {
     // A session that decrypts needs no reset. If both sides reset, another initiation could split
     // them again.
     store.sessions().put(sender, new Session(result.session(), session.isReset() && collided));
-    return collided
-        ? listener -> listener.collided(sender)
-        : accept(envelope.identity(), Frame.parse(result.content()));
+    Consumer<SessionListener> event =
+        collided
+            ? listener -> listener.collided(sender)
+            : accept(envelope.identity(), Frame.parse(result.content()));
+    if (result.replaced()) {
+      onReplaced.accept(sender);
+    }
+    return event;
   }
 
   /** Rejects an envelope for any exception, so that a malformed one cannot block the mailbox. */

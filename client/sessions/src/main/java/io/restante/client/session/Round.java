@@ -8,6 +8,7 @@ import io.restante.client.session.store.SentMessages;
 import io.restante.error.ErrorCode;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -18,12 +19,19 @@ final class Round {
   /** The receiver clears this number without the send lock. */
   private final AtomicInteger retriesWithoutAck = new AtomicInteger();
 
+  /** The receiver sets this flag without the send lock. */
+  private final AtomicBoolean sessionReplaced = new AtomicBoolean();
+
   private long encryptedUpTo;
   private Long completedNanos;
   private Envelope failed;
   private boolean mayBeStored;
 
-  long encryptedUpTo() {
+  /** Returns the sequence after which the next message is, or 0 if the session was replaced. */
+  long position() {
+    if (sessionReplaced.getAndSet(false)) {
+      restart();
+    }
     return encryptedUpTo;
   }
 
@@ -39,7 +47,9 @@ final class Round {
     } else if (failure instanceof RequestRejectedException rejection) {
       // A refused token or grant, or the refusal of a proxy, says nothing about an earlier attempt.
       mayBeStored &=
-          rejection.code() == ErrorCode.UNAUTHENTICATED || rejection.code() == ErrorCode.FORBIDDEN || rejection.codeName().startsWith("HTTP_");
+          rejection.code() == ErrorCode.UNAUTHENTICATED
+              || rejection.code() == ErrorCode.FORBIDDEN
+              || rejection.codeName().startsWith("HTTP_");
     }
   }
 
@@ -55,6 +65,10 @@ final class Round {
   void submitted() {
     failed = null;
     mayBeStored = false;
+  }
+
+  void sessionReplaced() {
+    sessionReplaced.set(true);
   }
 
   void acknowledged() {

@@ -68,7 +68,7 @@ final class Sender {
       repeatFailed(peer, round);
       long last = store.state().lastSequence();
       int submitted = 0;
-      while (round.encryptedUpTo() < last && submitNext(peer, round)) {
+      while (round.position() < last && submitNext(peer, round)) {
         submitted++;
       }
       return submitted;
@@ -81,6 +81,11 @@ final class Sender {
     Optional.ofNullable(rounds.get(peer)).ifPresent(Round::acknowledged);
   }
 
+  /** Begins again at the first pending message, because the peer cannot decrypt the old session. */
+  void sessionReplaced(String peer) {
+    Optional.ofNullable(rounds.get(peer)).ifPresent(Round::sessionReplaced);
+  }
+
   private boolean repeatFailed(String peer, Round round) {
     Optional<Envelope> failed = round.toRepeat(store.sent());
     failed.ifPresent(envelope -> submit(peer, round, envelope));
@@ -89,7 +94,7 @@ final class Sender {
 
   private boolean submitNext(String peer, Round round)
       throws IOException, GeneralSecurityException {
-    Optional<Envelope> next = encryptor.next(peer, round.encryptedUpTo());
+    Optional<Envelope> next = encryptor.next(peer, round::position);
     next.ifPresent(
         envelope -> {
           round.encrypted(envelope);

@@ -17,10 +17,17 @@ public interface SessionProtocol {
    * @param content the ciphertext or the plaintext. {@code decrypt} returns null for an initiation
    *     that has lost a collision: the session is stored, and a retry of the peer brings the
    *     message
+   * @param replaced whether {@code decrypt} has replaced the session by one that the peer has
+   *     begun. The client then sends the pending messages again, before new ones
    */
-  record Result(byte[] session, byte[] content) {
+  record Result(byte[] session, byte[] content, boolean replaced) {
     public Result {
       Objects.requireNonNull(session);
+    }
+
+    /** Creates a result that replaces no session. */
+    public Result(byte[] session, byte[] content) {
+      this(session, content, false);
     }
   }
 

@@ -128,7 +128,7 @@ abstract class OfflineCase {
 
   void arrive(String sender, String messageId, EnvelopeKind kind, byte[] body) {
     long sequence = store.state().position() + 1;
-    new Receiver(store, protocol)
+    new Receiver(store, protocol, peer -> {})
         .receive(new PendingEnvelope(sender, messageId, sequence, kind, now, null, 1, null, body))
         .accept(recorder);
   }
@@ -138,7 +138,7 @@ abstract class OfflineCase {
   }
 
   Encryptor.Envelope encryptFirst(String peer) throws IOException, GeneralSecurityException {
-    return new Encryptor(store, protocol).next(peer, 0).orElseThrow();
+    return new Encryptor(store, protocol).next(peer, () -> 0).orElseThrow();
   }
 
   List<String> pending() {

@@ -117,6 +117,28 @@ class SessionsTest extends OfflineCase {
   }
 
   @Test
+  void sessionThatIsReplacedJustBeforeAnEncryptionBeginsWithTheFirstMessage() throws Exception {
+    UUID first = send(BOB, "a");
+    send(BOB, "b");
+    Round round = new Round();
+    round.encrypted(encryptFirst(BOB));
+    chat.reset(BOB);
+    SessionProtocol replacedDuringPrepare =
+        new CountingProtocol() {
+          @Override
+          public byte[] prepare(String peer, byte[] previous) {
+            receive(peer, "initiation");
+            round.sessionReplaced();
+            return new byte[1];
+          }
+        };
+
+    assertThat(new Encryptor(store, replacedDuringPrepare).next(BOB, round::position))
+        .map(Encryptor.Envelope::id)
+        .contains(first);
+  }
+
+  @Test
   void sendAfterResetPreparesOnceWithTheOldSession() throws Exception {
     receive(BOB, "a");
     chat.reset(BOB);

@@ -56,7 +56,7 @@ final class StoreFixture {
       chat.reset("bob");
       chat.send("alice", "submitted".getBytes(UTF_8));
       chat.send("alice", "stored".getBytes(UTF_8));
-      new Encryptor(store, new CountingProtocol()).next("alice", 0);
+      new Encryptor(store, new CountingProtocol()).next("alice", () -> 0);
       chat.rotateKeys();
       chat.resumeRotation(3);
     }
@@ -65,7 +65,7 @@ final class StoreFixture {
   private static void receive(SessionStore store, String sender, UUID id, String text) {
     long sequence = store.state().position() + 1;
     byte[] body = new Frame(id, text.getBytes(UTF_8)).toBytes();
-    new Receiver(store, new CountingProtocol())
+    new Receiver(store, new CountingProtocol(), peer -> {})
         .receive(
             new PendingEnvelope(
                 sender,
