@@ -1,6 +1,5 @@
 package io.restante.outbox;
 
-import io.restante.database.DatabaseErrors;
 import io.restante.database.FailureLog;
 import io.restante.database.Start;
 import io.restante.error.ErrorCode;
@@ -21,7 +20,7 @@ import java.util.concurrent.CompletionException;
  * after two minutes.
  *
  * <p>A failed attempt is recorded in the row, which decides when the event is tried again. The
- * message is acknowledged. If the database is down, the attempt is recorded later: see {@link
+ * message is acknowledged. If that fails too, the attempt is recorded later: see {@link
  * UnwrittenFailures}. Only a message without the id of an event is not acknowledged. The broker
  * delivers it again, and then moves it to {@code restante.dlq}.
  */
@@ -46,9 +45,7 @@ public abstract class EventConsumer implements MessageListener {
     try {
       events.open(eventId).ifPresent(this::attempt);
     } catch (RuntimeException failure) {
-      if (!DatabaseErrors.isUnavailable(failure)) {
-        throw failure;
-      }
+      // The broker would log an exception with its message, which may quote data.
       FailureLog.failed("A consumer of outbox events", failure);
       unwritten.add(eventId);
     }

@@ -46,6 +46,10 @@ class TroubledDatabaseIT {
 
   private static final String QUOTED = "quoted-by-the-database";
 
+  /** Lets all events but two reach their consumer, which then cannot record the result. */
+  private static final String UNLESS_PUBLISHING =
+      "OLD.detail = '{}' OR NEW.finished_at IS NOT NULL OR NEW.last_error IS NOT NULL";
+
   private final OwnServer own = FaultServer.running();
 
   @Test
@@ -91,8 +95,8 @@ class TroubledDatabaseIT {
   }
 
   /**
-   * MariaDB may quote stored values in its error messages. The test causes errors in a request, in
-   * the dispatch of events, and in the timer that reconciles events.
+   * MariaDB may quote stored values in its error messages. The test causes errors in a consumer, in
+   * a request, in the dispatch of events, and in the timer that reconciles events.
    */
   @Test
   void errorMessagesOfTheDatabaseAreNotLogged() throws SQLException {
@@ -104,11 +108,23 @@ class TroubledDatabaseIT {
         statement.execute(
             """
             CREATE TRIGGER refuse_%1$s BEFORE UPDATE ON %1$s FOR EACH ROW
-              SIGNAL SQLSTATE '45000' SET MESSAGE_TEXT = 'refused ''%2$s'''
+              IF %3$s THEN SIGNAL SQLSTATE '45000' SET MESSAGE_TEXT = 'refused ''%2$s'''; END IF
             """
-                .formatted(table, QUOTED));
+                .formatted(table, QUOTED, table.equals("outbox") ? UNLESS_PUBLISHING : "TRUE"));
       }
       try {
+        statement.execute(
+            """
+            INSERT INTO outbox (event_type, version, subject_type, subject_id, detail, state,
+              created_at, available_at, attempts)
+              VALUES ('ACKNOWLEDGEMENT', 1, 'mailbox', 1, '{ }', 'PENDING', UTC_TIMESTAMP(3), UTC_TIMESTAMP(3), 0)
+            """);
+        await()
+            .atMost(LIMIT)
+            .untilAsserted(
+                () ->
+                    assertThat(log.lines())
+                        .anyMatch(line -> line.contains("A consumer of outbox events failed")));
         statement.execute(
             """
             INSERT INTO outbox (event_type, version, subject_type, subject_id, detail, state,
@@ -124,7 +140,7 @@ class TroubledDatabaseIT {
         assertThat(refused.status()).as("%s", refused).isEqualTo(500);
         await().atMost(LIMIT).until(() -> hasFailedTimer(log));
       } finally {
-        statement.execute("DELETE FROM outbox WHERE detail = '{}'");
+        statement.execute("DELETE FROM outbox WHERE detail IN ('{}', '{ }')");
         statement.execute("DROP TRIGGER IF EXISTS refuse_mailbox");
         statement.execute("DROP TRIGGER IF EXISTS refuse_outbox");
       }
