@@ -10,6 +10,7 @@ import io.restante.test.durability.Workload;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
+import io.restante.test.harness.Soak;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.queue.RestQueue.Given;
 import java.util.List;
@@ -19,13 +20,16 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * 32 workers complete deliveries by atomic commands, which count in a record and send outputs. Some
+ * Workers complete deliveries by atomic commands, which count in a record and send outputs. Some
  * answers are lost. Afterwards, each input is counted once and has one output of each kind.
  */
 public final class AtomicWorkload implements Workload {
-  private static final int WORKERS = 32;
+  /** All workers write one record, so each success costs two requests of each worker. */
+  private static final int WORKERS = Soak.size(6, 32);
+
   private static final int COMPLETIONS_BEFORE_A_KILL = 6;
 
+  private final int workerCount;
   private final TestDomain domain;
   private final Workspace work;
   private final RestQueue input;
@@ -34,6 +38,11 @@ public final class AtomicWorkload implements Workload {
   private final List<String> completed = new CopyOnWriteArrayList<>();
 
   public AtomicWorkload(RestClient admin) {
+    this(admin, WORKERS);
+  }
+
+  public AtomicWorkload(RestClient admin, int workerCount) {
+    this.workerCount = workerCount;
     domain = TestDomain.newDomain(admin);
     work = Workspace.in(domain);
     work.mailbox().put(Map.of("maxPendingCount", 1_000_000)).expect(200);
@@ -44,7 +53,7 @@ public final class AtomicWorkload implements Workload {
   @Override
   public void start() {
     supply.start();
-    for (int worker = 0; worker < WORKERS; worker++) {
+    for (int worker = 0; worker < workerCount; worker++) {
       Random random = new Random(worker);
       workers.repeat(() -> consume(random));
     }

@@ -58,7 +58,7 @@ public final class Clients implements AutoCloseable {
 
   public void requireNoFailure() {
     if (haveFailed()) {
-      throw new AssertionError("A client failed", failures.peek());
+      throw new AssertionError("A client failed: " + failures.peek(), failures.peek());
     }
   }
 

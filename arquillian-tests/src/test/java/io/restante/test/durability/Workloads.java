@@ -42,8 +42,10 @@ public final class Workloads implements AutoCloseable {
 
   private void report(Workload workload) {
     if (failures.containsKey(workload)) {
+      // The summary of a build has only the message.
+      Throwable failure = failures.get(workload);
       throw new AssertionError(
-          workload.getClass().getSimpleName() + " failed", failures.get(workload));
+          "%s failed: %s".formatted(workload.getClass().getSimpleName(), failure), failure);
     }
   }
 
