@@ -22,6 +22,7 @@
     <module>ejb</module>
     <module>web</module>
     <module>ear</module>
+    <module>driver</module>
     <module>jms-config</module>
     <!-- The clients come after jms-config, so that ./mvnw -Prun starts Restante without building them. -->
     <module>client/inbox-guard</module>
@@ -143,6 +144,11 @@
       <dependency>
         <groupId>io.restante</groupId>
         <artifactId>restante-db</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.restante</groupId>
+        <artifactId>restante-driver</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

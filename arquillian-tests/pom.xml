@@ -32,6 +32,11 @@
     </dependency>
     <dependency>
       <groupId>io.restante</groupId>
+      <artifactId>restante-driver</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.restante</groupId>
       <artifactId>restante-jms-config</artifactId>
       <scope>test</scope>
     </dependency>

@@ -30,6 +30,10 @@
       <artifactId>mariadb-java-client</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.restante</groupId>
+      <artifactId>restante-driver</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.wildfly.launcher</groupId>
       <artifactId>wildfly-launcher</artifactId>
     </dependency>
@@ -113,6 +117,24 @@
             </configuration>
           </execution>
           <execution>
+            <id>copy-undertow</id>
+            <phase>generate-resources</phase>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <configuration>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>io.undertow</groupId>
+                  <artifactId>undertow-core</artifactId>
+                  <version>${version.undertow.fixed}</version>
+                  <outputDirectory>${restante.distribution}</outputDirectory>
+                  <destFileName>undertow-core.jar</destFileName>
+                </artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
+          <execution>
             <id>copy-driver</id>
             <phase>${phase.scripts}</phase>
             <goals>
@@ -126,6 +148,14 @@
                   <version>${version.mariadb.jdbc}</version>
                   <outputDirectory>${project.build.directory}/cli</outputDirectory>
                   <destFileName>mariadb-java-client.jar</destFileName>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>io.restante</groupId>
+                  <artifactId>restante-driver</artifactId>
+                  <version>${project.version}</version>
+                  <outputDirectory>${project.build.directory}/cli</outputDirectory>
+                  <destFileName>restante-driver.jar</destFileName>
+                  <overWrite>true</overWrite>
                 </artifactItem>
                 <artifactItem>
                   <groupId>io.undertow</groupId>

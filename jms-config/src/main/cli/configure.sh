@@ -8,8 +8,9 @@
 #                                                as --controller.
 #
 # "apply" also sets up HTTPS if RESTANTE_TLS_KEYSTORE is set: see 90-tls.cli.
-# "apply" also adds the JDBC driver of this directory and the problem document of 40-http.cli to $JBOSS_HOME, or updates
+# "apply" also adds the JDBC drivers of this directory and the problem document of 40-http.cli to $JBOSS_HOME, or updates
 # them. "undo" leaves them: see 05-driver-module-undo.cli.
+# "apply" replaces Undertow 2.3.23, and "undo" restores it: see 06-undertow-module.cli.
 set -eu
 
 : "${JBOSS_HOME:?Set JBOSS_HOME to the directory of WildFly}"
@@ -27,7 +28,7 @@ apply)
   ;;
 undo) scripts=$(ls -r [1-9]*-undo.cli) ;;
 *)
-  sed -n '2,12s/^# \{0,1\}//p' "$0" >&2
+  sed -n '2,13s/^# \{0,1\}//p' "$0" >&2
   exit 2
   ;;
 esac
@@ -64,22 +65,43 @@ if [ $# -eq 0 ]; then
   fi
 fi
 
-module=$JBOSS_HOME/modules/org/mariadb/jdbc/main
-driver=mariadb-java-client.jar
-if [ "$action" = apply ] && [ ! -e "$module/module.xml" ]; then
-  sh "$cli" --file=05-driver-module.cli
-elif [ "$action" = apply ] && ! cmp -s $driver "$module/$driver"; then
-  # A running server keeps the old file until it is restarted.
-  cp $driver "$module/$driver.new"
-  mv "$module/$driver.new" "$module/$driver"
-fi
-
-if [ "$action" = apply ]; then
-  cp restante-unavailable.problem "$JBOSS_HOME/welcome-content/"
-fi
+# Adds a module by its command in a script, or updates its jars. The arguments are the script, the module and the jars.
+install_module() {
+  module=$JBOSS_HOME/modules/$(echo "$2" | tr . /)/main
+  if [ ! -e "$module/module.xml" ]; then
+    grep -e "--name=$2 " "$1" >"$all"
+    sh "$cli" --file="$all"
+  fi
+  shift 2
+  for jar in "$@"; do
+    if ! cmp -s "$jar" "$module/$jar"; then
+      # A running server keeps the old file until it is restarted.
+      cp "$jar" "$module/$jar.new"
+      mv "$module/$jar.new" "$module/$jar"
+    fi
+  done
+}
 
 all=$(mktemp)
 trap 'rm -f "$all"' EXIT
+if [ "$action" = apply ]; then
+  install_module 05-driver-module.cli org.mariadb.jdbc mariadb-java-client.jar
+  install_module 05-driver-module.cli io.restante.driver restante-driver.jar mariadb-java-client.jar
+  cp restante-unavailable.problem "$JBOSS_HOME/welcome-content/"
+fi
+
+# A replacement of Undertow that the administrator has made stays as it is.
+stock_undertow=$JBOSS_HOME/modules/system/layers/base/io/undertow/core/main/undertow-core-2.3.23.Final.jar
+undertow=$JBOSS_HOME/modules/io/undertow/core/main/module.xml
+if [ "$action" = apply ] && [ -e "$stock_undertow" ]; then
+  if [ ! -e "$undertow" ] || cmp -s undertow-module.xml "$undertow"; then
+    install_module 06-undertow-module.cli io.undertow.core undertow-core.jar
+  fi
+elif cmp -s undertow-module.xml "$undertow"; then
+  sh "$cli" --file=06-undertow-module-undo.cli
+fi
+
+: >"$all"
 if [ $# -eq 0 ]; then
   echo "embed-server --server-config=${RESTANTE_SERVER_CONFIG:-standalone-full.xml}" >"$all"
 fi

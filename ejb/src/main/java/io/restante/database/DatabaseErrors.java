@@ -52,9 +52,6 @@ public final class DatabaseErrors {
    */
   private static final Set<Integer> LOGIN_REFUSED = Set.of(1044, 1045, 1049, 1130, 1698);
 
-  /** The driver has lost the connection and its transaction, and has connected again by itself. */
-  private static final String RECONNECTED = "25S03";
-
   /** InnoDB reports a full disk by this number of the operating system. */
   private static final String NO_SPACE_LEFT = "error 28 ";
 
@@ -130,11 +127,7 @@ public final class DatabaseErrors {
   private static boolean isConnectionFailure(Throwable failure) {
     return causes(failure).anyMatch(ResourceException.class::isInstance)
         || sqlErrors(failure)
-            .anyMatch(
-                e ->
-                    e.getSQLState() != null
-                        && (e.getSQLState().startsWith("08")
-                            || e.getSQLState().equals(RECONNECTED)));
+            .anyMatch(e -> e.getSQLState() != null && e.getSQLState().startsWith("08"));
   }
 
   private static boolean isExhausted(SQLException error) {

@@ -9,10 +9,11 @@ import java.util.regex.Pattern;
 public final class DriverOptions {
   private static final String SETTING = "RESTANTE_DB_URL";
   private static final Pattern REPLAYS = Pattern.compile("[?&]transactionReplay=true(&|$)");
-  private static final Pattern READ_COMMITTED =
-      Pattern.compile("[?&]transactionIsolation=READ.COMMITTED(&|$)");
 
-  /** A URL with a mode, such as {@code jdbc:mariadb:sequential://}. */
+  /**
+   * A URL with a mode, such as {@code jdbc:mariadb:sequential://}. A connection of the driver
+   * {@code restante} has none, whatever the URL of the datasource says.
+   */
   private static final Pattern RECONNECTS = Pattern.compile("^jdbc:\\w+:([\\w-]+)://");
 
   private DriverOptions() {}
@@ -32,12 +33,12 @@ public final class DriverOptions {
           "(a URL with transactionReplay)",
           "a URL without it. The driver would repeat writes whose locks are gone");
     }
-    if (RECONNECTS.matcher(url).find() && !READ_COMMITTED.matcher(url).find()) {
+    if (RECONNECTS.matcher(url).find()) {
       throw new ConfigurationException(
           SETTING,
-          "(a failover URL without transactionIsolation=READ-COMMITTED)",
-          "a datasource with this property. Run configure.sh apply, and remove another"
-              + " transactionIsolation from the URL");
+          "(a failover URL with the driver mariadb)",
+          "a datasource with the driver restante, whose connections keep their session. Run"
+              + " configure.sh apply");
     }
   }
 }

@@ -29,16 +29,9 @@ public final class Migrations {
   private final DataSource dataSource;
   private final Flyway flyway;
 
-  public Migrations(DataSource dataSource) {
+  public Migrations(DataSource dataSource) throws SQLException {
     this.dataSource = dataSource;
-    this.flyway =
-        Flyway.configure(Migrations.class.getClassLoader())
-            .dataSource(dataSource)
-            .locations("classpath:db/migration")
-            // While a statement waits for a dump or a long transaction, all requests for its table
-            // wait behind it. So the deployment fails after a minute and can be repeated.
-            .initSql("SET lock_wait_timeout = 60")
-            .load();
+    this.flyway = FlywaySettings.of(dataSource).load();
   }
 
   /**
@@ -50,7 +43,7 @@ public final class Migrations {
     try (Connection connection = dataSource.getConnection()) {
       MigrationLock lock = MigrationLock.take(connection);
       try {
-        new Format1Upgrade(dataSource, keys).run(connection);
+        new Format1Upgrade(flyway.getConfiguration(), keys).run(connection);
         applyAlone(connection);
       } finally {
         lock.release();

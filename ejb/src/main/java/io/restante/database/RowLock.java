@@ -1,9 +1,13 @@
 package io.restante.database;
 
+import io.restante.error.ErrorCode;
+import io.restante.error.RestanteException;
 import jakarta.persistence.EntityManager;
+import java.sql.Connection;
 import java.util.Collection;
 import java.util.List;
 import java.util.SortedSet;
+import org.hibernate.Session;
 
 /**
  * The statements that lock and read rows of one table, the lowest id first.
@@ -52,9 +56,24 @@ public final class RowLock<T> {
    *     left out
    */
   public List<T> lock(EntityManager entities, SortedSet<Long> ids, boolean waiting) {
+    requireFreshReads(entities);
     return ids.size() == 1
         ? (waiting ? one : oneIfFree).list(entities, reader, ids.first())
         : (waiting ? several : severalIfFree).list(entities, reader, JsonList.ofIds(ids));
+  }
+
+  /**
+   * Decisions use rows that are read after the lock. With REPEATABLE READ, such reads could return
+   * rows from before it. The pool knows the level, so the check costs no statement.
+   */
+  private static void requireFreshReads(EntityManager entities) {
+    int level = entities.unwrap(Session.class).doReturningWork(Connection::getTransactionIsolation);
+    if (level == Connection.TRANSACTION_REPEATABLE_READ) {
+      throw new RestanteException(
+          ErrorCode.UNSUPPORTED_CAPABILITY,
+          "The transaction has the isolation level REPEATABLE READ, with which updates could be"
+              + " lost. Nothing was changed. Use READ COMMITTED on the datasource RestanteDS.");
+    }
   }
 
   /** Returns the ids of those rows that exist. Takes no lock. */

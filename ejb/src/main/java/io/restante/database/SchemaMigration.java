@@ -39,11 +39,11 @@ public class SchemaMigration {
    * missing.
    */
   public void migrate() {
-    Migrations migrations = new Migrations(dataSource);
     try {
       try (Connection connection = dataSource.getConnection()) {
         DriverOptions.requireSafe(connection);
       }
+      Migrations migrations = new Migrations(dataSource);
       version = applies ? migrations.apply(keys) : migrations.check();
       lastMigration = migrations.last();
     } catch (SQLException e) {

@@ -4,7 +4,7 @@ import io.restante.keys.Keys;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
-import javax.sql.DataSource;
+import org.flywaydb.core.api.configuration.Configuration;
 import org.jboss.logging.Logger;
 
 /**
@@ -18,22 +18,22 @@ import org.jboss.logging.Logger;
  * end exchanges the histories.
  */
 public final class Format1Upgrade {
-  static final String LIMIT_WAITS = "SET lock_wait_timeout = 60";
+  private static final String LIMIT_WAITS = "SET lock_wait_timeout = 60";
 
   private static final Logger LOG = Logger.getLogger(Format1Upgrade.class);
   private static final int BATCH_ROWS = 1_000;
 
-  private final DataSource dataSource;
+  private final Configuration migrations;
   private final Keys keys;
   private final int batchRows;
 
-  public Format1Upgrade(DataSource dataSource, Keys keys) {
-    this(dataSource, keys, BATCH_ROWS);
+  public Format1Upgrade(Configuration migrations, Keys keys) {
+    this(migrations, keys, BATCH_ROWS);
   }
 
   /** For tests, which need many batches of few rows. */
-  public Format1Upgrade(DataSource dataSource, Keys keys, int batchRows) {
-    this.dataSource = dataSource;
+  public Format1Upgrade(Configuration migrations, Keys keys, int batchRows) {
+    this.migrations = migrations;
     this.keys = keys;
     this.batchRows = batchRows;
   }
@@ -79,7 +79,7 @@ public final class Format1Upgrade {
     progress.create();
     keysInUse.list();
     tables.alter();
-    tables.create(dataSource);
+    tables.create(migrations);
 
     Batches batches = new Batches(database, progress, batchRows);
     keysInUse.convert();

@@ -2,8 +2,8 @@ package io.restante.format1;
 
 import java.sql.SQLException;
 import java.util.List;
-import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
+import org.flywaydb.core.api.configuration.Configuration;
 
 /** The changes of tables. Each statement commits by itself, and is safe to repeat. */
 record Tables(Database database, Progress progress) {
@@ -65,7 +65,7 @@ record Tables(Database database, Progress progress) {
   }
 
   /** Runs the migrations of format 2 with a history of their own. They skip existing tables. */
-  void create(DataSource dataSource) throws SQLException {
+  void create(Configuration migrations) throws SQLException {
     progress.once(
         "create",
         () -> {
@@ -73,9 +73,7 @@ record Tables(Database database, Progress progress) {
             database.execute("DELETE FROM " + NEW_HISTORY + " WHERE NOT success");
           }
           Flyway.configure(Tables.class.getClassLoader())
-              .dataSource(dataSource)
-              .locations("classpath:db/migration")
-              .initSql(Format1Upgrade.LIMIT_WAITS)
+              .configuration(migrations)
               .table(NEW_HISTORY)
               .target("15")
               .load()

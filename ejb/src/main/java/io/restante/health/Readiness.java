@@ -6,6 +6,7 @@ import io.restante.database.SchemaMigration;
 import io.restante.database.Start;
 import io.restante.node.NodeReporter;
 import io.restante.outbox.Broker;
+import io.restante.pipeline.RunningBatches;
 import io.restante.time.CachedValue;
 import io.restante.time.Ticker;
 import jakarta.annotation.Resource;
@@ -51,6 +52,7 @@ public class Readiness {
   @Inject private MixedVersions versions;
   @Inject private Clock clock;
   @Inject private Broker broker;
+  @Inject private RunningBatches batches;
   @Inject private Ticker ticker;
 
   private final CachedValue<List<Check>> checks =
@@ -78,16 +80,21 @@ public class Readiness {
             messaging());
       }
     } catch (SQLException e) {
-      return List.of(Check.down("database", "error " + DatabaseErrors.number(e)), messaging());
+      String reason =
+          DatabaseErrors.isReadOnly(e) ? "read-only" : "error " + DatabaseErrors.number(e);
+      return List.of(Check.down("database", reason), messaging());
     }
   }
 
   /**
    * With READ COMMITTED, InnoDB refuses each write that the binary log would keep as a statement.
    */
-  private static Check database(boolean isWritable, boolean logsStatements) {
+  private Check database(boolean isWritable, boolean logsStatements) {
     if (!isWritable) {
       return Check.down("database", "read-only");
+    }
+    if (batches.isAnyStuck()) {
+      return Check.down("database", "a batch is stuck");
     }
     return logsStatements
         ? Check.down("database", "binlog_format=STATEMENT")

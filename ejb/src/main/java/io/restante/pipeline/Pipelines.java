@@ -25,6 +25,7 @@ public class Pipelines {
 
   @Inject private Settings settings;
   @Inject private Meters meters;
+  @Inject private RunningBatches running;
   @Resource private ManagedThreadFactory threads;
 
   private final Lanes lanes = new Lanes();
@@ -57,7 +58,7 @@ public class Pipelines {
         PipelineConfig.read(settings),
         lanes,
         size,
-        transaction,
+        running.observe(transaction),
         new PipelineResources(threads, answers, lockWaits, meters.registry(), this.lanes));
   }
 

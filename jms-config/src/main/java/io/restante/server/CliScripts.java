@@ -3,11 +3,9 @@ package io.restante.server;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -21,12 +19,12 @@ import java.util.stream.Collectors;
 final class CliScripts {
 
   /**
-   * The script that adds the module of the driver to the distribution. It runs once for each
+   * The script that adds the modules of the drivers to the distribution. It runs once for each
    * distribution, and needs no running server.
    */
   static final String DRIVER_MODULE = "05-driver-module";
 
-  /** The optional script that replaces the module of Undertow in the distribution. */
+  /** The script that replaces the module of Undertow in the distribution. */
   static final String UNDERTOW_MODULE = "06-undertow-module";
 
   /** The scripts that change the configuration of a server. */
@@ -43,14 +41,6 @@ final class CliScripts {
 
   /** The scripts that administrators apply only if they want to. */
   static final List<String> OPTIONAL = List.of("90-tls");
-
-  /**
-   * The scripts that remove what only format 1 had. {@code configure.sh} applies them. The launcher
-   * does not, because it begins with WildFly's own configuration.
-   */
-  static final List<String> FORMAT_1_REMOVAL = List.of("75-cluster-undo", "85-format-1");
-
-  private static final String DRIVER_JAR = "mariadb-java-client.jar";
 
   /** The response while Restante is not deployed. The script {@code 40-http} refers to it. */
   private static final String PROBLEM = "restante-unavailable.problem";
@@ -85,29 +75,19 @@ final class CliScripts {
     return names;
   }
 
-  /**
-   * Copies the JDBC driver of this JVM's class path to the place where {@link #DRIVER_MODULE}
-   * expects it. Returns the copy.
-   */
-  static Path copyDriver(Path directory) {
-    try {
-      Path driver =
-          Path.of(
-              org.mariadb.jdbc.Driver.class
-                  .getProtectionDomain()
-                  .getCodeSource()
-                  .getLocation()
-                  .toURI());
-      return Files.copy(driver, directory.resolve(DRIVER_JAR), StandardCopyOption.REPLACE_EXISTING);
-    } catch (IOException | URISyntaxException e) {
-      throw new IllegalStateException("Cannot copy the JDBC driver", e);
-    }
-  }
-
   /** Writes the problem document to the directory, unless it is there already. */
   static void copyProblem(Path directory) {
-    Path file = directory.resolve(PROBLEM);
-    byte[] document = resource(PROBLEM);
+    copy(PROBLEM, directory);
+  }
+
+  /** Writes the descriptor that {@link #UNDERTOW_MODULE} expects in its directory. */
+  static void copyUndertowModule(Path directory) {
+    copy("undertow-module.xml", directory);
+  }
+
+  private static void copy(String name, Path directory) {
+    Path file = directory.resolve(name);
+    byte[] document = resource(name);
     try {
       if (!Files.exists(file) || !Arrays.equals(Files.readAllBytes(file), document)) {
         Files.write(file, document);

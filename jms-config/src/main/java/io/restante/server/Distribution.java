@@ -7,7 +7,7 @@ import java.nio.file.Path;
  * The directory into which Maven unpacked WildFly and MariaDB. All servers share it. It contains
  * programs and initial configurations, but never data.
  *
- * @param directory contains {@code wildfly/} and {@code mariadb/}
+ * @param directory contains {@code wildfly/}, {@code mariadb/} and {@code undertow-core.jar}
  */
 public record Distribution(Path directory) {
 
@@ -35,6 +35,11 @@ public record Distribution(Path directory) {
 
   Path mariaDb() {
     return existing("mariadb");
+  }
+
+  /** Returns the jar that replaces WildFly's own Undertow. */
+  Path undertow() {
+    return directory.resolve("undertow-core.jar");
   }
 
   private Path existing(String name) {

@@ -14,9 +14,9 @@ import java.util.Map;
 import org.wildfly.core.launcher.CliCommandBuilder;
 
 /**
- * An unpacked WildFly, which any number of {@link WildFlyServer}s share. The module of the JDBC
- * driver and the problem document are added to it once. The CLI scripts are also applied once, and
- * each server gets a copy of the resulting configuration.
+ * An unpacked WildFly, which any number of {@link WildFlyServer}s share. The {@link ServerModules}
+ * and the problem document are added to it once. The CLI scripts are also applied once, and each
+ * server gets a copy of the resulting configuration.
  */
 public final class WildFlyHome {
 
@@ -45,23 +45,15 @@ public final class WildFlyHome {
     this.work = work;
   }
 
-  /** Returns the WildFly of the distribution, with the module of the driver. */
+  /** Returns the WildFly of the distribution, with its {@link ServerModules}. */
   public static WildFlyHome of(Distribution distribution) {
-    return of(distribution.wildFly(), distribution.directory().resolve("configured"));
-  }
-
-  /**
-   * Returns any unpacked WildFly, with the module of the driver.
-   *
-   * @param work the directory in which configurations are prepared
-   */
-  static WildFlyHome of(Path home, Path work) {
     WildFlyHome wildFly =
-        new WildFlyHome(home.toAbsolutePath().normalize(), work.toAbsolutePath().normalize());
+        new WildFlyHome(distribution.wildFly(), distribution.directory().resolve("configured"));
     DirectoryMutex.in(
         wildFly.work,
         () -> {
-          wildFly.addDriverModule();
+          new ServerModules(wildFly.home, wildFly.work, distribution.undertow())
+              .install(commands -> wildFly.runCli(wildFly.work, List.of(commands)));
           CliScripts.copyProblem(wildFly.home.resolve("welcome-content"));
         });
     return wildFly;
@@ -122,25 +114,6 @@ public final class WildFlyHome {
       throw new UncheckedIOException(e);
     }
     Directories.delete(draft);
-  }
-
-  /** Adds the module of the driver, or replaces the driver that an earlier build added. */
-  private void addDriverModule() {
-    Path driver = CliScripts.copyDriver(work);
-    Path module = home.resolve("modules/org/mariadb/jdbc/main");
-    if (!Files.exists(module.resolve("module.xml"))
-        || !isCopy(driver, module.resolve(driver.getFileName()))) {
-      Directories.delete(home.resolve("modules/org/mariadb"));
-      runCli(work, List.of(CliScripts.text(CliScripts.DRIVER_MODULE)));
-    }
-  }
-
-  private static boolean isCopy(Path file, Path other) {
-    try {
-      return Files.exists(other) && Files.mismatch(file, other) < 0;
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 
   /**

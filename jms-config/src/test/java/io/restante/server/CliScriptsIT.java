@@ -55,8 +55,7 @@ class CliScriptsIT {
             "stop-embedded-server",
             "embed-server --server-config=" + FULL,
             Files.readString(FORMAT_1) + step("format1", List.of()),
-            CliScripts.text(CliScripts.CONFIGURATION)
-                + step("upgraded", CliScripts.FORMAT_1_REMOVAL),
+            step("upgraded", inTheOrderOfConfigureSh()),
             step("deprecated", List.of("75-cluster", "75-cluster-undo", "85-format-1")),
             "stop-embedded-server",
             "embed-server --server-config=" + HIGH_AVAILABILITY,
@@ -140,6 +139,14 @@ class CliScriptsIT {
           .filteredOn(name -> !expected.contains(name))
           .containsExactly("85-format-1.cli");
     }
+  }
+
+  /** Adds the scripts that remove what only format 1 had. */
+  private static List<String> inTheOrderOfConfigureSh() {
+    return Stream.concat(
+            CliScripts.CONFIGURATION.stream(), Stream.of("75-cluster-undo", "85-format-1"))
+        .sorted()
+        .toList();
   }
 
   /** Returns commands that run the scripts and then copy the configuration file. */

@@ -45,7 +45,8 @@ class StockServerIT {
   void unpack() throws IOException {
     home = directory.resolve("wildfly");
     Directories.copy(Distribution.current().wildFly(), home);
-    Directories.delete(home.resolve("modules/org/mariadb"));
+    Directories.delete(home.resolve("modules/org"));
+    Directories.delete(home.resolve("modules/io"));
     original = configuration();
     environment.put("JBOSS_HOME", home.toString());
     environment.put("JAVA_HOME", System.getProperty("java.home"));
@@ -67,7 +68,6 @@ class StockServerIT {
       installation(database);
       SSLContext trust = certificate();
       configure("apply");
-      replaceUndertow();
 
       Path ear = home.resolve("standalone/deployments/restante.ear");
       Files.copy(Path.of(System.getProperty("restante.ear")), ear);
@@ -86,6 +86,7 @@ class StockServerIT {
       String controller = "--controller=127.0.0.1:" + ports.management();
       configure("undo", "--connect", controller);
       assertThat(configuration()).as("undone while it runs").isEqualTo(original);
+      assertThat(home.resolve("modules/io/undertow/core/main")).doesNotExist();
 
       environment.remove("RESTANTE_TLS_KEYSTORE");
       configure("apply", "--connect", controller);
@@ -220,15 +221,6 @@ class StockServerIT {
     command.addAll(List.of(arguments));
     ServerProcess.start(
             "configure.sh", directory.resolve("cli.log"), command, directory, environment)
-        .awaitSuccess(LIMIT);
-  }
-
-  /** Installs the newer Undertow. That of the distribution accepts malformed request heads. */
-  private void replaceUndertow() {
-    List<String> command =
-        List.of("sh", home.resolve("bin/jboss-cli.sh").toString(), "--file=06-undertow-module.cli");
-    ServerProcess.start(
-            "jboss-cli.sh", directory.resolve("module.log"), command, SCRIPTS, environment)
         .awaitSuccess(LIMIT);
   }
 

@@ -32,6 +32,7 @@ import java.util.logging.Logger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.sql.DataSource;
+import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -219,7 +220,7 @@ class Format1UpgradeIT {
   private static boolean diesAfter(int writes) throws SQLException {
     DataSource dying = new DyingDataSource(writes).around(dataSource);
     try (Connection connection = dying.getConnection()) {
-      new Format1Upgrade(dying, keys, BATCH_ROWS).run(connection);
+      new Format1Upgrade(Flyway.configure().dataSource(dying), keys, BATCH_ROWS).run(connection);
       return false;
     } catch (DyingDataSource.Death death) {
       return true;

@@ -12,6 +12,7 @@ import io.restante.test.harness.OwnServer;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
 import io.restante.test.harness.Together;
+import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.record.RestCollection;
 import io.restante.test.topic.RestTopic;
@@ -24,6 +25,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -82,7 +84,6 @@ class OperatorsDatabaseIT {
     try {
       own.administerDatabase("SET GLOBAL tx_read_only = 1");
       endSessions();
-      // Each connection of the pool reconnects when it is next used.
       for (int round = 0; round < 5; round++) {
         assertThat(Together.call(8, i -> createDomain().status())).containsOnly(503);
       }
@@ -112,6 +113,36 @@ class OperatorsDatabaseIT {
     await().atMost(PATIENCE).until(() -> ready().status() == 200);
   }
 
+  /** A silent connection would be ended after 8 s. This statement waits for a lock of the test. */
+  @Test
+  void longStatementGoesOnWhileTheNodeIsNotReady() throws SQLException {
+    RestMailbox mailbox = TestDomain.newDomain(own.admin(0)).mailbox();
+    CompletableFuture<Reply> submit;
+    try (Connection holder = own.openDatabase();
+        Statement statement = holder.createStatement()) {
+      statement.execute("DO GET_LOCK('slow', 0)");
+      own.administerDatabase(
+          "CREATE DEFINER = restante@127.0.0.1 TRIGGER slow BEFORE INSERT ON envelope"
+              + " FOR EACH ROW DO GET_LOCK('slow', 50), RELEASE_LOCK('slow')");
+      submit = CompletableFuture.supplyAsync(() -> mailbox.submit("slow"));
+      await().atMost(PATIENCE).until(() -> hasWaitedElevenSeconds(statement));
+      assertThat(ready().expect(503).text()).contains("a batch is stuck");
+    } finally {
+      own.administerDatabase("DROP TRIGGER IF EXISTS slow");
+    }
+
+    submit.join().expect(201);
+    await().atMost(PATIENCE).until(() -> ready().status() == 200);
+  }
+
+  private static boolean hasWaitedElevenSeconds(Statement statement) throws SQLException {
+    try (ResultSet row =
+        statement.executeQuery(
+            "SELECT 1 FROM information_schema.PROCESSLIST WHERE STATE = 'User lock' AND TIME >= 11")) {
+      return row.next();
+    }
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"mailbox", "queue", "topic", "collection"})
   void checkAndRepairDoNotDependOnTheSqlModeOfTheServer(String kind) {
@@ -139,10 +170,9 @@ class OperatorsDatabaseIT {
 
   @ParameterizedTest
   @CsvSource({
-    "transactionIsolation=READ-COMMITTED&transactionReplay, a URL with transactionReplay",
-    "transactionIsolation=READ-COMMITTED&transactionReplay=1, a URL with transactionReplay",
-    "transactionIsolation=REPEATABLE-READ, a failover URL without transactionIsolation",
-    "useBulkStmts=true, a failover URL without transactionIsolation"
+    "transactionReplay, a URL with transactionReplay",
+    "transactionReplay=1, a URL with transactionReplay",
+    "useBulkStmts=true, a failover URL with the driver mariadb"
   })
   void optionsThatCanLoseWritesAreRefused(String options, String reason) throws SQLException {
     String url = failover(own.database().jdbcUrl()) + "?" + options;

@@ -35,29 +35,38 @@ public final class OwnServer implements AutoCloseable {
 
   private final String adminToken = "rst_" + Secrets.random();
   private final String databasePassword = Secrets.random();
+  private final Path directory;
   private final Path keyFile;
+  private final List<String> databaseOptions;
   private final EmbeddedMariaDb database;
+  private final List<EmbeddedMariaDb> databases = new ArrayList<>();
   private final List<WildFlyServer> nodes = new ArrayList<>();
 
   private OwnServer(Builder builder) {
-    Path directory = TestPaths.directory("own").resolve(Integer.toString(COUNT.incrementAndGet()));
+    directory = TestPaths.directory("own").resolve(Integer.toString(COUNT.incrementAndGet()));
     keyFile = directory.resolve("keys.json");
     try {
       Files.deleteIfExists(keyFile);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    EmbeddedMariaDb.Builder mariaDb = TestDatabase.in(directory.resolve("mariadb"));
-    builder.databaseOptions.forEach(mariaDb::option);
-    mariaDb.statement(
-        "CREATE USER IF NOT EXISTS administrator@127.0.0.1 IDENTIFIED BY '%s'"
-            .formatted(databasePassword));
-    mariaDb.statement("GRANT ALL ON *.* TO administrator@127.0.0.1");
-    database = mariaDb.build();
+    databaseOptions = List.copyOf(builder.databaseOptions);
+    database = mariaDb("mariadb").distribution(builder.databasePrograms).build();
+    databases.add(database);
     WildFlyHome home = WildFlyHome.of(Distribution.current());
     for (int i = 0; i < builder.nodes; i++) {
       nodes.add(builder.node(home, directory, i, database, adminToken, keyFile).build());
     }
+  }
+
+  private EmbeddedMariaDb.Builder mariaDb(String name) {
+    EmbeddedMariaDb.Builder mariaDb = TestDatabase.in(directory.resolve(name));
+    databaseOptions.forEach(mariaDb::option);
+    return mariaDb
+        .statement(
+            "CREATE USER IF NOT EXISTS administrator@127.0.0.1 IDENTIFIED BY '%s'"
+                .formatted(databasePassword))
+        .statement("GRANT ALL ON *.* TO administrator@127.0.0.1");
   }
 
   /** Starts one node, and waits until it is ready. */
@@ -105,11 +114,36 @@ public final class OwnServer implements AutoCloseable {
 
   /** Executes a statement as a database user with all privileges. */
   public void administerDatabase(String sql) throws SQLException {
-    try (Connection connection =
-            DriverManager.getConnection(database.jdbcUrl(), "administrator", databasePassword);
+    administerDatabase(database, sql);
+  }
+
+  public void administerDatabase(EmbeddedMariaDb server, String sql) throws SQLException {
+    try (Connection connection = openAsAdministrator(server);
         Statement statement = connection.createStatement()) {
       statement.execute(sql);
     }
+  }
+
+  /** Opens a connection as a database user with all privileges. The caller must close it. */
+  public Connection openAsAdministrator(EmbeddedMariaDb server) throws SQLException {
+    return DriverManager.getConnection(server.jdbcUrl(), "administrator", databasePassword);
+  }
+
+  /** Returns the password of the database user {@code administrator}. */
+  public String databasePassword() {
+    return databasePassword;
+  }
+
+  /** Starts an empty database with the users and options of the first. It cannot be restarted. */
+  public EmbeddedMariaDb startSecondDatabase(String... moreOptions) throws SQLException {
+    EmbeddedMariaDb.Builder builder = mariaDb("second-mariadb");
+    List.of(moreOptions).forEach(builder::option);
+    EmbeddedMariaDb second = builder.build();
+    databases.add(second);
+    administerDatabase(
+        second.start(),
+        "ALTER USER restante@127.0.0.1 IDENTIFIED BY '%s'".formatted(database.password()));
+    return second;
   }
 
   /** Returns {@code http://localhost:PORT/restante/v1} of a node. */
@@ -159,10 +193,10 @@ public final class OwnServer implements AutoCloseable {
   public void close() {
     if (Failures.any()) {
       nodes.forEach(WildFlyServer::kill);
-      database.kill();
+      databases.forEach(EmbeddedMariaDb::kill);
     } else {
       nodes.forEach(WildFlyServer::delete);
-      database.delete();
+      databases.forEach(EmbeddedMariaDb::delete);
     }
   }
 
@@ -191,6 +225,8 @@ public final class OwnServer implements AutoCloseable {
     private final Map<String, String> environment = new LinkedHashMap<>();
     private final Map<Integer, Path> ears = new LinkedHashMap<>();
     private UnaryOperator<String> databaseUrl = UnaryOperator.identity();
+    private final Map<Integer, String> databaseUrls = new LinkedHashMap<>();
+    private Distribution databasePrograms = Distribution.current();
     private int nodes = 1;
 
     private Builder() {}
@@ -221,6 +257,18 @@ public final class OwnServer implements AutoCloseable {
     /** Changes the URL with which the nodes reach the database. */
     public Builder databaseUrl(UnaryOperator<String> change) {
       databaseUrl = change;
+      return this;
+    }
+
+    /** Sets the URL with which one node reaches the database. */
+    public Builder databaseUrl(int index, String url) {
+      databaseUrls.put(index, url);
+      return this;
+    }
+
+    /** Runs another MariaDB than the embedded one. */
+    public Builder databasePrograms(Distribution programs) {
+      databasePrograms = programs;
       return this;
     }
 
@@ -260,7 +308,9 @@ public final class OwnServer implements AutoCloseable {
           TestNode.in(home, directory.resolve(name), database, adminToken, keyFile)
               .node(name)
               .ear(ears.getOrDefault(index, TestPaths.ear()))
-              .environment("RESTANTE_DB_URL", databaseUrl.apply(database.jdbcUrl()))
+              .environment(
+                  "RESTANTE_DB_URL",
+                  databaseUrls.getOrDefault(index, databaseUrl.apply(database.jdbcUrl())))
               .heap("512m");
       properties.forEach(node::property);
       environment.forEach(node::environment);

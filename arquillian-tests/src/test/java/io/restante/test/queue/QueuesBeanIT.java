@@ -24,11 +24,13 @@ import jakarta.transaction.Status;
 import jakarta.transaction.UserTransaction;
 import java.io.IOException;
 import java.io.InputStream;
+import java.sql.Connection;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.UUID;
+import javax.sql.DataSource;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.ArquillianExtension;
 import org.jboss.shrinkwrap.api.asset.StringAsset;
@@ -50,6 +52,9 @@ class QueuesBeanIT {
   private Queues queues;
 
   @Resource private UserTransaction transaction;
+
+  @Resource(lookup = "java:jboss/datasources/RestanteDS")
+  private DataSource dataSource;
 
   private QueueAddress queue;
 
@@ -97,6 +102,19 @@ class QueuesBeanIT {
     assertThat(receive(10)).isEmpty();
     enqueue(id);
     assertThat(receive(10)).extracting(Delivery::messageId).containsExactly(id);
+  }
+
+  @Test
+  void transactionWithRepeatableReadIsRefused() throws Exception {
+    transaction.begin();
+    try (Connection connection = dataSource.getConnection()) {
+      connection.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
+    }
+
+    assertThatThrownBy(() -> enqueue(id())).hasMessageContaining("Use READ COMMITTED");
+
+    transaction.rollback();
+    assertThat(receive(10)).isEmpty();
   }
 
   @Test

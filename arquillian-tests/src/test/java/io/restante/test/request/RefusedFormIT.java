@@ -170,6 +170,16 @@ class RefusedFormIT {
     }
   }
 
+  /** WildFly's own Undertow accepts this end of a head. */
+  @Test
+  void headThatAProxyMayReadDifferentlyIsRefused() {
+    try (RawHttp connection = RawHttp.connect(TestServer.rootUri())) {
+      connection.send("GET /restante/health/live HTTP/1.1\r\nHost: a\r\r\r");
+
+      assertThat(connection.readStatus()).isEqualTo(400);
+    }
+  }
+
   @Test
   void malformedHttpRequestRevealsNothingAboutTheServer() {
     for (String request :

@@ -1,0 +1,92 @@
+package io.restante.test.failover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.restante.test.durability.Clients;
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.harness.OwnServer;
+import io.restante.test.harness.RestClient;
+import io.restante.test.harness.Soak;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+
+/** Load on all kinds of resources. Each book has one client on each node. */
+final class Books implements AutoCloseable {
+
+  /** Leaves processor time to the servers, so that their recovery is measured and not the load. */
+  private static final Duration PAUSE = Duration.ofMillis(Soak.size(200, 100));
+
+  private final OwnServer own;
+  private final TestDomain domain;
+  private final List<Book> books;
+  private final Clients clients = new Clients();
+
+  /** For each client, the time at which its last completed step began. */
+  private final List<AtomicLong> completed = new ArrayList<>();
+
+  private final AtomicLong steps = new AtomicLong();
+
+  Books(OwnServer own) {
+    this.own = own;
+    domain = TestDomain.newDomain(own.admin(0));
+    books =
+        List.of(
+            new MailboxBook(domain),
+            LeaseBook.ofQueue(domain),
+            LeaseBook.ofGroup(domain),
+            new CounterBook(domain),
+            new SagaBook(domain),
+            new ScheduleBook(domain));
+  }
+
+  void start() {
+    for (Book book : books) {
+      for (int i = 0; i < own.size(); i++) {
+        RestClient node = own.admin(i);
+        AtomicLong last = new AtomicLong(System.nanoTime());
+        completed.add(last);
+        clients.repeat(
+            () -> {
+              long begun = System.nanoTime();
+              book.step(node);
+              last.set(begun);
+              steps.incrementAndGet();
+              LockSupport.parkNanos(PAUSE.toNanos());
+            });
+      }
+    }
+  }
+
+  /** Waits until each client has completed a step that began after this call. Returns the time. */
+  Duration awaitProgress() {
+    long begun = System.nanoTime();
+    clients.await(() -> completed.stream().allMatch(last -> last.get() - begun > 0));
+    return Duration.ofNanos(System.nanoTime() - begun);
+  }
+
+  long steps() {
+    return steps.get();
+  }
+
+  /** Stops the clients, and compares their answers and all counters with the stored data. */
+  void verify() {
+    clients.finish();
+    books.forEach(Book::verify);
+    for (String kind : List.of("mailbox", "queue", "topic", "group", "collection")) {
+      Map<String, String> all = Map.of("domain", domain.domain(), kind + "Pattern", "*");
+      JsonNode check = own.admin(0).post("/admin/check", all).expect(200).json();
+      assertThat(check.path("checked").asInt()).as(kind).isPositive();
+      assertThat(check.required("inconsistent")).as(kind).isEmpty();
+    }
+  }
+
+  @Override
+  public void close() {
+    clients.close();
+  }
+}

@@ -1,0 +1,88 @@
+package io.restante.test.failover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.restante.test.atomic.AtomicWorkload;
+import io.restante.test.durability.Workload;
+import io.restante.test.harness.OnOwnServer;
+import io.restante.test.harness.OwnServer;
+import io.restante.test.harness.RestClient;
+import io.restante.test.harness.Soak;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ThreadLocalRandom;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Two nodes under load, while their connections are cut, silenced and redirected, and the primary
+ * becomes read-only or changes. The test prints how long each kind of fault has stopped the
+ * clients.
+ */
+@OnOwnServer
+class DatabaseFaultsIT {
+
+  /** Only the long form has the machine to itself, so only there the time says something. */
+  private static final Duration RECOVERY = Duration.ofSeconds(Soak.size(180, 30));
+
+  private final Map<DatabaseFault, List<Duration>> recoveries = new EnumMap<>(DatabaseFault.class);
+
+  @Test
+  void noAnsweredWriteIsLostOrDoubled() throws IOException, SQLException {
+    try (ReplicatedSetup setup = new ReplicatedSetup()) {
+      setup.start();
+      OwnServer own = setup.own();
+      RestClient anyNode =
+          RestClient.atAnyOf(() -> own.baseUri(ThreadLocalRandom.current().nextInt(own.size())))
+              .withToken(own.adminToken());
+      try (Books books = new Books(own);
+          Workload commands = new AtomicWorkload(anyNode, 2)) {
+        books.start();
+        commands.start();
+        books.awaitProgress();
+        for (DatabaseFault fault : DatabaseFault.plan()) {
+          fault.inject(setup);
+          recoveries.computeIfAbsent(fault, key -> new ArrayList<>()).add(books.awaitProgress());
+          DatabaseFault.awaitReadiness(own, 200);
+        }
+        report(books);
+        awaitEndOfSilentSessions(setup);
+        commands.verify();
+        books.verify();
+      }
+    }
+    assertThat(recoveries)
+        .allSatisfy(
+            (fault, times) ->
+                assertThat(Collections.max(times)).as("%s", fault).isLessThan(RECOVERY));
+  }
+
+  /** Sessions that stayed would use up the connections of the server. */
+  private static void awaitEndOfSilentSessions(ReplicatedSetup setup) {
+    await()
+        .atMost(Duration.ofMinutes(3))
+        .until(
+            () -> setup.relays().stream().mapToLong(Relay::silentConnections).sum(),
+            sum -> sum == 0);
+  }
+
+  private void report(Books books) {
+    System.out.printf("Steps of the clients: %d%n", books.steps());
+    recoveries.forEach(
+        (fault, times) -> {
+          List<Duration> sorted = times.stream().sorted().toList();
+          System.out.printf(
+              "Recovery after %s: %d faults, median %d ms, longest %d ms%n",
+              fault,
+              sorted.size(),
+              sorted.get(sorted.size() / 2).toMillis(),
+              sorted.get(sorted.size() - 1).toMillis());
+        });
+  }
+}

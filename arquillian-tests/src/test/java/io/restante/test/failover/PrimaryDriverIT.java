@@ -1,0 +1,146 @@
+package io.restante.test.failover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.restante.driver.PrimaryDriver;
+import io.restante.server.EmbeddedMariaDb;
+import io.restante.test.harness.OnOwnServer;
+import io.restante.test.harness.OwnServer;
+import io.restante.test.harness.Together;
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+import java.util.Properties;
+import java.util.concurrent.Callable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The driver of the datasource, without WildFly. */
+@OnOwnServer
+class PrimaryDriverIT {
+
+  private static OwnServer own;
+  private static EmbeddedMariaDb readOnly;
+
+  @BeforeAll
+  static void start() throws SQLException {
+    own = OwnServer.builder().build();
+    own.database().start();
+    readOnly = own.startSecondDatabase("--read-only");
+    own.administerDatabase("INSERT INTO shop.booking VALUES (1, 'first')");
+  }
+
+  @AfterAll
+  static void stop() {
+    own.close();
+  }
+
+  /** One connection waits for an answer, and one for room to write. The third is closed unheard. */
+  @Test
+  void silentConnectionsFailAndTheirSessionsEnd() throws IOException, SQLException {
+    try (Relay relay = relayToThePrimary();
+        Connection reading = connect("//" + relay.address());
+        Connection writing = connect("//" + relay.address())) {
+      try (Connection idle = connect("//" + relay.address())) {
+        value(idle, "SELECT GET_LOCK('idle', 0)");
+        value(writing, "SELECT GET_LOCK('writing', 0)");
+        reading.setAutoCommit(false);
+        value(reading, "SELECT id FROM shop.booking FOR UPDATE");
+        relay.silence();
+      }
+      relay.stopReading();
+
+      List<Callable<String>> statements =
+          List.of(
+              () -> stateOfFailure(reading, "SELECT 1"),
+              () -> stateOfFailure(writing, "SELECT '" + "x".repeat(15_000_000) + "'"));
+
+      assertThat(Together.call(statements)).containsOnly("08000");
+      try (Connection other = own.openDatabase()) {
+        assertThat(
+                value(
+                    other,
+                    "SELECT GET_LOCK('idle', 40) + GET_LOCK('writing', 40) FROM shop.booking FOR UPDATE"))
+            .isEqualTo("2");
+      }
+    }
+  }
+
+  /** A new session would lack the locks of the old one, such as that of the migrations. */
+  @Test
+  void connectionOfAFailoverUrlDoesNotReplaceItsSession() throws IOException, SQLException {
+    try (Relay relay = relayToThePrimary();
+        Connection connection = connect("sequential://" + relay.address())) {
+      relay.cut();
+
+      assertThat(stateOfFailure(connection, "SELECT 1")).isEqualTo("08000");
+      assertThat(connection.isClosed()).isTrue();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "sequential:", "loadbalance:"})
+  void hostsThatAreDownOrReadOnlyArePassedOver(String mode) throws SQLException {
+    String hosts = "127.0.0.1:1," + address(readOnly) + "," + address(own.database());
+
+    try (Connection connection = connect(mode + "//" + hosts)) {
+      assertThat(value(connection, "SELECT @@port")).isEqualTo("" + own.database().port());
+    }
+  }
+
+  @Test
+  void readOnlyHostServesOnlyIfItIsTheOnlyOne() throws SQLException {
+    try (Connection connection = connect("//" + address(readOnly))) {
+      assertThat(value(connection, "SELECT @@port")).isEqualTo("" + readOnly.port());
+    }
+    assertThatThrownBy(() -> connect("//127.0.0.1:1," + address(readOnly)))
+        .hasMessage("No host of the URL takes writes");
+  }
+
+  /** A replica that is not read-only must not become a second primary. */
+  @Test
+  void replicasOfAReplicationUrlAreNotUsed() {
+    assertThatThrownBy(() -> connect("replication://127.0.0.1:1," + address(own.database())))
+        .hasMessageContaining("Connection refused");
+  }
+
+  private static Relay relayToThePrimary() throws IOException {
+    Relay relay = new Relay();
+    relay.redirect(own.database().port());
+    return relay;
+  }
+
+  private static String address(EmbeddedMariaDb server) {
+    return "127.0.0.1:" + server.port();
+  }
+
+  private static Connection connect(String hosts) throws SQLException {
+    Properties properties = new Properties();
+    properties.setProperty("user", own.database().user());
+    properties.setProperty("password", own.database().password());
+    return new PrimaryDriver().connect("jdbc:mariadb:" + hosts + "/restante", properties);
+  }
+
+  private static String stateOfFailure(Connection connection, String query) {
+    try {
+      return "answered " + value(connection, query).length();
+    } catch (SQLException e) {
+      return e.getSQLState();
+    }
+  }
+
+  private static String value(Connection connection, String query) throws SQLException {
+    try (Statement statement = connection.createStatement();
+        ResultSet row = statement.executeQuery(query)) {
+      row.next();
+      return row.getString(1);
+    }
+  }
+}

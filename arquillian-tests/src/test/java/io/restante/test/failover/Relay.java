@@ -1,0 +1,172 @@
+package io.restante.test.failover;
+
+import io.restante.server.Ports;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** Passes TCP connections on to a port on loopback, and fails as a network or a proxy does. */
+final class Relay implements AutoCloseable {
+
+  private final ServerSocket listener;
+  private final ExecutorService threads = Executors.newCachedThreadPool();
+  private final Set<Link> links = ConcurrentHashMap.newKeySet();
+  private final AtomicInteger commitsToCut = new AtomicInteger();
+  private volatile CompletableFuture<Void> reading = CompletableFuture.completedFuture(null);
+  private volatile int target;
+  private volatile boolean unreachable;
+
+  Relay() throws IOException {
+    listener = new ServerSocket(Ports.free(), 200, InetAddress.getLoopbackAddress());
+    threads.execute(this::accept);
+  }
+
+  String address() {
+    return "127.0.0.1:" + listener.getLocalPort();
+  }
+
+  /** Sends new connections to the port. The open ones stay where they are. */
+  void redirect(int port) {
+    target = port;
+  }
+
+  /** Closes all connections on both sides. */
+  void cut() {
+    links.forEach(Link::close);
+  }
+
+  /**
+   * Closes the connections of the next commits, when the server has answered and the node has not
+   * heard it.
+   */
+  void cutCommits(int number) {
+    commitsToCut.set(number);
+  }
+
+  boolean hasCutTheCommits() {
+    return commitsToCut.get() == 0;
+  }
+
+  /** Drops all that the open connections carry, also their end. New connections work. */
+  void silence() {
+    links.forEach(link -> link.silent = true);
+  }
+
+  /** Lets the buffers of silent connections fill up, until the relay is closed. */
+  void stopReading() {
+    reading = new CompletableFuture<>();
+  }
+
+  /** While the target is unreachable, new connections are accepted and get no answer. */
+  void setUnreachable(boolean value) {
+    unreachable = value;
+    if (value) {
+      silence();
+    }
+  }
+
+  /** Returns the number of silent connections that one of the two sides still holds. */
+  long silentConnections() {
+    return links.stream().filter(link -> link.silent).count();
+  }
+
+  @Override
+  public void close() throws IOException {
+    listener.close();
+    reading.complete(null);
+    cut();
+    threads.shutdown();
+  }
+
+  private void accept() {
+    while (!listener.isClosed()) {
+      try {
+        new Link(listener.accept()).start();
+      } catch (IOException closed) {
+        // The condition of the loop decides.
+      }
+    }
+  }
+
+  private final class Link {
+
+    private final Socket node;
+    private final Socket server = new Socket();
+    private final AtomicInteger openSides = new AtomicInteger(2);
+    private volatile boolean silent;
+    private volatile boolean cutsAnswer;
+
+    Link(Socket node) {
+      this.node = node;
+    }
+
+    void start() {
+      links.add(this);
+      try {
+        if (unreachable) {
+          silent = true;
+          openSides.decrementAndGet();
+        } else {
+          node.setTcpNoDelay(true);
+          server.setTcpNoDelay(true);
+          server.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), target));
+          threads.execute(() -> pass(server, node));
+        }
+        threads.execute(() -> pass(node, server));
+      } catch (IOException refused) {
+        close();
+      }
+    }
+
+    private void pass(Socket from, Socket to) {
+      byte[] bytes = new byte[16_384];
+      try {
+        InputStream in = from.getInputStream();
+        for (int length = in.read(bytes); length >= 0; length = in.read(bytes)) {
+          if (from == server && cutsAnswer) {
+            break;
+          }
+          if (from == node && isCommit(bytes, length)) {
+            cutsAnswer = commitsToCut.getAndUpdate(left -> Math.max(0, left - 1)) > 0;
+          }
+          if (silent) {
+            reading.join();
+          } else {
+            to.getOutputStream().write(bytes, 0, length);
+          }
+        }
+      } catch (IOException ended) {
+        // A reset ends this side, as a close does.
+      }
+      if (openSides.decrementAndGet() == 0 || !silent) {
+        close();
+      }
+    }
+
+    void close() {
+      links.remove(this);
+      try {
+        node.close();
+        server.close();
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+  }
+
+  /** A query has four bytes of header, one for its type, and its text. */
+  private static boolean isCommit(byte[] bytes, int length) {
+    return length == 11 && new String(bytes, 5, 6, StandardCharsets.US_ASCII).equals("COMMIT");
+  }
+}

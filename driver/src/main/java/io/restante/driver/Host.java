@@ -1,0 +1,75 @@
+package io.restante.driver;
+
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.SQLNonTransientConnectionException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.Objects;
+import org.mariadb.jdbc.Configuration;
+import org.mariadb.jdbc.Driver;
+
+/** One address of a URL. It may lead to another server at any time. */
+final class Host {
+
+  /** A host that does not answer would otherwise delay each new connection. */
+  private static final Duration TRIED_LAST = Duration.ofMinutes(1);
+
+  /** MariaDB 12 returns {@code read_only} as text, and earlier versions return a number. */
+  private static final String SESSION =
+      """
+      SELECT ID, HOST, @@global.read_only IN ('0', 'OFF') AND NOT @@global.innodb_read_only
+      FROM information_schema.PROCESSLIST WHERE ID = CONNECTION_ID()
+      """;
+
+  private final Configuration configuration;
+  private final Watchdog watchdog;
+  private volatile long failedAt = System.nanoTime() - TRIED_LAST.toNanos();
+
+  record Login(Connection connection, boolean takesWrites) {}
+
+  Host(Configuration one) {
+    // A socket factory of the operator stays. Its connections are not watched.
+    String sockets =
+        Objects.requireNonNullElse(one.socketFactory(), WatchedSockets.class.getName());
+    this.configuration = one.toBuilder().socketFactory(sockets).build();
+    this.watchdog = new Watchdog(one);
+  }
+
+  boolean hasJustFailed() {
+    return System.nanoTime() - failedAt < TRIED_LAST.toNanos();
+  }
+
+  /** Opens a connection, and has it watched. The caller must close it. */
+  Login open() throws SQLException {
+    Connection connection = null;
+    try {
+      connection = Driver.connect(configuration);
+      return identify(connection);
+    } catch (SQLException e) {
+      failedAt = System.nanoTime();
+      if (connection != null) {
+        connection.close();
+      }
+      throw e;
+    } finally {
+      WatchedSockets.forget();
+    }
+  }
+
+  private Login identify(Connection connection) throws SQLException {
+    connection.setNetworkTimeout(Runnable::run, configuration.connectTimeout());
+    try (Statement statement = connection.createStatement();
+        ResultSet row = statement.executeQuery(SESSION)) {
+      if (!row.next()) {
+        throw new SQLNonTransientConnectionException(
+            "A proxy does not keep the connection on one session", "08000");
+      }
+      Session session = new Session(row.getLong(1), row.getString(2));
+      WatchedSockets.last().ifPresent(socket -> watchdog.watch(socket, session));
+      connection.setNetworkTimeout(Runnable::run, configuration.socketTimeout());
+      return new Login(connection, row.getBoolean(3));
+    }
+  }
+}

@@ -1,0 +1,118 @@
+package io.restante.driver;
+
+import java.sql.Connection;
+import java.sql.Driver;
+import java.sql.DriverPropertyInfo;
+import java.sql.SQLException;
+import java.sql.SQLFeatureNotSupportedException;
+import java.sql.SQLNonTransientConnectionException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.logging.Logger;
+import org.mariadb.jdbc.Configuration;
+import org.mariadb.jdbc.export.HaMode;
+
+/**
+ * Connects to the first host of a URL that takes writes. Accepts the URLs and options of MariaDB
+ * Connector/J.
+ *
+ * <p>A connection keeps its one session. Connector/J's failover modes would replace a broken
+ * session in place. The new one would lack the transaction and the locks, and the pool would not
+ * notice.
+ */
+public final class PrimaryDriver implements Driver {
+
+  /** MariaDB's number for a write to a read-only server. */
+  private static final int READ_ONLY = 1290;
+
+  private final Driver mariaDb = new org.mariadb.jdbc.Driver();
+
+  private final Map<Target, List<Host>> hosts = new ConcurrentHashMap<>();
+
+  /** A pool has one target, unless its password changes. */
+  private record Target(String url, Map<Object, Object> properties) {}
+
+  @Override
+  public Connection connect(String url, Properties properties) throws SQLException {
+    Configuration configuration = Configuration.parse(url, properties);
+    if (configuration == null) {
+      return null;
+    }
+    List<Host> all =
+        hosts.computeIfAbsent(
+            new Target(url, properties == null ? Map.of() : Map.copyOf(properties)),
+            target -> hostsOf(configuration));
+    // A single host also serves while it is read-only, because it is no replica of another.
+    return all.size() == 1 ? all.get(0).open().connection() : primary(inOrderOfTrial(all));
+  }
+
+  /** Leaves out the hosts that a URL names as replicas. */
+  private static List<Host> hostsOf(Configuration all) {
+    return all.addresses().stream()
+        .filter(address -> address.primary)
+        .map(address -> new Host(all.toBuilder().haMode(HaMode.NONE).addresses(address).build()))
+        .toList();
+  }
+
+  /** Returns the hosts in the order of the URL, but those that have just failed come last. */
+  private static List<Host> inOrderOfTrial(List<Host> all) {
+    List<Host> candidates = new ArrayList<>();
+    List<Host> failed = new ArrayList<>();
+    all.forEach(host -> (host.hasJustFailed() ? failed : candidates).add(host));
+    candidates.addAll(failed);
+    return candidates;
+  }
+
+  private static Connection primary(List<Host> candidates) throws SQLException {
+    SQLException failure = new SQLNonTransientConnectionException("The URL has no host", "08000");
+    for (Host host : candidates) {
+      try {
+        Host.Login login = host.open();
+        if (login.takesWrites()) {
+          return login.connection();
+        }
+        login.connection().close();
+        failure =
+            new SQLNonTransientConnectionException(
+                "No host of the URL takes writes", "08000", READ_ONLY);
+      } catch (SQLException e) {
+        failure = e;
+      }
+    }
+    throw failure;
+  }
+
+  @Override
+  public boolean acceptsURL(String url) throws SQLException {
+    return mariaDb.acceptsURL(url);
+  }
+
+  @Override
+  public DriverPropertyInfo[] getPropertyInfo(String url, Properties properties)
+      throws SQLException {
+    return mariaDb.getPropertyInfo(url, properties);
+  }
+
+  @Override
+  public int getMajorVersion() {
+    return mariaDb.getMajorVersion();
+  }
+
+  @Override
+  public int getMinorVersion() {
+    return mariaDb.getMinorVersion();
+  }
+
+  @Override
+  public boolean jdbcCompliant() {
+    return mariaDb.jdbcCompliant();
+  }
+
+  @Override
+  public Logger getParentLogger() throws SQLFeatureNotSupportedException {
+    return mariaDb.getParentLogger();
+  }
+}

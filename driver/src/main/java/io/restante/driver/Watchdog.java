@@ -1,0 +1,133 @@
+package io.restante.driver;
+
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
+import org.mariadb.jdbc.Configuration;
+import org.mariadb.jdbc.Driver;
+
+/**
+ * Watches the connections to one host, and asks the server about them over a connection of its own.
+ *
+ * <ul>
+ *   <li>If a read or write has waited for {@link #PATIENCE}, the socket is closed, unless the
+ *       server confirms that it runs the statement. So a long statement goes on, and a lost one
+ *       fails.
+ *   <li>If the server still has the session of a closed socket, that session is ended. Otherwise it
+ *       would keep its row locks for hours.
+ * </ul>
+ *
+ * <p>One thread runs while there is something to watch. It holds no lock while it waits.
+ */
+final class Watchdog {
+
+  /** Longer than a wait for a row lock, so that such waits cause no questions. */
+  private static final Duration PATIENCE = Duration.ofSeconds(8);
+
+  private static final Logger LOG = System.getLogger(Watchdog.class.getName());
+  private static final Duration INTERVAL = Duration.ofSeconds(1);
+  private static final int QUESTION_MILLIS = 5_000;
+
+  /** After MariaDB's default {@code wait_timeout}, the server has ended a session itself. */
+  private static final Duration MEMORY = Duration.ofHours(8);
+
+  private final Configuration configuration;
+  private final Map<WatchedSocket, Session> watched = new ConcurrentHashMap<>();
+  private boolean running;
+
+  Watchdog(Configuration host) {
+    this.configuration =
+        host.toBuilder()
+            .initSql(null)
+            .connectTimeout(QUESTION_MILLIS)
+            .socketTimeout(QUESTION_MILLIS)
+            .build();
+  }
+
+  synchronized void watch(WatchedSocket socket, Session session) {
+    watched.put(socket, session);
+    if (!running) {
+      Thread thread = new Thread(null, this::run, "restante-watchdog", 0, false);
+      thread.setDaemon(true);
+      thread.start();
+      running = true;
+    }
+  }
+
+  private synchronized boolean continues() {
+    running = !watched.isEmpty();
+    return running;
+  }
+
+  private void run() {
+    while (continues()) {
+      LockSupport.parkNanos(INTERVAL.toNanos());
+      try {
+        inspect();
+      } catch (SQLException | RuntimeException e) {
+        LOG.log(Level.DEBUG, "The database cannot be asked about its sessions.", e);
+        abort(overdue(), socket -> true);
+        Duration memory = isUnreachable(e) ? MEMORY : Duration.ZERO;
+        watched
+            .keySet()
+            .removeIf(socket -> socket.isClosed() && socket.age().compareTo(memory) > 0);
+      }
+    }
+  }
+
+  /** Other failures do not pass, and repeated logins with an old password could lock the user. */
+  private static boolean isUnreachable(Exception failure) {
+    return failure instanceof SQLException e && String.valueOf(e.getSQLState()).startsWith("08");
+  }
+
+  private void inspect() throws SQLException {
+    List<WatchedSocket> overdue = overdue();
+    // The times are taken before the server's, so an orphan has been idle for at least as long.
+    Map<WatchedSocket, Duration> closed = new HashMap<>();
+    watched.keySet().stream()
+        .filter(WatchedSocket::isClosed)
+        .forEach(socket -> closed.put(socket, socket.age()));
+    if (overdue.isEmpty() && closed.isEmpty()) {
+      return;
+    }
+    try (Connection connection = Driver.connect(configuration)) {
+      ProcessList server = new ProcessList(connection);
+      abort(overdue, socket -> !server.isWorking(watched.get(socket)))
+          .forEach(socket -> closed.put(socket, Duration.ZERO));
+      for (Map.Entry<WatchedSocket, Duration> each : closed.entrySet()) {
+        Session session = watched.get(each.getKey());
+        // After an orderly close, a proxy may have given the session to another connection.
+        if (each.getKey().isBroken() || server.isIdleFor(session, each.getValue())) {
+          server.kill(session);
+        }
+        watched.remove(each.getKey());
+      }
+    }
+  }
+
+  private List<WatchedSocket> overdue() {
+    return watched.keySet().stream().filter(socket -> socket.waitsLongerThan(PATIENCE)).toList();
+  }
+
+  /** Closes and returns the sockets that are lost, and that have not had an answer by now. */
+  private List<WatchedSocket> abort(List<WatchedSocket> overdue, Predicate<WatchedSocket> isLost) {
+    List<WatchedSocket> silent =
+        overdue.stream().filter(isLost).filter(socket -> socket.waitsLongerThan(PATIENCE)).toList();
+    silent.forEach(WatchedSocket::abort);
+    if (!silent.isEmpty()) {
+      LOG.log(
+          Level.WARNING,
+          "The database %s did not answer for %d s. Connections closed: %d."
+              .formatted(configuration.addresses().get(0), PATIENCE.toSeconds(), silent.size()));
+    }
+    return silent;
+  }
+}
