@@ -208,6 +208,11 @@ public final class LockedQueue {
     return change(message, message.nackFinal(fence, reason, policy, counters, now)).state();
   }
 
+  /** Releases a delivery of a forward that has not reached the target. Returns the new state. */
+  public MessageState releaseUndelivered(QueueMessage message, long fence) {
+    return change(message, message.release(fence, counters, now).undelivered()).state();
+  }
+
   /** Acknowledges a delivery, and stores the digest of its atomic command. */
   MessageState acknowledge(QueueMessage message, long fence, byte[] digest) {
     return change(message, message.ack(fence, counters, now).withFinishedBy(digest)).state();

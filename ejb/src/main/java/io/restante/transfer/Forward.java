@@ -12,7 +12,8 @@ import java.util.List;
 
 /**
  * The forward of a queue. It runs until a batch fails. Then it backs off: no node receives until
- * {@code nextAt}, when one node sends one batch as a trial.
+ * {@code nextAt}, when one node sends one batch as a trial. The back-off ends when the target
+ * accepts a message, or when no message is left to send.
  */
 @Entity
 @Table(name = "queue_forward")
@@ -144,11 +145,11 @@ public class Forward {
     if (begunAt != revision) {
       return;
     }
-    if (result.accepted() && isFailing()) {
+    if ((result.accepted() || result.idle()) && isFailing()) {
       endBackOff();
     }
     if (result.failure() == null) {
-      // A trial that had nothing to send decides nothing.
+      // If the trial has decided nothing, the next one may begin.
       retry(now);
     } else {
       backOff(result.failure(), now);

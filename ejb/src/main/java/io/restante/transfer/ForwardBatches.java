@@ -3,15 +3,12 @@ package io.restante.transfer;
 import io.restante.access.AccessControl;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
-import io.restante.command.Command;
-import io.restante.command.CommandBus;
+import io.restante.database.FailureLog;
 import io.restante.error.ErrorCode;
 import io.restante.metrics.Meters;
 import io.restante.queue.OutgoingMessage;
 import io.restante.queue.QueueAddress;
-import io.restante.queue.QueueEntry;
 import io.restante.queue.ReceiveCommand.Received;
-import io.restante.queue.ReceiveRequest;
 import io.restante.queue.message.Leased;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -30,43 +27,56 @@ import java.util.Optional;
 @ApplicationScoped
 class ForwardBatches {
   @Inject private JpaForwardStore store;
-  @Inject private CommandBus bus;
+  @Inject private SourceCommands commands;
   @Inject private AccessControl access;
   @Inject private LocalTarget local;
   @Inject private Peers peers;
   @Inject private Meters meters;
   @Inject private Clock clock;
 
+  /** The loop of a forward that runs a batch. */
+  interface Loop {
+    /**
+     * Runs between the receive and the send.
+     *
+     * @param full whether more messages are likely to wait
+     */
+    void received(long bytes, boolean full);
+  }
+
   /**
    * Runs one batch on this thread.
    *
-   * @param ifFull runs before the send if more messages are likely to wait
    * @return the result of the receive, or nothing if the forward backs off or was deleted
    */
-  Optional<Received> run(long queueId, Runnable ifFull) {
+  Optional<Received> run(long queueId, BatchSize size, Loop loop) {
     return store
         .read(queueId)
         .filter(source -> source.forward().isDue(clock.instant()))
-        .flatMap(source -> begin(source.forward()).flatMap(begun -> run(source, begun, ifFull)));
+        .flatMap(
+            source -> begin(source.forward()).flatMap(begun -> run(source, begun, size, loop)));
   }
 
   private Optional<Forward> begin(Forward due) {
     return due.isFailing() ? store.beginTrial(due) : Optional.of(due);
   }
 
-  private Optional<Received> run(SourceQueue source, Forward begun, Runnable ifFull) {
-    BatchResult result = BatchResult.NOTHING_SENT;
+  private Optional<Received> run(SourceQueue source, Forward begun, BatchSize size, Loop loop) {
+    BatchResult result = BatchResult.UNDECIDED;
     try {
       if (!hasGrants(source)) {
-        result = new BatchResult(false, SendResult.released(ErrorCode.FORBIDDEN.name(), null));
+        result = BatchResult.of(List.of(SendResult.released(ErrorCode.FORBIDDEN.name(), null)));
         return Optional.empty();
       }
-      Received received = commit(source.receive());
-      if (isFull(received.leased())) {
-        ifFull.run();
-      }
-      if (!received.leased().isEmpty()) {
-        result = forward(source.entry(), received.leased());
+      int most = size.messages();
+      Received received = commands.receive(source.receive(most));
+      List<Leased> batch = received.leased();
+      long bytes = batch.stream().mapToLong(leased -> leased.message().bytes()).sum();
+      loop.received(bytes, batch.size() == most || bytes > SourceQueue.BATCH_BYTES / 2);
+      if (!batch.isEmpty()) {
+        result = forward(source, batch, size);
+      } else if (begun.isFailing() && !received.postponed() && !store.hasLeases(source.entry())) {
+        result = BatchResult.IDLE;
       }
       return Optional.of(received);
     } finally {
@@ -76,30 +86,40 @@ class ForwardBatches {
     }
   }
 
-  /**
-   * Reads the forward again. So a message that was first leased after a change is never sent to the
-   * earlier target.
-   */
-  private BatchResult forward(QueueEntry queue, List<Leased> batch) {
-    SourceQueue source = store.read(queue.id()).filter(this::hasGrants).orElse(null);
+  private BatchResult forward(SourceQueue before, List<Leased> batch, BatchSize size) {
+    SourceQueue source = readAgain(before).orElse(null);
     Instant forgottenBefore = clock.instant().minus(peers.config().doubtAfter());
     List<SettleBatchCommand.Item> settled = new ArrayList<>();
     List<Leased> sendable = new ArrayList<>();
     for (Leased leased : batch) {
       Optional<SendResult> unsent =
           source == null
-              ? Optional.of(SendResult.released(null, null))
+              ? Optional.of(SendResult.undelivered(null, null))
               : source.obstacle(leased.message(), forgottenBefore).map(SendResult::parked);
       unsent.ifPresentOrElse(
           result -> settled.add(new SettleBatchCommand.Item(leased.message(), result)),
           () -> sendable.add(leased));
     }
     List<SendResult> answer = sendable.isEmpty() ? List.of() : send(source, sendable);
+    size.adapt(answer);
     for (int i = 0; i < answer.size(); i++) {
       settled.add(new SettleBatchCommand.Item(sendable.get(i).message(), answer.get(i)));
     }
-    count(commit(new SettleBatchCommand(queue, settled)));
-    return answer.isEmpty() ? BatchResult.NOTHING_SENT : BatchResult.of(answer);
+    count(commands.settle(new SettleBatchCommand(before.entry(), settled), before.lease()));
+    return BatchResult.of(answer);
+  }
+
+  /**
+   * Reads the forward after the receive. So a message that was first leased after a change is never
+   * sent to the earlier target. Returns nothing if the batch must be released.
+   */
+  private Optional<SourceQueue> readAgain(SourceQueue before) {
+    try {
+      return store.read(before.entry().id()).filter(this::hasGrants);
+    } catch (RuntimeException failure) {
+      FailureLog.failed("A batch of a forward", failure);
+      return Optional.empty();
+    }
   }
 
   private List<SendResult> send(SourceQueue source, List<Leased> batch) {
@@ -125,12 +145,6 @@ class ForwardBatches {
                 caller, Capability.QUEUE_ENQUEUE, target.domain(), target.address().resource()));
   }
 
-  private static boolean isFull(List<Leased> batch) {
-    return batch.size() == ReceiveRequest.MAX_MESSAGES
-        || batch.stream().mapToInt(leased -> leased.message().bytes()).sum()
-            > SourceQueue.BATCH_BYTES / 2;
-  }
-
   private void count(List<SendResult.Outcome> outcomes) {
     for (SendResult.Outcome outcome : SendResult.Outcome.values()) {
       meters
@@ -138,9 +152,5 @@ class ForwardBatches {
           .counter("restante_transfer_messages", "outcome", outcome.name())
           .increment(Collections.frequency(outcomes, outcome));
     }
-  }
-
-  private <T> T commit(Command<T> command) {
-    return bus.run(command).toCompletableFuture().join().outcome();
   }
 }

@@ -5,12 +5,13 @@ import io.restante.error.RestanteException;
 import io.restante.notification.Arrivals;
 import io.restante.queue.ReceiveCommand.Received;
 import io.restante.resource.ResourceKind;
+import io.restante.transfer.BatchScheduler.Slot;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 
 /**
  * Runs the batches of one forward on this node, in up to four loops. If the queue is empty, the
@@ -26,7 +27,8 @@ final class Forwarder {
   private final Arrivals arrivals;
   private final Clock clock;
   private final AtomicInteger loops = new AtomicInteger();
-  private volatile Executor threads;
+  private final BatchSize size = new BatchSize();
+  private volatile Consumer<Consumer<Slot>> threads;
   private volatile Arrivals.Waiter idle;
 
   Forwarder(long queueId, ForwardBatches batches, Arrivals arrivals, Clock clock) {
@@ -36,9 +38,9 @@ final class Forwarder {
     this.clock = clock;
   }
 
-  /** Starts a loop unless there is one. From now on, the batches run on these threads. */
-  void runOn(Executor ofTarget) {
-    threads = ofTarget;
+  /** Starts a loop unless there is one. From now on, the batches count for this peer. */
+  void runOn(BatchScheduler scheduler, Optional<String> peer) {
+    threads = batch -> scheduler.submit(peer, batch);
     addLoop(1);
   }
 
@@ -60,12 +62,12 @@ final class Forwarder {
 
   /** Puts the next batch behind those of other forwards, so that they take turns. */
   private void submit() {
-    threads.execute(this::runBatch);
+    threads.accept(this::runBatch);
   }
 
-  private void runBatch() {
+  private void runBatch(Slot slot) {
     Arrivals.Waiter waiter = arrivals.listen(ResourceKind.QUEUE.resource(queueId));
-    Received received = tryBatch().orElse(null);
+    Received received = tryBatch(slot).orElse(null);
     if (received == null) {
       loops.decrementAndGet();
     } else if (received.postponed() || !received.leased().isEmpty()) {
@@ -80,9 +82,17 @@ final class Forwarder {
     waiter.leave();
   }
 
-  private Optional<Received> tryBatch() {
+  private Optional<Received> tryBatch(Slot slot) {
     try {
-      return batches.run(queueId, () -> addLoop(MOST_LOOPS));
+      return batches.run(
+          queueId,
+          size,
+          (bytes, full) -> {
+            slot.shrinkTo(bytes);
+            if (full) {
+              addLoop(MOST_LOOPS);
+            }
+          });
     } catch (RuntimeException | Error failure) {
       Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
       // A refusal, such as that of a paused queue, shows in the state of the queue or the node.

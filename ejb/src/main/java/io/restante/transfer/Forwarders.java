@@ -38,17 +38,12 @@ import java.util.concurrent.atomic.AtomicLong;
 @DependsOn("CommandWorkers")
 @TransactionManagement(TransactionManagementType.BEAN)
 public class Forwarders {
-  /**
-   * The threads for each installation. They are separate, so that a silent peer delays no other
-   * one.
-   */
-  private static final int THREADS = 16;
-
   private static final int STOP_SECONDS = 2;
 
   private final Map<Long, Forwarder> forwarders = new HashMap<>();
-  private final Map<Optional<String>, ExecutorService> threadsByPeer = new HashMap<>();
   private final AtomicLong failing = new AtomicLong();
+  private ExecutorService threads;
+  private BatchScheduler scheduler;
 
   @Inject private JpaForwardStore store;
   @Inject private ForwardBatches batches;
@@ -62,6 +57,8 @@ public class Forwarders {
   @PostConstruct
   void start() {
     peers.config();
+    threads = newThreads();
+    scheduler = new BatchScheduler(threads);
     meters
         .registry()
         .gauge("restante_transfer_failing", Tags.empty(), failing, AtomicLong::doubleValue);
@@ -86,7 +83,7 @@ public class Forwarders {
       if (retries || forward.isDue(clock.instant())) {
         forwarders
             .computeIfAbsent(forward.queueId(), id -> new Forwarder(id, batches, arrivals, clock))
-            .runOn(threadsByPeer.computeIfAbsent(peer, name -> newThreads()));
+            .runOn(scheduler, peer);
       }
     }
   }
@@ -94,31 +91,29 @@ public class Forwarders {
   /** Ends the calls to peers, and gives their batches time to release the messages. */
   @PreDestroy
   void stop() {
-    threadsByPeer.values().forEach(ExecutorService::shutdown);
+    threads.shutdown();
     peers.close();
     try {
-      for (ExecutorService threads : threadsByPeer.values()) {
-        threads.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS);
-        threads.shutdownNow();
-      }
+      threads.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
+    threads.shutdownNow();
   }
 
-  /** Returns threads whose backlog needs no limit, because each forward adds at most four tasks. */
+  /** Returns threads whose backlog needs no limit, because the scheduler limits the tasks. */
   private ExecutorService newThreads() {
-    ThreadPoolExecutor threads =
+    ThreadPoolExecutor pool =
         new ThreadPoolExecutor(
-            THREADS,
-            THREADS,
+            BatchScheduler.THREADS,
+            BatchScheduler.THREADS,
             1,
             TimeUnit.MINUTES,
             new LinkedBlockingQueue<>(),
             threadFactory,
             new ThreadPoolExecutor.DiscardPolicy());
-    threads.allowCoreThreadTimeOut(true);
-    return threads;
+    pool.allowCoreThreadTimeOut(true);
+    return pool;
   }
 
   @ApplicationScoped

@@ -1,6 +1,7 @@
 package io.restante.transfer;
 
 import io.restante.database.Entities;
+import io.restante.queue.JpaQueueStore;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.QueueEntry;
 import jakarta.ejb.Stateless;
@@ -32,6 +33,7 @@ public class JpaForwardStore {
       """;
 
   @PersistenceContext private EntityManager entities;
+  @Inject private JpaQueueStore queues;
   @Inject private Clock clock;
 
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
@@ -47,6 +49,11 @@ public class JpaForwardStore {
         .getResultList()
         .stream()
         .findFirst();
+  }
+
+  /** Returns true if a message of the queue is leased. Takes no lock. */
+  public boolean hasLeases(QueueEntry source) {
+    return queues.read(source).filter(queue -> queue.counters().inFlightMessages() > 0).isPresent();
   }
 
   public Optional<Forward> lock(long queueId) {

@@ -6,6 +6,7 @@ import io.restante.http.BoundedHttp;
 import io.restante.http.HttpFailure;
 import io.restante.queue.OutgoingMessage;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.Collections;
@@ -23,7 +24,9 @@ import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.apache.hc.core5.http.ContentType;
 import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http.HttpEntity;
+import org.apache.hc.core5.http.HttpStatus;
 import org.apache.hc.core5.http.MessageConstraintException;
+import org.apache.hc.core5.http.io.entity.HttpEntityWrapper;
 import org.apache.hc.core5.http.io.entity.StringEntity;
 import org.apache.hc.core5.io.CloseMode;
 
@@ -53,7 +56,8 @@ final class PeerClient {
     HttpPost request =
         new HttpPost(peer.url() + "/domains/" + messages.get(0).queue().domain() + "/messages");
     request.setHeader("Authorization", "Bearer " + peer.token());
-    request.setEntity(new StringEntity(PeerFormat.request(messages), ContentType.APPLICATION_JSON));
+    Body body = new Body(PeerFormat.request(messages));
+    request.setEntity(body);
     CompletableFuture<Boolean> ended = new CompletableFuture<>();
     var unused =
         ended
@@ -73,7 +77,9 @@ final class PeerClient {
     }
     // Ends the connection. Closing the response would read the rest of it.
     request.abort();
-    return Collections.nCopies(messages.size(), SendResult.released(failure, null));
+    return Collections.nCopies(
+        messages.size(),
+        body.begun ? SendResult.released(failure, null) : SendResult.undelivered(failure, null));
   }
 
   /** Closes all connections. Calls that are running fail. */
@@ -93,8 +99,21 @@ final class PeerClient {
     if (response.getCode() == 200) {
       return PeerFormat.results(body, messages);
     }
-    String code = PeerFormat.problemCode(body).orElse("HTTP_" + response.getCode());
-    return Collections.nCopies(messages.size(), SendResult.released(code, retryAfter(response)));
+    return Collections.nCopies(messages.size(), refusal(response, body, messages.size()));
+  }
+
+  private static SendResult refusal(ClassicHttpResponse response, String body, int messages) {
+    int status = response.getCode();
+    if (status == HttpStatus.SC_REQUEST_TOO_LONG) {
+      return messages == 1
+          ? SendResult.parked(SendResult.TOO_LARGE)
+          : SendResult.undelivered(SendResult.TOO_LARGE, null);
+    }
+    String code = PeerFormat.problemCode(body).orElse("HTTP_" + status);
+    // A proxy that answers with 408 or 5xx may have passed the request on.
+    return status >= 300 && status < 500 && status != HttpStatus.SC_REQUEST_TIMEOUT
+        ? SendResult.undelivered(code, retryAfter(response))
+        : SendResult.released(code, retryAfter(response));
   }
 
   private static Duration retryAfter(ClassicHttpResponse response) {
@@ -102,5 +121,20 @@ final class PeerClient {
     return header != null && header.getValue().matches("[0-9]{1,18}")
         ? Duration.ofSeconds(Long.parseLong(header.getValue()))
         : null;
+  }
+
+  /** The body of a request. Until it is written, the peer cannot have any message of it. */
+  private static final class Body extends HttpEntityWrapper {
+    private boolean begun;
+
+    Body(String json) {
+      super(new StringEntity(json, ContentType.APPLICATION_JSON));
+    }
+
+    @Override
+    public void writeTo(OutputStream connection) throws IOException {
+      begun = true;
+      super.writeTo(connection);
+    }
   }
 }

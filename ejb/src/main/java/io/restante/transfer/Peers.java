@@ -48,7 +48,7 @@ class Peers {
     }
     String code =
         config().peers().containsKey(name) ? HttpFailure.TLS_FAILED.name() : "UNKNOWN_PEER";
-    return Collections.nCopies(messages.size(), SendResult.released(code, null));
+    return Collections.nCopies(messages.size(), SendResult.undelivered(code, null));
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.restante.transfer;
 
 import io.restante.error.ErrorCode;
+import io.restante.http.HttpFailure;
 import java.time.Duration;
 import java.util.Set;
 
@@ -9,9 +10,29 @@ import java.util.Set;
  *
  * @param code why the target does not have the message, or null
  * @param retryAfter the wait that the target asks for, or null
+ * @param mayBeStored false if it is certain that the target has not stored the message in this
+ *     attempt
  */
-record SendResult(Outcome outcome, String code, Duration retryAfter) {
-  static final SendResult ACCEPTED = new SendResult(Outcome.ACKED, null, null);
+record SendResult(Outcome outcome, String code, Duration retryAfter, boolean mayBeStored) {
+  static final SendResult ACCEPTED = new SendResult(Outcome.ACKED, null, null, true);
+
+  /** The code of each answer with status 413. */
+  static final String TOO_LARGE = "HTTP_413";
+
+  /** A server may also cut the connection of a request that it finds too large. */
+  private static final Set<String> OF_LARGE_BATCHES =
+      Set.of(
+          HttpFailure.TIMEOUT.name(), HttpFailure.CONNECTION_FAILED.name(), "HTTP_408", "HTTP_504");
+
+  /** Restante gives these refusals only for messages that it has not stored. */
+  private static final Set<String> NOTHING_STORED =
+      Set.of(
+          ErrorCode.FORBIDDEN.name(),
+          ErrorCode.NOT_FOUND.name(),
+          ErrorCode.RESOURCE_EXHAUSTED.name(),
+          ErrorCode.RATE_LIMITED.name(),
+          ErrorCode.OVERLOADED.name(),
+          ErrorCode.RECOVERY_REQUIRED.name());
 
   /**
    * These refusals concern the target, not the message. They end when an administrator repairs the
@@ -27,16 +48,32 @@ record SendResult(Outcome outcome, String code, Duration retryAfter) {
     PARKED
   }
 
+  /** Returns the result for a failure. Unless its code excludes it, the message may be stored. */
   static SendResult released(String code, Duration retryAfter) {
-    return new SendResult(Outcome.RELEASED, code, retryAfter);
+    return new SendResult(Outcome.RELEASED, code, retryAfter, !NOTHING_STORED.contains(code));
+  }
+
+  /** Returns the result for a message that cannot have reached the target queue. */
+  static SendResult undelivered(String code, Duration retryAfter) {
+    return new SendResult(Outcome.RELEASED, code, retryAfter, false);
   }
 
   static SendResult parked(String reason) {
-    return new SendResult(Outcome.PARKED, reason, null);
+    return new SendResult(Outcome.PARKED, reason, null, false);
   }
 
   /** Returns the result for an item that the target has refused. */
   static SendResult refused(String code, boolean retryable, Duration retryAfter) {
     return retryable || OF_TARGET.contains(code) ? released(code, retryAfter) : parked(code);
+  }
+
+  boolean isTooLarge() {
+    return TOO_LARGE.equals(code);
+  }
+
+  /** Returns true if a smaller batch might have succeeded. */
+  boolean mayBeTooLarge() {
+    return isTooLarge()
+        || (outcome == Outcome.RELEASED && mayBeStored && OF_LARGE_BATCHES.contains(code));
   }
 }

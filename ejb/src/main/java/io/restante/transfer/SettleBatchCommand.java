@@ -77,7 +77,10 @@ record SettleBatchCommand(QueueEntry source, List<Item> items)
     long fence = item.leased().fence();
     return switch (outcome) {
       case ACKED -> queue.settle(message, fence, Settlement.ACK, null, null);
-      case RELEASED -> queue.settle(message, fence, Settlement.RELEASE, null, null);
+      case RELEASED ->
+          item.result().mayBeStored()
+              ? queue.settle(message, fence, Settlement.RELEASE, null, null)
+              : queue.releaseUndelivered(message, fence);
       case PARKED -> queue.nackFinal(message, fence, item.result().code());
     };
   }

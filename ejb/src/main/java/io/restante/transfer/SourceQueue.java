@@ -23,11 +23,9 @@ public record SourceQueue(
   static final Duration LONGEST_SEND = Duration.ofSeconds(25);
   private static final int LEASE_SECONDS = 60;
 
-  ReceiveCommand receive() {
+  ReceiveCommand receive(int messages) {
     return ReceiveCommand.ofForward(
-        entry,
-        forward.runsAs(),
-        new ReceiveRequest(null, ReceiveRequest.MAX_MESSAGES, BATCH_BYTES, lease()));
+        entry, forward.runsAs(), new ReceiveRequest(null, messages, BATCH_BYTES, lease()));
   }
 
   /**
@@ -73,7 +71,7 @@ public record SourceQueue(
         new MessageOrigin(originId(message), message.hops() + 1));
   }
 
-  private Duration lease() {
+  Duration lease() {
     return Duration.ofSeconds(Math.min(LEASE_SECONDS, maxLeaseSeconds));
   }
 

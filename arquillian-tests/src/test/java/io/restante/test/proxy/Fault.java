@@ -52,6 +52,11 @@ public interface Fault {
         "Content-Type", status < 400 ? "application/json" : "application/problem+json");
   }
 
+  /** Answers larger requests with 413, and passes the others on. */
+  static Fault limitBodies(int bytes) {
+    return request -> (request.bodyBytes() > bytes ? answer(413, "") : NONE).apply(request);
+  }
+
   /** Returns the same fault with one more header in the answer. */
   default Fault withHeader(String name, String value) {
     return request -> {

@@ -41,6 +41,10 @@ public final class ProxiedRequest {
     return exchange;
   }
 
+  public long bodyBytes() {
+    return request.bodyPublisher().orElseThrow().contentLength();
+  }
+
   /** Sends the request to the server, and returns its answer. Each call sends it again. */
   public HttpResponse<byte[]> send() throws IOException, InterruptedException {
     return HTTP.send(request, HttpResponse.BodyHandlers.ofByteArray());

@@ -8,6 +8,7 @@ import io.restante.test.harness.Metrics;
 import io.restante.test.harness.StoppedClock;
 import io.restante.test.harness.TestServer;
 import io.restante.test.queue.QueueBooks;
+import io.restante.test.queue.RestQueue;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -89,6 +90,48 @@ class BackOffIT extends ForwardCase {
     deleteQueue(target);
 
     requireRecovery("NOT_FOUND", () -> target.put(Map.of()).expect(201));
+  }
+
+  @Test
+  void correctionOfADeletedTargetParksNothing() {
+    RestQueue other = RestQueue.in(berlin, Map.of());
+    forward(source, target).expect(201);
+    deleteQueue(target);
+    source.enqueue("m1").expect(201);
+    awaitFailing(source, "NOT_FOUND");
+
+    forward(source, other).expect(200);
+
+    awaitEmpty(source);
+    assertThat(other.drain()).containsExactly("m1");
+  }
+
+  @Test
+  void backOffEndsWhenNoMessageIsLeftToSend() {
+    forward(source, target).expect(201);
+    deleteQueue(target);
+    source.enqueue("m1").expect(201);
+    awaitNextTrialAt(1);
+    assertThat(source.drain()).containsExactly("m1");
+
+    setClock(1);
+
+    eventually(() -> assertThat(failing(source)).isEmpty());
+  }
+
+  @Test
+  void backOffContinuesWhileAMessageIsLeased() {
+    forward(source, target).expect(201);
+    deleteQueue(target);
+    source.enqueue("m1").expect(201);
+    awaitNextTrialAt(1);
+    RestQueue.Given leased = source.take();
+
+    setClock(2);
+
+    awaitNextTrialAt(2);
+    source.result("release", leased);
+    awaitNextTrialAt(4);
   }
 
   @Test

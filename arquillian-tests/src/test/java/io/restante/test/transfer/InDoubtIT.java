@@ -2,6 +2,7 @@ package io.restante.test.transfer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.restante.test.contract.ResourceRows;
 import io.restante.test.harness.StoppedClock;
 import io.restante.test.harness.TestServer;
 import io.restante.test.queue.RestQueue;
@@ -32,6 +33,9 @@ class InDoubtIT extends ForwardCase {
     deleteQueue(target);
     source.enqueue("tried").expect(201);
     awaitFailing(source, "NOT_FOUND");
+    // A refusal causes no doubt. This is the row after a batch whose answer was lost.
+    ResourceRows.of("queue", source.domain(), source.name())
+        .change("UPDATE queue_message SET forward_fence = fence WHERE queue_id = %d");
     source.enqueue("untried").expect(201);
     // The lease of another consumer causes no doubt.
     RestQueue.deliveries(source.receive(Map.of("maxMessages", 2)))

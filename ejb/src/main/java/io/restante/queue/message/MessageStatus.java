@@ -15,7 +15,8 @@ import java.time.Instant;
  * @param place the place among the ready messages, or among the dead letters
  * @param keyPlace the place among the messages with the same ordering key. Null without a key
  * @param reason why the last attempt failed, or null
- * @param forwardFence the number of the first lease of a forward in this generation, or null
+ * @param forwardFence the number of the first lease in this generation under which a forward may
+ *     have delivered the message, or null
  */
 public record MessageStatus(
     MessageState state,
@@ -128,7 +129,7 @@ public record MessageStatus(
         forwardFence);
   }
 
-  MessageStatus withForwardFence(long first) {
+  MessageStatus withForwardFence(Long first) {
     return new MessageStatus(
         state, version, generation, attempts, fence, holder, time, place, keyPlace, reason, first);
   }

@@ -9,6 +9,7 @@ import io.restante.queue.QueuePolicy;
 import io.restante.queue.RetryJitter;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.random.RandomGenerator;
 
 /**
@@ -174,6 +175,15 @@ public record QueueMessage(
   /** Marks the lease as that of a forward. From now on, a target may have the message. */
   public QueueMessage forwarded() {
     return status.forwardFence() == null ? with(status.withForwardFence(fence())) : this;
+  }
+
+  /**
+   * Removes the mark of a forward if the last lease has set it. The mark of an earlier lease stays.
+   */
+  public QueueMessage undelivered() {
+    return Objects.equals(status.forwardFence(), fence())
+        ? with(status.withForwardFence(null))
+        : this;
   }
 
   /** Parks a message whose body is damaged, so that the queue can deliver the others. */

@@ -24,9 +24,17 @@ abstract class PeerCase {
   private final List<String> shown = new ArrayList<>();
 
   final TestDomain sourceDomain = TestDomain.newDomain();
-  final Transfer transfer = new Transfer(sourceDomain, targetDomain, Transfer.COMPETING, 60);
+  final Transfer transfer;
   FaultProxy proxy;
   PeerSettings peer;
+
+  PeerCase() {
+    this(Transfer.COMPETING);
+  }
+
+  PeerCase(String ordering) {
+    transfer = new Transfer(sourceDomain, targetDomain, ordering, 60);
+  }
 
   void connect(FaultProxy started) {
     proxy = started;
