@@ -39,7 +39,8 @@ import java.util.Optional;
  *
  * <ul>
  *   <li>{@code NOT_FOUND}: the domain of the scope does not exist.
- *   <li>{@code UNAVAILABLE}: the database does not respond, or Restante is still starting.
+ *   <li>{@code UNAVAILABLE}: the database does not respond, Restante is still starting, or the
+ *       transaction has timed out.
  *   <li>{@code UNKNOWN_OUTCOME}: the database connection was lost during the commit.
  * </ul>
  *

@@ -2,14 +2,17 @@ package io.restante.inbox;
 
 import io.restante.database.RefusedBeforeStart;
 import io.restante.database.TransactionRetry;
+import io.restante.error.ErrorCode;
+import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
 import jakarta.annotation.Resource;
-import jakarta.ejb.SessionContext;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
 import jakarta.interceptor.Interceptors;
+import jakarta.transaction.Status;
+import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.time.Clock;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -34,10 +37,13 @@ public class InboxBean implements Inbox {
   @Inject private InboxConfig config;
   @Inject private TransactionRetry retry;
   @Inject private Clock clock;
-  @Resource private SessionContext session;
+
+  @Resource(lookup = "java:comp/TransactionSynchronizationRegistry")
+  private TransactionSynchronizationRegistry transaction;
 
   @Override
   public InboxClaim claim(InboxScope scope, InboxMessage message) {
+    requireNotTimedOut(null);
     domains.require(scope.domain());
     return translated(() -> store.claim(scope, message, clock.instant()))
         .map(state -> claimed(scope, message, state))
@@ -57,6 +63,7 @@ public class InboxBean implements Inbox {
 
   @Override
   public void complete(InboxScope scope, MessageId id) {
+    requireNotTimedOut(null);
     if (!claims.remove(scope, id)
         || !translated(() -> store.complete(scope, id, clock.instant()))) {
       throw new NotClaimedException();
@@ -69,7 +76,7 @@ public class InboxBean implements Inbox {
     InboxClaim claim = claim(scope, message);
     if (claim instanceof InboxClaim.Claimed claimed) {
       T result = handle(handler, claimed.attempt());
-      if (!session.getRollbackOnly()) {
+      if (transaction.getTransactionStatus() != Status.STATUS_MARKED_ROLLBACK) {
         complete(scope, message.id());
       }
       return new InboxOutcome.Processed<>(result);
@@ -111,15 +118,34 @@ public class InboxBean implements Inbox {
   @Override
   @TransactionAttribute(TransactionAttributeType.SUPPORTS)
   public Optional<InboxRecord> find(InboxScope scope, MessageId id) {
+    requireNotTimedOut(null);
     domains.require(scope.domain());
     return translated(() -> store.find(scope, id));
   }
 
-  private static <T> T translated(Supplier<T> work) {
+  private <T> T translated(Supplier<T> work) {
     try {
       return work.get();
     } catch (RuntimeException e) {
+      requireNotTimedOut(e);
       throw TransactionRetry.translate(e);
+    }
+  }
+
+  /**
+   * Requires that the server has not rolled back the transaction while its thread still runs in it.
+   *
+   * @param cause the failure that the rollback may have caused, or null
+   */
+  private void requireNotTimedOut(RuntimeException cause) {
+    int status = transaction.getTransactionStatus();
+    if (status == Status.STATUS_ROLLING_BACK || status == Status.STATUS_ROLLEDBACK) {
+      throw new RestanteException(
+          ErrorCode.UNAVAILABLE,
+          "The transaction has timed out, and the server has rolled it back. Have the message"
+              + " delivered again. If this repeats, raise the timeout of the transaction.",
+          null,
+          cause);
     }
   }
 }

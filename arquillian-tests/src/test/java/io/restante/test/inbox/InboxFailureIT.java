@@ -18,9 +18,12 @@ import io.restante.test.shop.PaymentOperation;
 import io.restante.test.shop.PaymentReceiver;
 import jakarta.ejb.EJB;
 import jakarta.transaction.Status;
+import jakarta.transaction.SystemException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.Tag;
@@ -64,6 +67,40 @@ class InboxFailureIT extends InboxCase {
     assertThat(bookings.count(scope.name())).isZero();
     assertThat(inbox.fail(scope, message, thrown)).isEqualTo(new InboxFailure.Retry(1));
     assertThat(found().lastError()).isEqualTo("java.io.IOException: no shelf");
+  }
+
+  @Test
+  @Tag("slow")
+  void callsAfterATimeoutOfTheTransactionNameIt() throws Exception {
+    transaction.setTransactionTimeout(1);
+    try {
+      transaction.begin();
+    } finally {
+      transaction.setTransactionTimeout(0);
+    }
+
+    requireTimedOut(() -> inbox.process(scope, message, attempt -> awaitRollback()));
+    requireTimedOut(() -> inbox.complete(scope, message.id()));
+    requireTimedOut(() -> inbox.claim(scope, message));
+    requireTimedOut(() -> inbox.find(scope, message.id()));
+
+    transaction.rollback();
+    assertThat(inbox.find(scope, message.id())).isEmpty();
+  }
+
+  private boolean awaitRollback() throws SystemException {
+    long end = System.nanoTime() + Duration.ofMinutes(1).toNanos();
+    while (transaction.getStatus() != Status.STATUS_ROLLEDBACK && System.nanoTime() < end) {
+      LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
+    }
+    return true;
+  }
+
+  private static void requireTimedOut(ThrowingCallable call) {
+    assertThatThrownBy(call)
+        .hasMessageContaining("timed out")
+        .isInstanceOfSatisfying(
+            RestanteException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.UNAVAILABLE));
   }
 
   @Test
