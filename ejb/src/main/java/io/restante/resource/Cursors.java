@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
@@ -57,8 +58,12 @@ public class Cursors {
    * @throws RestanteException CURSOR_INVALID or CURSOR_EXPIRED
    */
   public long decrypt(String list, String cursor) {
-    ByteBuffer plain = decrypt(list, cursor, bytes -> bytes.length == BYTES && bytes[0] == VERSION);
-    return plain.getLong();
+    return position(plain(list, cursor));
+  }
+
+  /** Returns the position in a cursor, which may be one of format 1. Only its routes need this. */
+  public long decrypt(String list, String cursor, Caller reader) {
+    return position(plain(list, cursor, reader));
   }
 
   /** Returns a cursor whose position is a text. */
@@ -79,25 +84,36 @@ public class Cursors {
    * @throws RestanteException CURSOR_INVALID or CURSOR_EXPIRED
    */
   public String decryptText(String list, String cursor) {
-    ByteBuffer plain =
-        decrypt(list, cursor, bytes -> bytes.length > Long.BYTES && bytes[0] == TEXT);
-    return StandardCharsets.UTF_8.decode(plain).toString();
+    return text(plain(list, cursor));
   }
 
-  /**
-   * Returns the name of the list for which a cursor was encrypted. In format 1, each name began
-   * with the reader. Only routes that format 1 had need this.
-   */
-  public String listOf(String cursor, String list, Caller reader) {
-    return keys.decryptText(cursor, purpose(list)).isPresent()
-        ? list
-        : reader.principalId() + " " + list;
+  /** Returns the text in a cursor, which may be one of format 1. Only its routes need this. */
+  public String decryptText(String list, String cursor, Caller reader) {
+    return text(plain(list, cursor, reader));
   }
 
-  /** Decrypts a cursor and checks its age. The buffer begins with the position. */
-  private ByteBuffer decrypt(String list, String cursor, Predicate<byte[]> isOfKind) {
+  private Optional<byte[]> plain(String list, String cursor) {
+    return keys.decryptText(cursor, purpose(list));
+  }
+
+  /** In format 1, the name of each list began with the reader. */
+  private Optional<byte[]> plain(String list, String cursor, Caller reader) {
+    return plain(list, cursor).or(() -> plain(reader.principalId() + " " + list, cursor));
+  }
+
+  private long position(Optional<byte[]> plain) {
+    return requireValid(plain, bytes -> bytes.length == BYTES && bytes[0] == VERSION).getLong();
+  }
+
+  private String text(Optional<byte[]> plain) {
+    ByteBuffer text = requireValid(plain, bytes -> bytes.length > Long.BYTES && bytes[0] == TEXT);
+    return StandardCharsets.UTF_8.decode(text).toString();
+  }
+
+  /** Checks the kind and the age of a cursor. The buffer begins with the position. */
+  private ByteBuffer requireValid(Optional<byte[]> decrypted, Predicate<byte[]> isOfKind) {
     ByteBuffer plain =
-        keys.decryptText(cursor, purpose(list))
+        decrypted
             .filter(isOfKind)
             .map(ByteBuffer::wrap)
             .orElseThrow(

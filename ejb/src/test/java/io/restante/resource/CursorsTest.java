@@ -3,6 +3,7 @@ package io.restante.resource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.restante.access.Caller;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.keys.Keys;
@@ -40,6 +41,21 @@ class CursorsTest {
     String cursor = cursors.encrypt(LIST, 42);
 
     assertRefused(ErrorCode.CURSOR_INVALID, cursors, "main/mailboxes/eve", cursor);
+  }
+
+  @Test
+  void aCursorOfFormat1IsValidOnlyForItsReaderAndOnItsRoutes() {
+    Cursors cursors = at(NOW);
+    Caller bob = new Caller("bob");
+    String old = cursors.encrypt("bob " + LIST, 42);
+
+    assertThat(cursors.decrypt(LIST, old, bob)).isEqualTo(42);
+    assertThat(cursors.decrypt(LIST, cursors.encrypt(LIST, 7), bob)).isEqualTo(7);
+    assertThat(cursors.decryptText(LIST, cursors.encryptText("bob " + LIST, "m1"), bob))
+        .isEqualTo("m1");
+    assertThatThrownBy(() -> cursors.decrypt(LIST, old, new Caller("eve")))
+        .hasMessageContaining("not valid");
+    assertRefused(ErrorCode.CURSOR_INVALID, cursors, LIST, old);
   }
 
   @Test

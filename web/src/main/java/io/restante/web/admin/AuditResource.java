@@ -70,10 +70,7 @@ public class AuditResource {
     AuditQuery query =
         new AuditQuery(
             principal, action, domain, resource, outcome, time("from", from), time("to", to));
-    long before =
-        cursor == null
-            ? AuditReader.NEWEST
-            : cursors.decrypt(cursors.listOf(cursor, RESOURCE, caller), cursor);
+    long before = cursor == null ? AuditReader.NEWEST : cursors.decrypt(RESOURCE, cursor, caller);
     AuditPage page =
         audit.page(query, before, (int) QueryNumbers.parse("limit", limit, 50, 1, 100));
     return new AuditView(

@@ -175,8 +175,6 @@ public class CheckResource {
       Identifiers.require("domain", request.domain());
     }
     String cursor = request.cursor();
-    return cursor == null
-        ? 0
-        : cursors.decrypt(cursors.listOf(cursor, request.resource(), caller), cursor);
+    return cursor == null ? 0 : cursors.decrypt(request.resource(), cursor, caller);
   }
 }

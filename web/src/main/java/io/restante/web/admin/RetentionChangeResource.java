@@ -122,10 +122,7 @@ public class RetentionChangeResource {
       @Parameter(description = "1 to 100. Default: 50") @QueryParam("limit") String limit,
       @Context HttpServletRequest http) {
     Caller caller = RequestFacts.of(http).caller();
-    long before =
-        cursor == null
-            ? Long.MAX_VALUE
-            : cursors.decrypt(cursors.listOf(cursor, RESOURCE, caller), cursor);
+    long before = cursor == null ? Long.MAX_VALUE : cursors.decrypt(RESOURCE, cursor, caller);
     RetentionChangeService.Page page =
         changes.page(caller, before, (int) QueryNumbers.parse("limit", limit, 50, 1, 100));
     return new RetentionChangeView.Page(

@@ -76,10 +76,7 @@ public class InboxResource {
             caller,
             new DeadLetterQuery(
                 wanted,
-                cursor == null
-                    ? null
-                    : position(
-                        cursors.decryptText(cursors.listOf(cursor, resource, caller), cursor)),
+                cursor == null ? null : position(cursors.decryptText(resource, cursor, caller)),
                 limit(limit, DeadLetterQuery.DEFAULT_LIMIT, DeadLetterQuery.MAX_LIMIT),
                 type,
                 time(before)));

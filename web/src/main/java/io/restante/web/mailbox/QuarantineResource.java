@@ -57,8 +57,7 @@ public class QuarantineResource {
     MailboxAddress address = new MailboxAddress(domain, mailbox);
     String resource =
         domain + "/" + address.resource() + "/quarantine#" + quarantine.require(caller, address);
-    long after =
-        cursor == null ? 0 : cursors.decrypt(cursors.listOf(cursor, resource, caller), cursor);
+    long after = cursor == null ? 0 : cursors.decrypt(resource, cursor, caller);
     QuarantinePage page =
         quarantine.page(
             caller, address, after, (int) QueryNumbers.parse("limit", limit, 50, 1, 100));

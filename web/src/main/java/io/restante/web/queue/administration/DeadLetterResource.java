@@ -47,8 +47,7 @@ public class DeadLetterResource {
             + address.resource()
             + "/dead-letters#"
             + messages.requireReader(caller, address);
-    long after =
-        cursor == null ? 0 : cursors.decrypt(cursors.listOf(cursor, resource, caller), cursor);
+    long after = cursor == null ? 0 : cursors.decrypt(resource, cursor, caller);
     MessagePage page =
         messages.deadLetters(
             caller, address, after, (int) QueryNumbers.parse("limit", limit, 50, 1, 100));

@@ -67,8 +67,7 @@ public class MessageResource {
             + address.resource()
             + "/messages#"
             + messages.requireInspector(caller, address);
-    long after =
-        cursor == null ? 0 : cursors.decrypt(cursors.listOf(cursor, resource, caller), cursor);
+    long after = cursor == null ? 0 : cursors.decrypt(resource, cursor, caller);
     MessagePage page =
         messages.list(
             caller,
