@@ -3,6 +3,7 @@ package io.restante.keys;
 import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A keyed hash of a body or a request. Without the key file, a short body cannot be found by
@@ -42,9 +43,7 @@ public final class KeyedDigest {
    * key file, the digests cannot be compared, and the result is true.
    */
   public boolean matches(byte[] stored) {
-    return digests.stream()
-        .filter(digest -> Arrays.equals(digest, 0, ID_BYTES, stored, 0, ID_BYTES))
-        .allMatch(digest -> MessageDigest.isEqual(digest, stored));
+    return withKeyOf(stored).allMatch(digest -> MessageDigest.isEqual(digest, stored));
   }
 
   /**
@@ -62,12 +61,15 @@ public final class KeyedDigest {
    * @param otherContent the reason if the digest can be compared
    */
   public String whyUnrecognized(byte[] stored, String otherContent) {
-    boolean hasKey =
-        digests.stream()
-            .anyMatch(digest -> Arrays.equals(digest, 0, ID_BYTES, stored, 0, ID_BYTES));
-    return hasKey
+    return withKeyOf(stored).findAny().isPresent()
         ? otherContent
         : "The id is taken, and the content cannot be compared: format 1 stored it, or its hashing"
             + " key was removed. If you have sent it before, it is stored.";
+  }
+
+  /** Returns the digests that were made with the hashing key of a stored one. */
+  private Stream<byte[]> withKeyOf(byte[] stored) {
+    return digests.stream()
+        .filter(digest -> Arrays.equals(digest, 0, ID_BYTES, stored, 0, ID_BYTES));
   }
 }
