@@ -220,19 +220,12 @@ public final class Transport implements AutoCloseable {
       return Optional.of(delay.compareTo(longest) < 0 ? delay : longest);
     }
 
-    /**
-     * The server checks token and grants before the key, and a proxy knows no keys. So their
-     * refusals say nothing about an earlier attempt.
-     */
     private RestanteClientException ofAllAttempts(RestanteClientException last) {
       if (last instanceof UnknownOutcomeException) {
         return mayBeDone ? last : new TransientFailureException(last.problem(), last.getCause());
       }
       boolean decides =
-          last instanceof RequestRejectedException
-              && last.code() != ErrorCode.UNAUTHENTICATED
-              && last.code() != ErrorCode.FORBIDDEN
-              && !last.codeName().startsWith("HTTP_");
+          last instanceof RequestRejectedException rejected && rejected.decidesEarlierAttempts();
       return mayBeDone && !decides
           ? new UnknownOutcomeException(last.problem(), key, last.getCause())
           : last;

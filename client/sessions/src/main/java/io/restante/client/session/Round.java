@@ -5,7 +5,6 @@ import io.restante.client.error.UnknownOutcomeException;
 import io.restante.client.http.Backoff;
 import io.restante.client.session.Encryptor.Envelope;
 import io.restante.client.session.store.SentMessages;
-import io.restante.error.ErrorCode;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -45,11 +44,7 @@ final class Round {
     if (failure instanceof UnknownOutcomeException) {
       mayBeStored = true;
     } else if (failure instanceof RequestRejectedException rejection) {
-      // A refused token or grant, or the refusal of a proxy, says nothing about an earlier attempt.
-      mayBeStored &=
-          rejection.code() == ErrorCode.UNAUTHENTICATED
-              || rejection.code() == ErrorCode.FORBIDDEN
-              || rejection.codeName().startsWith("HTTP_");
+      mayBeStored &= !rejection.decidesEarlierAttempts();
     }
   }
 
