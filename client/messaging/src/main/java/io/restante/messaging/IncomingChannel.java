@@ -14,6 +14,7 @@ import io.restante.mailbox.EnvelopeKind;
 import io.restante.mailbox.PendingEnvelope;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.eclipse.microprofile.reactive.messaging.Message;
@@ -32,6 +33,7 @@ final class IncomingChannel implements Publisher<Message<?>> {
   private final Map<Handover, Worker> workers = new ConcurrentHashMap<>();
 
   private volatile boolean subscribed;
+  private boolean closed;
 
   IncomingChannel(ChannelSettings settings, RestanteClient client, Payloads payloads) {
     this.settings = settings;
@@ -64,29 +66,42 @@ final class IncomingChannel implements Publisher<Message<?>> {
             .anyMatch(worker -> worker.state().status() == WorkerState.Status.FAILING);
   }
 
-  void close() {
-    workers.keySet().forEach(this::stop);
+  /** Begins to close the workers. The future completes when their messages are settled. */
+  synchronized CompletableFuture<Void> close() {
+    closed = true;
+    return CompletableFuture.allOf(
+        workers.keySet().stream()
+            .map(handover -> CompletableFuture.runAsync(() -> stop(handover), this::inBackground))
+            .toArray(CompletableFuture<?>[]::new));
   }
 
   private synchronized void start(Handover handover) {
     // If the subscriber cancels during the start, stop waits for this method.
-    if (handover.isOpen()) {
+    if (handover.isOpen() && !closed) {
       workers.put(handover, starter.apply(handover));
     }
   }
 
   /** A handler's thread may cancel the stream, and must not wait for itself. */
   private void stopInBackground(Handover handover) {
-    new Thread(() -> stop(handover), "restante-close:" + settings.name()).start();
+    inBackground(() -> stop(handover));
   }
 
-  private synchronized void stop(Handover handover) {
+  private void inBackground(Runnable closing) {
+    new Thread(closing, "restante-close:" + settings.name()).start();
+  }
+
+  private void stop(Handover handover) {
     handover.close();
-    Worker worker = workers.get(handover);
+    Worker worker = workerOf(handover);
     if (worker != null) {
       worker.close(CLOSE_TIMEOUT);
       workers.remove(handover);
     }
+  }
+
+  private synchronized Worker workerOf(Handover handover) {
+    return workers.get(handover);
   }
 
   private <T> Function<Handover, Worker> starter(

@@ -1,5 +1,6 @@
 package io.restante.messaging;
 
+import io.restante.client.concurrent.Deadline;
 import io.restante.client.error.RestanteClientException;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.Submission;
@@ -12,6 +13,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.eclipse.microprofile.reactive.messaging.Message;
 
@@ -42,12 +45,27 @@ final class OutgoingChannel {
 
   /** Sends and settles a message. A failure nacks the message, and the stream continues. */
   CompletionStage<Message<?>> send(Message<?> message) {
-    return CompletableFuture.supplyAsync(() -> storeAndSettle(message), thread)
-        .thenCompose(settled -> settled)
-        .thenApply(settled -> message);
+    CompletionStage<Void> settled;
+    try {
+      settled =
+          CompletableFuture.supplyAsync(() -> storeAndSettle(message), thread)
+              .thenCompose(stage -> stage);
+    } catch (RejectedExecutionException closed) {
+      settled = message.nack(new IllegalStateException("The channel " + name + " is closed."));
+    }
+    return settled.thenApply(done -> message);
   }
 
-  void close() {
+  /**
+   * Lets a running send finish until the deadline, and then interrupts it. Nacks later messages.
+   */
+  void close(Deadline deadline) {
+    thread.shutdown();
+    try {
+      thread.awaitTermination(deadline.nanosLeft(), TimeUnit.NANOSECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
     thread.shutdownNow();
   }
 

@@ -1,6 +1,7 @@
 package io.restante.messaging;
 
 import io.restante.client.RestanteClient;
+import io.restante.client.concurrent.Deadline;
 import io.restante.client.outbox.Outbox;
 import jakarta.annotation.PreDestroy;
 import jakarta.annotation.Priority;
@@ -11,7 +12,9 @@ import jakarta.enterprise.event.Startup;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 import jakarta.interceptor.Interceptor;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.reactive.messaging.Message;
@@ -29,6 +32,8 @@ import org.eclipse.microprofile.reactive.streams.operators.SubscriberBuilder;
 @ApplicationScoped
 @Connector("restante")
 public class RestanteConnector implements IncomingConnectorFactory, OutgoingConnectorFactory {
+  private static final Duration LAST_SENDS = Duration.ofSeconds(10);
+
   private final List<IncomingChannel> incoming = new CopyOnWriteArrayList<>();
   private final List<OutgoingChannel> outgoing = new CopyOnWriteArrayList<>();
 
@@ -72,12 +77,20 @@ public class RestanteConnector implements IncomingConnectorFactory, OutgoingConn
 
   /** Lets handlers finish while their beans and the outgoing channels still work. */
   void stopReceiving(@Observes @Priority(Interceptor.Priority.LIBRARY_BEFORE) Shutdown shutdown) {
-    incoming.forEach(IncomingChannel::close);
+    closeIncoming();
   }
 
   @PreDestroy
   void close() {
-    incoming.forEach(IncomingChannel::close);
-    outgoing.forEach(OutgoingChannel::close);
+    closeIncoming();
+    Deadline deadline = Deadline.in(LAST_SENDS);
+    outgoing.forEach(channel -> channel.close(deadline));
+  }
+
+  /** Closes all channels at once, so that none receives while another waits for its handlers. */
+  private void closeIncoming() {
+    CompletableFuture.allOf(
+            incoming.stream().map(IncomingChannel::close).toArray(CompletableFuture<?>[]::new))
+        .join();
   }
 }

@@ -18,11 +18,15 @@ import java.util.UUID;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
 
 /** The behavior of the shop on every runtime. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 abstract class ConnectorContract {
   static final String SHIPPING = "/domains/main/queues/shipping";
 
@@ -42,7 +46,7 @@ abstract class ConnectorContract {
     server.administerDatabase(
         "CREATE TABLE shop.orders (id VARCHAR(99) CHECK (id NOT LIKE 'bad%'))");
     domain = TestDomain.newDomain(server.admin(0));
-    for (String name : List.of("orders", "placements", "parcels", "archive", "health")) {
+    for (String name : List.of("orders", "placements", "parcels", "archive", "health", "last")) {
       queue(name).put(Map.of()).expect(201);
     }
     topic("invoices").put(Map.of()).expect(201);
@@ -56,7 +60,9 @@ abstract class ConnectorContract {
   @AfterAll
   void stopShop() throws Exception {
     if (shop != null) {
-      shop.close();
+      AutoCloseable running = shop;
+      shop = null;
+      running.close();
     }
   }
 
@@ -135,6 +141,19 @@ abstract class ConnectorContract {
     queue("late").put(Map.of()).expect(201);
 
     awaitFailingChannels("");
+  }
+
+  @Test
+  @Order(Integer.MAX_VALUE)
+  void aShutdownStopsAllChannelsAtOnceAndLetsAHandlerFinishAndSend() throws Exception {
+    String id = "last-" + runtime;
+    queue("last").enqueue(id).expect(201);
+    eventually(() -> shipment("begun-" + id).expect(200));
+
+    stopShop();
+
+    assertThat(queue("last").state(id)).isEqualTo("ACKED");
+    shipment(id).expect(200);
   }
 
   private void awaitFailingChannels(String names) {
