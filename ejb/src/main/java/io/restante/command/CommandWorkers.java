@@ -6,6 +6,7 @@ import io.restante.keys.Keys;
 import io.restante.pipeline.Pipelines;
 import io.restante.pipeline.WritePipeline;
 import io.restante.resource.ResourceKind;
+import io.restante.time.StopLimit;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
 import jakarta.ejb.ConcurrencyManagement;
@@ -59,6 +60,6 @@ public class CommandWorkers {
 
   @PreDestroy
   void stop() {
-    pipelines.values().forEach(WritePipeline::close);
+    WritePipeline.close(pipelines.values(), StopLimit.COMMANDS.fromNow());
   }
 }

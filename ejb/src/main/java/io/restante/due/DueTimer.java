@@ -1,6 +1,8 @@
 package io.restante.due;
 
 import io.restante.job.RetrySignals;
+import io.restante.time.Deadline;
+import io.restante.time.StopLimit;
 import jakarta.annotation.PreDestroy;
 import jakarta.annotation.Resource;
 import jakarta.ejb.DependsOn;
@@ -23,7 +25,6 @@ import java.util.Map;
 @DependsOn("CommandWorkers")
 @TransactionManagement(TransactionManagementType.BEAN)
 public class DueTimer {
-  private static final int STOP_MILLIS = 2_000;
 
   private final Map<DueLoop, Thread> loops = new HashMap<>();
 
@@ -46,9 +47,10 @@ public class DueTimer {
   @PreDestroy
   void stop() {
     loops.keySet().forEach(DueLoop::stop);
+    Deadline deadline = StopLimit.DUE_WORK.fromNow();
     try {
       for (Thread thread : loops.values()) {
-        thread.join(STOP_MILLIS);
+        thread.join(deadline.millis());
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

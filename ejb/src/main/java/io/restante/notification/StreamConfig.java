@@ -7,11 +7,14 @@ import java.time.Duration;
  * The settings of event streams.
  *
  * @param heartbeat the time between two heartbeats; {@code restante.stream.heartbeat}
+ * @param writeTimeout the time in which a client must accept a page; {@code
+ *     restante.stream.write-timeout}
  * @param perPrincipal the greatest number of open streams of a principal on a node; {@code
  *     restante.stream.maximum-per-principal}
  * @param perNode the greatest number of open streams on a node; {@code restante.stream.maximum}
  */
-public record StreamConfig(Duration heartbeat, int perPrincipal, int perNode) {
+public record StreamConfig(
+    Duration heartbeat, Duration writeTimeout, int perPrincipal, int perNode) {
   static StreamConfig read(Settings settings) {
     return new StreamConfig(
         settings.duration(
@@ -19,6 +22,11 @@ public record StreamConfig(Duration heartbeat, int perPrincipal, int perNode) {
             Duration.ofSeconds(15),
             Duration.ofSeconds(1),
             Duration.ofMinutes(5)),
+        settings.duration(
+            "restante.stream.write-timeout",
+            Duration.ofSeconds(30),
+            Duration.ofSeconds(1),
+            Duration.ofMinutes(2)),
         (int) settings.number("restante.stream.maximum-per-principal", 10, 1, 100_000),
         (int) settings.number("restante.stream.maximum", 1_000, 1, 100_000));
   }

@@ -1,6 +1,7 @@
 package io.restante.pipeline;
 
 import io.restante.resource.ResourceId;
+import io.restante.time.Deadline;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.restante.pipeline;
 
+import io.restante.time.Deadline;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Duration;
 import java.util.Map;

@@ -3,6 +3,7 @@ package io.restante.pipeline;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.resource.ResourceId;
+import io.restante.time.Deadline;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -27,9 +28,8 @@ import org.jboss.logging.Logger;
  * <p>A request is answered after the commit, on a thread of the executor. {@link BatchRunner}
  * describes the handling of failures.
  */
-public final class WritePipeline<Q, R> implements AutoCloseable {
+public final class WritePipeline<Q, R> {
   private static final Logger LOG = Logger.getLogger(WritePipeline.class);
-  private static final Duration DRAIN = Duration.ofSeconds(30);
 
   private final Admission admission;
   private final Function<Q, Collection<ResourceId>> lanes;
@@ -89,18 +89,20 @@ public final class WritePipeline<Q, R> implements AutoCloseable {
   }
 
   /**
-   * Stops the pipeline: accepts no more requests, answers the accepted ones, and ends the threads.
-   * Waits for up to 30 seconds.
+   * Stops pipelines: they accept no more requests, answer the accepted ones, and end their threads.
+   * Returns at the deadline at the latest, also if the database does not answer.
    */
-  @Override
-  public void close() {
-    backlog.stop();
-    Deadline deadline = Deadline.in(DRAIN);
-    for (PipelineWorker<Q, R> worker : workers) {
-      if (!worker.awaitEnd(deadline)) {
-        LOG.warn("A pipeline did not stop within 30 seconds. Some requests get no answer.");
-      }
+  public static void close(Collection<? extends WritePipeline<?, ?>> pipelines, Deadline deadline) {
+    for (WritePipeline<?, ?> pipeline : pipelines) {
+      pipeline.backlog.stop();
     }
+    if (!pipelines.stream().allMatch(pipeline -> pipeline.awaitEnd(deadline))) {
+      LOG.warn("The waiting writes did not finish in time. Some requests get no answer.");
+    }
+  }
+
+  boolean awaitEnd(Deadline deadline) {
+    return workers.stream().allMatch(worker -> worker.awaitEnd(deadline));
   }
 
   private CompletionStage<R> overloaded() {

@@ -4,6 +4,8 @@ import io.micrometer.core.instrument.Tags;
 import io.restante.job.MaintenanceTask;
 import io.restante.metrics.Meters;
 import io.restante.notification.Arrivals;
+import io.restante.time.Deadline;
+import io.restante.time.StopLimit;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
 import jakarta.annotation.Resource;
@@ -38,7 +40,6 @@ import java.util.concurrent.atomic.AtomicLong;
 @DependsOn("CommandWorkers")
 @TransactionManagement(TransactionManagementType.BEAN)
 public class Forwarders {
-  private static final int STOP_SECONDS = 2;
 
   private final Map<Long, Forwarder> forwarders = new HashMap<>();
   private final AtomicLong failing = new AtomicLong();
@@ -93,8 +94,9 @@ public class Forwarders {
   void stop() {
     threads.shutdown();
     peers.close();
+    Deadline deadline = StopLimit.FORWARDS.fromNow();
     try {
-      threads.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS);
+      threads.awaitTermination(deadline.millis(), TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

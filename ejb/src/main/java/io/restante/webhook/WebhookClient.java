@@ -18,6 +18,7 @@ import org.apache.hc.core5.http.ContentType;
 import org.apache.hc.core5.http.HttpEntity;
 import org.apache.hc.core5.http.HttpHost;
 import org.apache.hc.core5.http.io.entity.StringEntity;
+import org.apache.hc.core5.io.CloseMode;
 import org.apache.hc.core5.net.URIAuthority;
 
 /**
@@ -118,9 +119,10 @@ final class WebhookClient implements Closeable {
     return request;
   }
 
+  /** Ends all calls at once. A graceful close would wait for the receivers. */
   @Override
-  public void close() throws IOException {
-    http.close();
+  public void close() {
+    http.close(CloseMode.IMMEDIATE);
   }
 
   /** Resolves no names, because each target has its checked address. */

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.restante.resource.ResourceId;
 import io.restante.resource.ResourceKind;
+import io.restante.time.Deadline;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -44,7 +46,7 @@ class LanesTest {
 
   @AfterEach
   void close() {
-    pipelines.values().forEach(WritePipeline::close);
+    WritePipeline.close(pipelines.values(), Deadline.in(Duration.ofSeconds(30)));
   }
 
   @RepeatedTest(5)

@@ -8,6 +8,7 @@ import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.resource.ResourceId;
 import io.restante.resource.ResourceKind;
+import io.restante.time.Deadline;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -44,7 +45,7 @@ class WritePipelineTest {
   @AfterEach
   void closePipeline() {
     gate.countDown();
-    pipeline.close();
+    close();
   }
 
   @Test
@@ -224,12 +225,23 @@ class WritePipelineTest {
     occupyWorker();
     List<CompletableFuture<String>> taken =
         IntStream.rangeClosed(1, 20).mapToObj(this::submit).toList();
-    CompletableFuture<Void> closing = CompletableFuture.runAsync(pipeline::close);
+    CompletableFuture<Void> closing = CompletableFuture.runAsync(this::close);
     gate.countDown();
     closing.get(10, TimeUnit.SECONDS);
 
     assertThat(taken).allSatisfy(answer -> assertThat(answer).isCompleted());
     assertThat(codeOf(submit(21))).isEqualTo(ErrorCode.OVERLOADED);
+  }
+
+  @Test
+  void closingEndsAtItsDeadlineIfTheDatabaseDoesNotAnswer() {
+    openBehindGate(config(1));
+    occupyWorker();
+
+    WritePipeline.close(List.of(pipeline), Deadline.in(Duration.ofMillis(50)));
+
+    assertThat(occupying).isNotCompleted();
+    assertThat(codeOf(submit(1))).isEqualTo(ErrorCode.OVERLOADED);
   }
 
   @Test
@@ -245,7 +257,7 @@ class WritePipelineTest {
                 .start();
     open(config(1), (requests, attempt) -> answers(requests));
     CompletableFuture<String> taken = submit(1);
-    CompletableFuture<Void> closing = CompletableFuture.runAsync(pipeline::close);
+    CompletableFuture<Void> closing = CompletableFuture.runAsync(this::close);
     Awaitility.await().until(() -> submit(2).isCompletedExceptionally());
     assertThat(closing).isNotCompleted();
     late.countDown();
@@ -322,13 +334,17 @@ class WritePipelineTest {
     List<CompletableFuture<String>> taken =
         IntStream.range(0, 100).mapToObj(i -> submit(1 + 10 * i)).toList();
     join(2);
-    CompletableFuture<Void> closing = CompletableFuture.runAsync(pipeline::close);
+    CompletableFuture<Void> closing = CompletableFuture.runAsync(this::close);
     Awaitility.await().until(() -> submit(2).isCompletedExceptionally());
     assertThat(closing).isNotCompleted();
     gate.countDown();
 
     closing.join();
     assertThat(taken).allSatisfy(answer -> assertThat(answer).isCompleted());
+  }
+
+  private void close() {
+    WritePipeline.close(List.of(pipeline), Deadline.in(Duration.ofSeconds(30)));
   }
 
   /** Opens a pipeline. Another transaction has locked the rows of a lane until the gate opens. */

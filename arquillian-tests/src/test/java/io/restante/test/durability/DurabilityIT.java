@@ -54,6 +54,8 @@ class DurabilityIT {
   /** There are a few kinds of failures, and each is logged every ten seconds. */
   private static final int MOST_LINES_A_SECOND = 5;
 
+  private static final Duration LONGEST_STOP = Duration.ofSeconds(10);
+
   private final OwnServer own = FaultServer.running();
 
   /** Waits for the node, which may not have noticed yet that its database is back. */
@@ -71,12 +73,17 @@ class DurabilityIT {
       for (int round = 0; round < MORE_ROUNDS; round++) {
         inject(CRASHES.get(round % CRASHES.size()), traffic);
       }
-      stopServer(traffic);
+      Duration stop = stopServer(traffic);
       traffic.awaitProgress();
       traffic.finish();
 
       return Stream.concat(
-          workloads, Stream.of(dynamicTest("Traffic", () -> traffic.assertNothingLost(own))));
+          workloads,
+          Stream.of(
+              dynamicTest("Traffic", () -> traffic.assertNothingLost(own)),
+              dynamicTest(
+                  "A stop does not wait for clients",
+                  () -> assertThat(stop).isLessThan(LONGEST_STOP))));
     }
   }
 
@@ -133,11 +140,15 @@ class DurabilityIT {
     assertThat(own.node(0).pid()).isEqualTo(pid);
   }
 
-  private void stopServer(Traffic traffic) {
-    traffic.observations().serverGoes();
-    own.node(0).stop();
-    own.node(0).start().awaitReady();
-    traffic.observations().serverIsBack();
+  /** Stops and starts the node. Returns how long the undeployment took. */
+  private Duration stopServer(Traffic traffic) {
+    try (WaitingClients clients = new WaitingClients(own)) {
+      traffic.observations().serverGoes();
+      Duration stop = clients.stopNode();
+      own.node(0).start().awaitReady();
+      traffic.observations().serverIsBack();
+      return stop;
+    }
   }
 
   @Test

@@ -11,6 +11,7 @@ import jakarta.annotation.Resource;
 import jakarta.enterprise.concurrent.ManagedExecutorService;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import jakarta.servlet.AsyncContext;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.HttpMethod;
 import jakarta.ws.rs.core.HttpHeaders;
@@ -26,16 +27,17 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.jboss.logging.Logger;
 
 /**
  * The open event streams. A stream holds no thread while it waits for events or for its client. It
- * asks for more events only after the client has accepted the previous ones. If that takes 30
- * seconds, the stream ends.
+ * asks for more events only after the client has accepted the previous ones. If that takes longer
+ * than {@code restante.stream.write-timeout}, the stream ends.
  */
 @ApplicationScoped
 public class EventStreams {
 
-  private static final long WRITE_SECONDS = 30;
+  private static final Logger LOG = Logger.getLogger(EventStreams.class);
 
   @Inject private Authentication authentication;
   @Inject private StreamLimits limits;
@@ -83,6 +85,7 @@ public class EventStreams {
   private final class Stream {
     private final Source source;
     private final SseEventSink sink;
+    private final AsyncContext request;
     private final String principalId;
     private final String authorization;
     private final Supplier<CompletionStage<Void>> sent = SlowClients.whenSent();
@@ -90,6 +93,7 @@ public class EventStreams {
     Stream(Source source, SseEventSink sink, HttpServletRequest http) {
       this.source = source;
       this.sink = sink;
+      this.request = http.getAsyncContext();
       this.principalId = RequestFacts.of(http).caller().principalId();
       this.authorization = http.getHeader(HttpHeaders.AUTHORIZATION);
     }
@@ -102,7 +106,7 @@ public class EventStreams {
       endIfFails(
           written
               .thenCompose(last -> sent.get())
-              .orTimeout(WRITE_SECONDS, TimeUnit.SECONDS)
+              .orTimeout(limits.config().writeTimeout().toMillis(), TimeUnit.MILLISECONDS)
               .thenRunAsync(this::await, afterPause()));
     }
 
@@ -120,8 +124,10 @@ public class EventStreams {
               .next()
               .thenAccept(
                   events -> {
-                    authentication.caller(authorization);
-                    send(events);
+                    if (open.contains(this)) {
+                      authentication.caller(authorization);
+                      send(events);
+                    }
                   }));
     }
 
@@ -133,10 +139,21 @@ public class EventStreams {
           });
     }
 
+    /**
+     * Ends the response, and does not wait. The caller may be the thread that stops the node, that
+     * of a connection, or that of all time-outs in the JVM.
+     *
+     * <p>{@link SseEventSink#close} is no option: RESTEasy 6.2 waits there without a limit for a
+     * flush, which never ends if the connection was closed before it became writable.
+     */
     private void end() {
       if (open.remove(this)) {
         limits.leave(principalId);
-        sink.close();
+        try {
+          request.complete();
+        } catch (RuntimeException failure) {
+          LOG.debug("The request of a stream has ended already.", failure);
+        }
       }
     }
   }

@@ -147,14 +147,26 @@ class TopicStreamIT {
 
       topic.purge(64).expect(200);
 
-      List<String> ids =
-          overtaken
-              .lines()
-              .takeWhile(line -> !line.equals(LAST_CHUNK))
-              .filter(line -> line.startsWith("id: "))
-              .map(line -> line.substring(4))
-              .toList();
+      List<String> ids = idsUntilTheEnd(overtaken);
       assertThat(ids).hasSizeBetween(1, 63).isEqualTo(numbers(1, ids.size()));
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void streamEndsIfItsClientAcceptsNoPageInTime() {
+    settings
+        .set("restante.stream.write-timeout", "PT1S")
+        .set("restante.stream.maximum-per-principal", "1")
+        .apply();
+    numbers(1, 32).forEach(id -> topic.publishBytes(id, 262_144).expect(201));
+
+    try (RawHttp stalled = openSlowly()) {
+      // The principal gets another stream when the first one has ended.
+      await().atMost(Duration.ofSeconds(25)).until(this::isStreamAccepted);
+
+      List<String> ids = idsUntilTheEnd(stalled);
+      assertThat(ids).hasSizeLessThan(32).isEqualTo(numbers(1, ids.size()));
     }
   }
 
@@ -220,6 +232,21 @@ class TopicStreamIT {
 
     stream.awaitEnd();
     assertThat(stream.values("data")).hasSize(1);
+  }
+
+  private boolean isStreamAccepted() {
+    EventStream stream = EventStream.open(request("after=32"), reader.token());
+    streams.add(stream);
+    return stream.status() == 200;
+  }
+
+  private static List<String> idsUntilTheEnd(RawHttp stream) {
+    return stream
+        .lines()
+        .takeWhile(line -> !line.equals(LAST_CHUNK))
+        .filter(line -> line.startsWith("id: "))
+        .map(line -> line.substring(4))
+        .toList();
   }
 
   private void publishTypesAndKeys(String prefix) {

@@ -1,0 +1,29 @@
+package io.restante.time;
+
+import java.time.Duration;
+
+/**
+ * All waits of beans while a node stops. A stop must end within ten seconds, so their sum is less.
+ * Each limit applies to all threads of its bean together. No other {@code @PreDestroy} may wait.
+ */
+public enum StopLimit {
+  /** The loops of schedules and sagas end their rounds. */
+  DUE_WORK(1),
+
+  /** Forwards release their messages. */
+  FORWARDS(2),
+
+  /** The pipelines answer the commands that they have accepted. */
+  COMMANDS(5);
+
+  private final int seconds;
+
+  StopLimit(int seconds) {
+    this.seconds = seconds;
+  }
+
+  /** Returns the end of a wait that begins now. */
+  public Deadline fromNow() {
+    return Deadline.in(Duration.ofSeconds(seconds));
+  }
+}
