@@ -51,6 +51,9 @@ public interface Topics {
    * commit, not for the rest of the transaction. If an event is refused, the transaction is rolled
    * back, and its commit fails.
    *
+   * <p>Several calls in a transaction may name topics in any order. The commit locks all of them in
+   * the same order as other writes.
+   *
    * <p>The transaction must not use groups or queues: they would be locked before the topic, and
    * two such transactions could block each other.
    *

@@ -83,11 +83,27 @@ public class CommandTransaction {
     return outcome;
   }
 
+  /**
+   * Runs commands one after another in the caller's transaction. It first locks the resources of
+   * all of them, in the order of locks. So their order causes no deadlock.
+   */
+  @TransactionAttribute(TransactionAttributeType.MANDATORY)
+  public void runAllWithCaller(List<Command<?>> commands) {
+    if (commands.size() > 1) {
+      new UnitOfWork(factories, UnitOfWork.Run.WITH_CALLER).lock(resources(commands), true);
+    }
+    commands.forEach(this::runWithCaller);
+  }
+
+  private static List<ResourceId> resources(List<? extends Command<?>> commands) {
+    return commands.stream().flatMap(command -> command.resources().stream()).toList();
+  }
+
   private UnitOfWork open(
       List<? extends Command<?>> commands, boolean waiting, UnitOfWork.Run run) {
     UnitOfWork work = new UnitOfWork(factories, run);
     commands.forEach(command -> command.announce(work));
-    work.lock(commands.stream().flatMap(command -> command.resources().stream()).toList(), waiting);
+    work.lock(resources(commands), waiting);
     work.read(clock.instant());
     work.open(outbox.lockOpen(work.announcedEvents()));
     return work;

@@ -4,6 +4,7 @@ import io.restante.access.Caller;
 import io.restante.body.JsonText;
 import io.restante.command.AllItems;
 import io.restante.command.CommandTransaction;
+import io.restante.command.DeferredCommands;
 import io.restante.database.RefusedBeforeStart;
 import io.restante.database.TransactionRetry;
 import io.restante.pipeline.Decision;
@@ -12,14 +13,11 @@ import io.restante.queue.MessageState;
 import io.restante.queue.ReceiveRequest;
 import io.restante.queue.Settlement;
 import io.restante.topic.group.GroupService;
-import jakarta.annotation.Resource;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
 import jakarta.interceptor.Interceptors;
-import jakarta.transaction.Synchronization;
-import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.util.List;
 import java.util.Optional;
 
@@ -36,9 +34,7 @@ public class TopicsBean implements Topics {
   @Inject private GroupService groups;
   @Inject private CommandTransaction transaction;
   @Inject private TransactionRetry retry;
-
-  @Resource(lookup = "java:comp/TransactionSynchronizationRegistry")
-  private TransactionSynchronizationRegistry synchronizations;
+  @Inject private DeferredCommands deferred;
 
   @Override
   public List<PublishReceipt> publish(Caller caller, List<OutgoingEvent> events) {
@@ -49,9 +45,7 @@ public class TopicsBean implements Topics {
   @Override
   @TransactionAttribute(TransactionAttributeType.MANDATORY)
   public void publishAtCommit(Caller caller, List<OutgoingEvent> events) {
-    AllItems<PublishReceipt> command = command(caller, events);
-    synchronizations.registerInterposedSynchronization(
-        new BeforeCommit(() -> transaction.runWithCaller(command)));
+    deferred.add(command(caller, events));
   }
 
   @Override
@@ -77,15 +71,5 @@ public class TopicsBean implements Topics {
             commands.publish(caller, events.stream().map(Decision::of).toList(), Optional.empty()));
     command.requireNotRefused();
     return command;
-  }
-
-  private record BeforeCommit(Runnable action) implements Synchronization {
-    @Override
-    public void beforeCompletion() {
-      action.run();
-    }
-
-    @Override
-    public void afterCompletion(int status) {}
   }
 }

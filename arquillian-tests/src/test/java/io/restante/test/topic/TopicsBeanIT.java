@@ -32,11 +32,14 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.ArquillianExtension;
@@ -235,6 +238,46 @@ class TopicsBeanIT {
     transaction.commit();
 
     assertThat(read()).containsExactly("early", "late");
+  }
+
+  @Test
+  void callsOfPublishAtCommitInOppositeOrderDoNotDeadlock() {
+    List<TopicAddress> both =
+        List.of(topic, new TopicAddress(topic.domain(), "topic" + USED.getAndIncrement()));
+    CyclicBarrier commit = new CyclicBarrier(2);
+    List<Callable<Object>> producers = new ArrayList<>();
+    for (int first : List.of(0, 1)) {
+      producers.add(
+          () -> {
+            for (int round = 0; round < 10; round++) {
+              transaction.begin();
+              for (TopicAddress next : List.of(both.get(first), both.get(1 - first))) {
+                publishAtCommit(
+                    OutgoingEvent.of(next, first + "-" + round, "order.placed", null, "1"));
+              }
+              commit.await(30, TimeUnit.SECONDS);
+              transaction.commit();
+            }
+            return null;
+          });
+    }
+
+    Together.call(producers);
+
+    assertThat(both)
+        .allSatisfy(
+            each ->
+                assertThat(topics.read(reader(), each, EventQuery.first()).events()).hasSize(20));
+  }
+
+  @Test
+  void callsOfPublishAtCommitKeepTheirOrder() throws Exception {
+    transaction.begin();
+    publishAtCommit(event("e2", "1"));
+    publishAtCommit(event("e1", "1"), event("e2", "1"));
+    transaction.commit();
+
+    assertThat(read()).containsExactly("e2", "e1");
   }
 
   @Test
