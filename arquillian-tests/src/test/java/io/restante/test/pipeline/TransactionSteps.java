@@ -105,7 +105,16 @@ final class TransactionSteps {
     doAt(beginning, step, "Runtime.getRuntime().exec(\"kill -9 " + pid + "\").waitFor()");
   }
 
+  /** Records the steps, and closes the connection to the database at the given one. */
+  void disconnectAt(Beginning beginning, int step) {
+    doAt(beginning, step, "$0.getConnection().close()", "$0.close()");
+  }
+
   private void doAt(Beginning beginning, int step, String action) {
+    doAt(beginning, step, action, action);
+  }
+
+  private void doAt(Beginning beginning, int step, String atStatement, String atCommit) {
     number = rules.nextNumber();
     StringBuilder text =
         new StringBuilder(
@@ -121,7 +130,7 @@ final class TransactionSteps {
               "$0.sql.replaceAll(\"[^!-~]+\", \" \")",
               step,
               NOT_OF_ACCESS,
-              action));
+              atStatement));
     }
     text.append(
         STEP.formatted(
@@ -132,7 +141,7 @@ final class TransactionSteps {
             '"' + COMMIT + '"',
             step,
             "TRUE",
-            action));
+            atCommit));
     text.append(LAST.formatted(number, step));
     rules.add(text.toString());
   }
