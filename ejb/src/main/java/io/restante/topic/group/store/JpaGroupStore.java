@@ -104,10 +104,10 @@ public class JpaGroupStore {
           "SELECT g.name FROM topic_group g WHERE g.topic_id = ?"
               + " AND JSON_CONTAINS(JSON_KEYS(g.filter, '$.headers'), JSON_QUOTE(?)) LIMIT 1");
 
-  private static final Sql LOCK_ALL =
-      new Sql(
-          "SELECT p.generation FROM topic_progress p FORCE INDEX (topic_progress_topic)"
-              + " WHERE p.topic_id = ? ORDER BY p.group_id FOR UPDATE");
+  private static final Sql IDS = new Sql("SELECT g.id FROM topic_group g WHERE g.topic_id = ?");
+
+  private static final RowLock<Long> LOCK_ONLY =
+      new RowLock<>("p.generation", "topic_progress p", "p.group_id", "", Row::number);
 
   private static final Sql COUNT =
       new Sql("SELECT COUNT(*) FROM topic_group g WHERE g.topic_id = ?");
@@ -185,10 +185,14 @@ public class JpaGroupStore {
   }
 
   /**
-   * Locks all groups of a topic by ascending id. The deletion of the topic would lock them by name.
+   * Locks all groups of a locked topic by ascending id. The deletion of the topic would lock them
+   * by name.
+   *
+   * <p>It locks by the primary key. A lock by the index of topics would take the index entry before
+   * the row, and deadlock with the deletion of a group.
    */
   public void lockAll(long topicId) {
-    LOCK_ALL.list(entities, Row::number, topicId);
+    LOCK_ONLY.lock(entities, new TreeSet<>(IDS.list(entities, Row::number, topicId)), true);
   }
 
   /** Returns the ids of those groups that exist, read without a lock. */
