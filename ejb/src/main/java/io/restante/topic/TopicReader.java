@@ -16,11 +16,14 @@ import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * A reader of topics that takes no locks. It reads in the caller's transaction, if there is one.
@@ -30,6 +33,9 @@ import java.util.Optional;
  *
  * <p>Between the two reads, events may be removed and their rows deleted. So if a position or a
  * body is missing, the reader reads the first position of the topic again.
+ *
+ * <p>A page ends before a retained event that the second read did not see. This happens if a proxy
+ * sends the read to a replica, or if a row is lost.
  */
 @Stateless
 @TransactionAttribute(TransactionAttributeType.SUPPORTS)
@@ -67,33 +73,39 @@ public class TopicReader {
     // A read without a position begins with the events that are left, so it can try again.
     for (int attempt = 1; query.after() == null && attempt < ATTEMPTS; attempt++) {
       try {
-        return read(entry, query, maxBytes);
+        return pageAsOf(counters(entry.id()), query, maxBytes);
       } catch (RestanteException e) {
         if (e.code() != ErrorCode.HISTORY_UNAVAILABLE) {
           throw e;
         }
       }
     }
-    return read(entry, query, maxBytes);
+    return pageAsOf(counters(entry.id()), query, maxBytes);
   }
 
-  private EventPage read(TopicEntry entry, EventQuery query, int maxBytes) {
-    TopicCounters topic = topics.counters(entry.id()).orElseThrow(NotFoundException::new);
+  /**
+   * Returns a page of the events that the counters show as retained. Succeeds also if they were
+   * removed since then, as long as their rows exist.
+   */
+  public EventPage pageAsOf(TopicCounters topic, EventQuery query, int maxBytes) {
+    long id = topic.topicId();
     topic.requireGeneration(query.expectedGeneration());
     long first = first(topic, query);
     JpaEventStore.Range range =
         events.examined(
-            new JpaEventStore.Range(
-                entry.id(), first, topic.nextPosition(), query.type(), query.key()));
+            new JpaEventStore.Range(id, first, topic.nextPosition(), query.type(), query.key()));
     int rows = query.limit() + 1;
-    List<JpaEventStore.Found> found =
-        first == range.end() ? List.of() : events.read(range, rows, PageMemory.FREE / rows);
+    JpaEventStore.Slice slice = events.read(range, rows, PageMemory.FREE / rows);
+    if (slice.end() == first && first < range.end()) {
+      throw unseen(id, first);
+    }
+    List<JpaEventStore.Found> found = slice.found();
     List<PublishedEvent> taken =
-        decrypt(entry.id(), cut(found.subList(0, Math.min(found.size(), query.limit())), maxBytes));
+        decrypt(id, cut(found.subList(0, Math.min(found.size(), query.limit())), maxBytes));
     long position =
-        taken.size() == found.size() ? range.end() - 1 : taken.get(taken.size() - 1).position();
+        taken.size() == found.size() ? slice.end() - 1 : taken.get(taken.size() - 1).position();
     if (taken.size() < position - first + 1) {
-      requireRetained(entry.id(), first);
+      requireRetained(id, first);
     }
     return new EventPage(
         taken,
@@ -111,11 +123,15 @@ public class TopicReader {
    * @throws RestanteException HISTORY_UNAVAILABLE if the event was removed
    */
   public PublishedEvent event(TopicEntry entry, long position) {
-    TopicCounters topic = topics.counters(entry.id()).orElseThrow(NotFoundException::new);
+    TopicCounters topic = counters(entry.id());
     topic.requireEvent("position", position);
     JpaEventStore.Range range =
         new JpaEventStore.Range(entry.id(), position, position + 1, null, null);
-    List<PublishedEvent> found = decrypt(entry.id(), events.read(range, 1, PageMemory.FREE));
+    JpaEventStore.Slice slice = events.read(range, 1, PageMemory.FREE);
+    if (slice.end() == position) {
+      throw unseen(entry.id(), position);
+    }
+    List<PublishedEvent> found = decrypt(entry.id(), slice.found());
     if (found.isEmpty()) {
       requireRetained(entry.id(), position);
       throw new NotFoundException();
@@ -125,26 +141,54 @@ public class TopicReader {
 
   /** Requires that the topic still exists, and that a position was not removed during the read. */
   private void requireRetained(long topicId, long position) {
-    topics.counters(topicId).orElseThrow(NotFoundException::new).requireRetained(position);
+    counters(topicId).requireRetained(position);
+  }
+
+  private TopicCounters counters(long topicId) {
+    return topics.counters(topicId).orElseThrow(NotFoundException::new);
+  }
+
+  /** Returns the refusal for an event that a read did not see. Throws another if it was removed. */
+  private RestanteException unseen(long topicId, long position) {
+    requireRetained(topicId, position);
+    return new RestanteException(
+        ErrorCode.UNAVAILABLE,
+        ("The database did not return the event at position %d. Repeat the request."
+                + " If this lasts, an administrator must check the topic.")
+            .formatted(position),
+        Duration.ofSeconds(1));
   }
 
   /** Returns the position at which a page begins. */
   private long first(TopicCounters topic, EventQuery query) {
     if (query.from() != null) {
-      return events
-          .first(
-              topic.topicId(),
-              topic.firstPosition(),
-              topic.nextPosition(),
-              event -> !event.publishedAt().isBefore(query.from()))
-          .map(EventTotals::position)
-          .orElse(topic.nextPosition());
+      return firstFrom(topic, query.from());
     }
     if (query.after() == null) {
       return topic.firstPosition();
     }
     topic.requireAfter(query.after());
     return query.after() + 1;
+  }
+
+  /** Returns the position of the first event that was not published before a time. */
+  private long firstFrom(TopicCounters topic, Instant from) {
+    long id = topic.topicId();
+    Predicate<EventTotals> isWanted = event -> !event.publishedAt().isBefore(from);
+    long first =
+        events
+            .first(id, topic.firstPosition(), topic.nextPosition(), isWanted)
+            .map(event -> Math.min(event.position(), topic.nextPosition()))
+            .orElse(topic.nextPosition());
+
+    // The search passes rows that it does not see. So the event before the result must be older.
+    Optional<EventTotals> before =
+        events.lastUpTo(id, first - 1).filter(event -> event.position() >= topic.firstPosition());
+    long next = before.map(event -> event.position() + 1).orElse(topic.firstPosition());
+    if (before.filter(isWanted).isPresent() || !events.isGap(id, next, first)) {
+      throw unseen(id, next);
+    }
+    return first;
   }
 
   /** Returns the first events, as many as fit into a page. */

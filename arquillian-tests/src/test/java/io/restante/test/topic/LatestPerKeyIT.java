@@ -12,6 +12,7 @@ import io.restante.test.harness.Reply;
 import io.restante.test.harness.TestServer;
 import io.restante.test.request.Refusals;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -115,6 +116,56 @@ record LatestPerKeyIT(TestDomain domain) {
     assertThat(List.of(first.text("through"), second.text("through"))).containsOnly("3");
     Refusals.require(topic.read("after=3"), 410, "HISTORY_UNAVAILABLE");
     Refusals.require(topic(Map.of()).latest(cursor), 400, "CURSOR_INVALID");
+  }
+
+  /** Each publish removes an event, so a read after the first {@code through} would fail. */
+  @Test
+  void passWithRetainedEventsFinishesOnAFullAndBusyTopic() {
+    RestTopic topic = topic(Map.of("maxEvents", 8, "whenFull", "DROP_OLDEST"));
+    publish(topic, "a1", "b1", "c1", "d1", "e1", "f1", "g1", "h1");
+    publish(topic, "h2", "h3", "h4", "h5", "h6", "h7");
+
+    List<String> read = new ArrayList<>();
+    Reply page = topic.latest("withRetained=true&limit=3");
+    for (int i = 8; i < 30 && page.text("hasMore").equals("true"); i++) {
+      read.addAll(RestTopic.ids(page));
+      assertThat(publish(topic, "h" + i)).containsExactly(201);
+      page = topic.latest("withRetained=true&limit=3&cursor=" + page.text("nextCursor"));
+    }
+    read.addAll(RestTopic.ids(page));
+
+    assertThat(page.text("hasMore")).isEqualTo("false");
+    assertThat(read).startsWith("a1", "b1", "c1", "d1", "e1", "f1", "g1").doesNotHaveDuplicates();
+    assertThat(page.json().path("through").asLong()).isEqualTo(topic.counter("lastPosition"));
+    assertThat(read).last().isEqualTo(topic.read(topic.counter("lastPosition")).text("eventId"));
+  }
+
+  /** The cursor is that of a pass without retained events, as earlier releases issue it. */
+  @Test
+  void passWithRetainedEventsReportsKeysThatWereDeletedBehindIt() {
+    RestTopic topic = topic(Map.of());
+    publish(topic, "a1", "b1");
+    topic.purge(2).expect(200);
+    String next = "withRetained=true&cursor=" + topic.latest("limit=1").text("nextCursor");
+    publishNull(topic, "a");
+    publish(topic, "c1", "d1");
+    topic.purge(4).expect(200);
+    TopicRows.deleteRowsOfRemovedEvents();
+
+    Reply rest = topic.latest(next);
+
+    assertThat(RestTopic.ids(rest)).containsExactly("b1", "a-null", "c1", "d1");
+    assertThat(rest.json().at("/events/1/key").asText()).isEqualTo("a");
+    assertThat(rest.json().at("/events/1/payload").isNull()).isTrue();
+    assertThat(List.of(rest.text("hasMore"), rest.text("through"))).containsExactly("false", "5");
+    Reply part = topic.latest(next + "&limit=2");
+    assertThat(RestTopic.ids(part)).containsExactly("b1", "a-null");
+    assertThat(RestTopic.ids(topic.latest("withRetained=true&cursor=" + part.text("nextCursor"))))
+        .containsExactly("c1", "d1");
+
+    rows(topic).change("DELETE FROM topic_event WHERE position <= 4 AND topic_id = %d");
+    Refusals.require(topic.latest(next), 410, "HISTORY_UNAVAILABLE");
+    assertThat(RestTopic.ids(topic.latest("withRetained=true"))).containsExactly("b1", "c1", "d1");
   }
 
   @Test

@@ -37,6 +37,9 @@ final class EventReceive {
   private boolean ended;
   private boolean postponed;
 
+  /** Whether a forced purge has removed an event during this receive. */
+  private boolean lost;
+
   EventReceive(LockedGroups groups, LockedGroup group, String holder, ReceiveRequest request) {
     this.groups = groups;
     this.group = group;
@@ -113,11 +116,12 @@ final class EventReceive {
 
   /** Examines events, and chooses those that the filter selects and whose keys are free. */
   private void chooseNew(EventRun run) {
-    if (run.hasGaps() && group.hasLostEventsNow()) {
+    long issued = group.window().issued();
+    boolean nextIsUnseen = run.end() <= issued + 1;
+    if (nextIsUnseen || (run.hasGaps() && group.hasLostEventsNow())) {
       ended = true;
       return;
     }
-    long issued = group.window().issued();
     List<StoredEvent> selected =
         run.events().stream()
             .filter(event -> event.position() > issued && group.selects(event))
@@ -174,7 +178,7 @@ final class EventReceive {
   }
 
   private void lease(UnfinishedEvent event, StoredEvent stored) {
-    if (!group.isPaused()) {
+    if (!group.isPaused() && !lost) {
       groups
           .cache()
           .content(stored)
@@ -185,7 +189,8 @@ final class EventReceive {
   }
 
   private void parkDamaged(UnfinishedEvent event) {
-    if (group.hasLostEventsNow()) {
+    lost = group.hasLostEventsNow();
+    if (lost) {
       ended = true;
     } else {
       group.park(event, ErrorCode.STORAGE_DAMAGED.name());

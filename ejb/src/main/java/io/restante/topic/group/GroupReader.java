@@ -56,13 +56,16 @@ public class GroupReader {
   }
 
   /**
-   * Returns the events from a position on. Reads the end of the topic first, so it misses none (ADR
-   * 2).
+   * Returns the retained events from a position on. Reads the end of the topic first, so it misses
+   * none (ADR 2).
    */
   public EventRun eventsFrom(long topicId, long position, int limit) {
-    long end = topics.counters(topicId).map(TopicCounters::nextPosition).orElse(position);
-    return EventRun.read(
-        events, new JpaEventStore.Range(topicId, position, end, null, null), limit);
+    Optional<TopicCounters> topic = topics.counters(topicId);
+    long first = Math.max(position, topic.map(TopicCounters::firstPosition).orElse(position));
+    long end = topic.map(TopicCounters::nextPosition).orElse(position);
+    EventRun run =
+        EventRun.read(events, new JpaEventStore.Range(topicId, first, end, null, null), limit);
+    return new EventRun(topicId, position, run.end(), run.events());
   }
 
   /** Deletes up to {@code limit} old receipts. Returns how many. */

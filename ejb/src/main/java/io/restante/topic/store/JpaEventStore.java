@@ -10,7 +10,9 @@ import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -56,8 +58,33 @@ public class JpaEventStore {
               + " ORDER BY e.position DESC LIMIT 1) FROM "
               + IDS);
 
-  private static final Sql IN_RANGE = inRange("PRIMARY", "");
-  private static final Sql OF_KEY = inRange("topic_event_key", " AND e.event_key = ?");
+  private static final String LAST_BEFORE =
+      "SELECT x.position FROM topic_event x FORCE INDEX (PRIMARY)"
+          + " WHERE x.topic_id = ? AND x.position < ? ORDER BY x.position DESC LIMIT 1";
+
+  private static final Sql IN_RANGE = new Sql("SELECT " + inRange("PRIMARY", ""));
+
+  private static final Sql OF_TYPE =
+      Witnessed.statement(LAST_BEFORE, inRange("PRIMARY", " AND e.type = ?"));
+
+  private static final Sql OF_KEY =
+      Witnessed.statement(
+          LAST_BEFORE,
+          inRange("topic_event_key", " AND (? IS NULL OR e.type = ?) AND e.event_key = ?"));
+
+  /** Compares the number of events before the end of a range with the number before its start. */
+  private static final Sql IS_GAP =
+      new Sql(
+          """
+          SELECT COALESCE((SELECT e.total_events - 1 FROM topic_event e FORCE INDEX (PRIMARY)
+                WHERE e.topic_id = ? AND e.position >= ? ORDER BY e.position LIMIT 1),
+              c.total_events)
+            = GREATEST(c.removed_events, COALESCE((
+              SELECT e.total_events FROM topic_event e FORCE INDEX (PRIMARY)
+                WHERE e.topic_id = ? AND e.position < ? ORDER BY e.position DESC LIMIT 1), 0))
+            FROM topic_counter c
+            WHERE c.topic_id = ? AND c.first_position <= ? AND c.next_position >= ?
+          """);
 
   private static final Sql EXAMINED =
       new Sql(
@@ -129,6 +156,14 @@ public class JpaEventStore {
     }
   }
 
+  /**
+   * The first events of a range.
+   *
+   * @param end the position up to which the read has seen the range, without this one. A reader
+   *     must continue here
+   */
+  public record Slice(List<Found> found, long end) {}
+
   public void insert(Map<StoredEvent, EncryptedBody> events) {
     INSERT_EVENTS.run(entities, events.keySet());
     INSERT_BODIES.run(entities, events.entrySet());
@@ -169,38 +204,76 @@ public class JpaEventStore {
   }
 
   /**
-   * Returns the first events of a range.
+   * Returns the first events of a range. The slice ends before positions whose rows the statement
+   * did not see: they were deleted, or a replica that lags has answered.
    *
    * @param largest larger bodies are not read
    */
-  public List<Found> read(Range range, int limit, long largest) {
-    return range.key() == null
-        ? IN_RANGE.list(
-            entities,
-            Found::read,
-            largest,
-            range.topicId(),
-            range.first(),
-            range.end(),
-            range.type(),
-            range.type(),
-            limit)
-        : OF_KEY.list(
-            entities,
-            Found::read,
-            largest,
-            range.topicId(),
-            range.first(),
-            range.end(),
-            range.type(),
-            range.type(),
-            range.key(),
-            limit);
+  public Slice read(Range range, int limit, long largest) {
+    if (range.first() >= range.end()) {
+      return new Slice(List.of(), range.end());
+    }
+    return range.type() == null && range.key() == null
+        ? all(range, limit, largest)
+        : selected(range, limit, largest);
+  }
+
+  private Slice all(Range range, int limit, long largest) {
+    List<Found> found =
+        IN_RANGE.list(
+            entities, Found::read, largest, range.topicId(), range.first(), range.end(), limit);
+    long next = range.first();
+    for (int i = 0; i < found.size(); i++) {
+      long position = found.get(i).event().position();
+      if (!isGap(range.topicId(), next, position)) {
+        return new Slice(found.subList(0, i), next);
+      }
+      next = position + 1;
+    }
+    return new Slice(found, found.size() == limit ? next : afterGap(range, next));
+  }
+
+  /** Relies on the order of commits: a server that has an event also has the earlier ones. */
+  private Slice selected(Range range, int limit, long largest) {
+    long id = range.topicId();
+    List<Object> parameters =
+        new ArrayList<>(List.of(id, range.end(), largest, id, range.first(), range.end()));
+    parameters.add(range.type());
+    if (range.key() != null) {
+      Collections.addAll(parameters, range.type(), range.key());
+    }
+    parameters.add(limit);
+
+    Witnessed read =
+        Witnessed.read(entities, range.key() == null ? OF_TYPE : OF_KEY, parameters.toArray());
+    return new Slice(
+        read.found(),
+        read.found().size() == limit
+            ? read.found().get(limit - 1).event().position() + 1
+            : afterGap(range, Math.max(range.first(), read.position() + 1)));
+  }
+
+  /** Returns the end of a range if it has no events from a position on, or else this position. */
+  private long afterGap(Range range, long position) {
+    return isGap(range.topicId(), position, range.end()) ? range.end() : position;
+  }
+
+  /**
+   * Returns true if the running totals prove that retained positions have no events. A restore and
+   * a repair leave such gaps.
+   *
+   * @param end the position after the last one
+   */
+  public boolean isGap(long topicId, long first, long end) {
+    return first == end
+        || IS_GAP
+            .list(entities, Row::flag, topicId, end, topicId, first, topicId, first, end)
+            .contains(true);
   }
 
   /** Returns the first events of a range, without their bodies. */
   public List<StoredEvent> withoutBodies(Range range, int limit) {
-    return read(range, limit, -1).stream().map(Found::event).toList();
+    return read(range, limit, -1).found().stream().map(Found::event).toList();
   }
 
   /** Returns the events at these positions, removed ones included, by position. */
@@ -278,16 +351,14 @@ public class JpaEventStore {
         - 1;
   }
 
-  private static Sql inRange(String index, String condition) {
-    return new Sql(
-        EVENTS
-            + ", b.encryption_key, b.body FROM topic_event e FORCE INDEX ("
-            + index
-            + ") LEFT JOIN topic_body b FORCE INDEX (PRIMARY)"
-            + " ON b.topic_id = e.topic_id AND b.position = e.position AND e.body_bytes <= ?"
-            + " WHERE e.topic_id = ? AND e.position >= ? AND e.position < ?"
-            + " AND (? IS NULL OR e.type = ?)"
-            + condition
-            + " ORDER BY e.position LIMIT ?");
+  private static String inRange(String index, String condition) {
+    return Sql.columns("e", StoredEvent.COLUMNS)
+        + ", b.encryption_key, b.body FROM topic_event e FORCE INDEX ("
+        + index
+        + ") LEFT JOIN topic_body b FORCE INDEX (PRIMARY)"
+        + " ON b.topic_id = e.topic_id AND b.position = e.position AND e.body_bytes <= ?"
+        + " WHERE e.topic_id = ? AND e.position >= ? AND e.position < ?"
+        + condition
+        + " ORDER BY e.position LIMIT ?";
   }
 }

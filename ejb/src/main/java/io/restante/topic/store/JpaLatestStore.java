@@ -55,18 +55,20 @@ public class JpaLatestStore {
 
   private static final String AFTER =
       " FROM topic_latest l FORCE INDEX (PRIMARY) WHERE l.topic_id = ? AND l.position > ?";
-  private static final String EVENTS = "SELECT " + Sql.columns("l", StoredEvent.COLUMNS);
+  private static final String EVENTS = Sql.columns("l", StoredEvent.COLUMNS);
+
+  private static final String LAST_REMOVED =
+      "SELECT c.first_position - 1 FROM topic_counter c WHERE c.topic_id = ?";
 
   private static final Sql WITH_OTHER_KEY =
       new Sql("SELECT l.position" + AFTER + " AND l.encryption_key <> ?");
   private static final Sql WITHOUT_BODIES =
-      new Sql(EVENTS + AFTER + " ORDER BY l.position LIMIT ?");
+      Witnessed.statement(
+          LAST_REMOVED, EVENTS + ", NULL, NULL" + AFTER + " ORDER BY l.position LIMIT ?");
   private static final Sql WITH_BODIES =
-      new Sql(
-          EVENTS
-              + ", l.encryption_key, l.body"
-              + AFTER
-              + " AND l.position <= ? ORDER BY l.position");
+      Witnessed.statement(
+          LAST_REMOVED, EVENTS + ", l.encryption_key, l.body" + AFTER + " AND l.position <= ?");
+
   private static final Sql DELETE =
       new Sql("DELETE FROM topic_latest WHERE topic_id = ? AND event_key = ? RETURNING body_bytes");
 
@@ -110,19 +112,16 @@ public class JpaLatestStore {
     }
   }
 
-  /** Returns the first events after a position, without their bodies. */
-  public List<JpaEventStore.Found> after(long topicId, long after, int limit) {
-    return WITHOUT_BODIES.list(
-        entities,
-        row -> new JpaEventStore.Found(StoredEvent.read(row), null),
-        topicId,
-        after,
-        limit);
+  /**
+   * Returns the first events after a position, without their bodies, and the last removed position.
+   */
+  public Witnessed after(long topicId, long after, int limit) {
+    return Witnessed.read(entities, WITHOUT_BODIES, topicId, topicId, after, limit);
   }
 
-  /** Returns the events of a range with their bodies. */
-  public List<JpaEventStore.Found> read(long topicId, long after, long through) {
-    return WITH_BODIES.list(entities, JpaEventStore.Found::read, topicId, after, through);
+  /** Returns the events of a range with their bodies, and the last removed position. */
+  public Witnessed read(long topicId, long after, long through) {
+    return Witnessed.read(entities, WITH_BODIES, topicId, topicId, after, through);
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.restante.web.topic;
 
 import io.restante.access.Authorization;
+import io.restante.access.Caller;
 import io.restante.access.Capability;
 import io.restante.idempotency.StoredAnswer;
 import io.restante.topic.EventQuery;
@@ -15,6 +16,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
@@ -52,7 +54,7 @@ public class LatestResource {
   @GET
   @Extension(
       name = OpenApiRefusals.ALSO,
-      value = "UNSUPPORTED_CAPABILITY STORAGE_DAMAGED OVERLOADED")
+      value = "UNSUPPORTED_CAPABILITY HISTORY_UNAVAILABLE STORAGE_DAMAGED OVERLOADED")
   @Operation(
       summary = "Read the last removed event of each key",
       description =
@@ -64,15 +66,21 @@ public class LatestResource {
       @Parameter(description = "`nextCursor` of the previous page") @QueryParam("cursor")
           String cursor,
       @Parameter(description = "1 to 1000. Default: 100") @QueryParam("limit") String limit,
+      @Parameter(
+              description =
+                  "Continues with the retained events, so that no removal interrupts the pass")
+          @QueryParam("withRetained")
+          @DefaultValue("false")
+          boolean withRetained,
       @Context HttpServletRequest http) {
+    Caller caller = RequestFacts.of(http).caller();
+    TopicAddress address = new TopicAddress(domain, topic);
+    int size =
+        (int) QueryNumbers.parse("limit", limit, EventQuery.DEFAULT_LIMIT, 1, EventQuery.MAX_LIMIT);
     LatestReader.Page page =
-        reader.page(
-            RequestFacts.of(http).caller(),
-            new TopicAddress(domain, topic),
-            cursor,
-            (int)
-                QueryNumbers.parse(
-                    "limit", limit, EventQuery.DEFAULT_LIMIT, 1, EventQuery.MAX_LIMIT));
+        withRetained
+            ? reader.pageWithRetained(caller, address, cursor, size)
+            : reader.page(caller, address, cursor, size);
     return new LatestPage(
         page.events().stream().map(EventView::of).toList(),
         page.through(),

@@ -12,12 +12,14 @@ import java.util.List;
  */
 public record EventRun(long topicId, long first, long end, List<StoredEvent> events) {
 
-  /** Reads the first events of a range. */
+  /** Reads the first events of a range. The run ends before events that the read did not see. */
   public static EventRun read(JpaEventStore store, JpaEventStore.Range range, int limit) {
-    List<StoredEvent> events =
-        range.first() < range.end() ? store.withoutBodies(range, limit) : List.of();
-    long end = events.size() < limit ? range.end() : events.get(limit - 1).position() + 1;
-    return new EventRun(range.topicId(), range.first(), end, events);
+    JpaEventStore.Slice slice = store.read(range, limit, -1);
+    return new EventRun(
+        range.topicId(),
+        range.first(),
+        slice.end(),
+        slice.found().stream().map(JpaEventStore.Found::event).toList());
   }
 
   public boolean contains(long topic, long position) {
