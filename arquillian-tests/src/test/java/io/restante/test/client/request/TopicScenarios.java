@@ -54,6 +54,10 @@ record TopicScenarios(RestanteClient client, TestDomain fixture) {
     topics.publish(OutgoingEvent.of(topic, "e1", "t", "k", "1"));
     topics.purge(topic, JsonObject.of("through", 1));
     assertThat(topics.latest(topic)).extracting(PublishedEvent::eventId).containsExactly("e1");
+    topics.publish(OutgoingEvent.of(topic, "e2", "t", "other", "1"));
+    assertThat(topics.latest(topic).where("withRetained", true))
+        .extracting(PublishedEvent::eventId)
+        .containsExactly("e1", "e2");
     topics.deleteLatest(topic, "k");
     assertThat(topics.pause(topic).paused()).isTrue();
     assertThat(topics.list(fixture.domain()).where("state", "PAUSED"))

@@ -154,7 +154,10 @@ public final class TopicRequests {
     return transport.send(path(topic).post("/purge").body(fields)).body();
   }
 
-  /** Lists the last removed event of each key. */
+  /**
+   * Lists the last removed event of each key. With {@code where("withRetained", true)}, the list
+   * continues with the retained events, and has the state of all keys.
+   */
   public Listing<PublishedEvent> latest(TopicAddress topic) {
     return Listing.of(transport, path(topic).below("/latest"), "events", ItemJson::event);
   }
