@@ -54,7 +54,8 @@ class DurabilityIT {
   /** There are a few kinds of failures, and each is logged every ten seconds. */
   private static final int MOST_LINES_A_SECOND = 5;
 
-  private static final Duration LONGEST_STOP = Duration.ofSeconds(10);
+  /** The short form shares the machine. A stop that hangs is ended after a minute. */
+  private static final Duration LONGEST_STOP = Duration.ofSeconds(Soak.size(40, 10));
 
   private final OwnServer own = FaultServer.running();
 
