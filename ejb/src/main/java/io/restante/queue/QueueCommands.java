@@ -7,6 +7,7 @@ import io.restante.body.EncryptedBody;
 import io.restante.body.MessageBody;
 import io.restante.command.ItemOrder;
 import io.restante.command.ItemsCommand;
+import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
@@ -22,6 +23,7 @@ import java.time.Clock;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -80,9 +82,13 @@ public class QueueCommands {
    */
   public AtomicAcknowledgement acknowledge(
       Caller caller, QueueAddress address, DeliverySettlement delivery, byte[] requestHash) {
-    QueueEntry queue = requireConsumer(caller, address);
-    return new AtomicAcknowledgement(
-        queue, tokens.decrypt(queue, caller.principalId(), delivery.token()), requestHash);
+    SettleCommand settle =
+        settle(caller, address, Settlement.ACK, List.of(Decision.of(delivery)), Optional.empty());
+    SettleCommand.Item item = settle.items().get(0);
+    if (item.refusal() != null) {
+      throw item.refusal();
+    }
+    return new AtomicAcknowledgement(settle.queue(), item.token(), requestHash);
   }
 
   EnqueueCommand enqueue(
@@ -110,11 +116,27 @@ public class QueueCommands {
       Optional<StoredReplay<List<Decision<MessageState>>>> replay) {
     requireItems(deliveries);
     QueueEntry queue = requireConsumer(caller, address);
-    return new SettleCommand(
-        queue,
-        settlement,
-        deliveries.stream().map(delivery -> item(caller, queue, delivery)).toList(),
-        replay);
+    List<SettleCommand.Item> items = items(caller, queue, deliveries);
+    if (hasInvalidToken(items)) {
+      // After a restore, another node may have issued the token before this one knows the new
+      // incarnation.
+      directory.forget(address);
+      queue = directory.require(address);
+      items = items(caller, queue, deliveries);
+    }
+    return new SettleCommand(queue, settlement, items, replay);
+  }
+
+  private List<SettleCommand.Item> items(
+      Caller caller, QueueEntry queue, List<Decision<DeliverySettlement>> deliveries) {
+    return deliveries.stream().map(delivery -> item(caller, queue, delivery)).toList();
+  }
+
+  private static boolean hasInvalidToken(List<SettleCommand.Item> items) {
+    return items.stream()
+        .map(SettleCommand.Item::refusal)
+        .filter(Objects::nonNull)
+        .anyMatch(refusal -> refusal.code() == ErrorCode.TOKEN_INVALID);
   }
 
   /** Returns the deliveries for the consumer, with their tokens. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.test.contract.OwnResources;
 import io.restante.test.queue.RestQueue.Given;
+import io.restante.test.request.Rows;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -81,6 +82,22 @@ record DamagedQueueIT(RestQueue queue) {
 
     assertThat(queue.result("ack", after)).isEqualTo("ACKED");
     assertThat(queue.result("ack", before)).isEqualTo("TOKEN_INVALID");
+  }
+
+  /** The node remembers another incarnation than that of the token and the database. */
+  @Test
+  void tokenOfAnIncarnationThatTheNodeDoesNotKnowYetIsValid() {
+    queue.enqueue("m1").expect(201);
+    Given issued = queue.take();
+    String incarnation =
+        Rows.texts("SELECT incarnation FROM queue WHERE name = ?", queue.name()).get(0);
+    restore();
+    queue.receive().expect(200);
+    assertThat(queue.result("ack", issued)).isEqualTo("TOKEN_INVALID");
+
+    QueueRows.change(queue, "UPDATE queue SET incarnation = '" + incarnation + "' WHERE id = %d");
+
+    assertThat(queue.result("ack", issued)).isEqualTo("ACKED");
   }
 
   /** Gives the queue a new incarnation, as {@code POST /admin/restored} does on any node. */
