@@ -156,6 +156,18 @@ CREATE TABLE `inbox` (
   CONSTRAINT `inbox_one_end` CHECK (`completed_at` is null or `dead_at` is null)
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
 
+CREATE TABLE `installation` (
+  `slot` tinyint(4) NOT NULL,
+  `id` varchar(36) CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,
+  `beat` bigint(20) NOT NULL,
+  `dispatch` varchar(16) CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,
+  `dispatch_since` datetime(3) NOT NULL,
+  PRIMARY KEY (`slot`),
+  CONSTRAINT `installation_slot` CHECK (`slot` = 1),
+  CONSTRAINT `installation_beat` CHECK (`beat` >= 0),
+  CONSTRAINT `installation_dispatch` CHECK (`dispatch` in ('RUNNING','RESTORED','PAUSED'))
+) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
+
 CREATE TABLE `mailbox` (
   `id` bigint(20) NOT NULL AUTO_INCREMENT,
   `domain_id` bigint(20) NOT NULL,

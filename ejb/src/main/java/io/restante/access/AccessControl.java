@@ -210,13 +210,18 @@ public class AccessControl {
         .anyMatch(grant -> grant.allows(wanted, domain, resource));
   }
 
+  /** Returns true if the caller is an administrator of the whole instance. Audits nothing. */
+  public boolean isAdministrator(Caller caller) {
+    return grants.get(caller.principalId()).stream().anyMatch(Grant::coversInstance);
+  }
+
   /**
    * Requires that the caller is an administrator of the whole instance.
    *
    * @param action the name of the request in the audit of a refusal
    */
   public void requireAdministrator(Caller caller, String action) {
-    if (grants.get(caller.principalId()).stream().noneMatch(Grant::coversInstance)) {
+    if (!isAdministrator(caller)) {
       throw refused(
           entry(caller, action),
           caller,

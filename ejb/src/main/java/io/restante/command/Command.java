@@ -1,5 +1,8 @@
 package io.restante.command;
 
+import io.restante.dispatch.DispatchGate;
+import io.restante.dispatch.DispatchState;
+import io.restante.error.RestanteException;
 import io.restante.idempotency.StoredReplay;
 import io.restante.pipeline.RequestSize;
 import io.restante.resource.ResourceId;
@@ -33,6 +36,16 @@ public interface Command<T> {
     return Phase.WRITE;
   }
 
+  /** Returns the refusal if the command must not run in a dispatch state. */
+  default Optional<RestanteException> refusalIn(DispatchState state) {
+    return switch (state) {
+      case RUNNING -> Optional.empty();
+      case RESTORED -> Optional.of(DispatchGate.restored());
+      case PAUSED ->
+          phase() == Phase.RECEIVE ? Optional.of(DispatchGate.paused()) : Optional.empty();
+    };
+  }
+
   /**
    * Returns the resources that the transaction must lock. The kind of the first one decides which
    * workers run the command.
@@ -52,8 +65,8 @@ public interface Command<T> {
   /**
    * Runs the command: changes the unit of work, and returns the outcome.
    *
-   * @throws io.restante.error.RestanteException if the command is refused. Then it has changed
-   *     nothing, except for due transitions, and for damaged messages that became dead letters
+   * @throws RestanteException if the command is refused. Then it has changed nothing, except for
+   *     due transitions, and for damaged messages that became dead letters
    */
   T execute(UnitOfWork work);
 

@@ -1,10 +1,15 @@
 package io.restante.command;
 
+import io.restante.dispatch.DispatchGate;
+import io.restante.error.RestanteException;
 import io.restante.idempotency.Answer;
 import io.restante.pipeline.WritePipeline;
 import io.restante.resource.ResourceKind;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -14,6 +19,8 @@ import java.util.concurrent.CompletionStage;
 @ApplicationScoped
 public class CommandBus {
   private volatile Map<ResourceKind, WritePipeline<Command<?>, Answer<?>>> pipelines = Map.of();
+
+  @Inject private DispatchGate gate;
 
   void open(Map<ResourceKind, WritePipeline<Command<?>, Answer<?>>> started) {
     pipelines = started;
@@ -25,9 +32,11 @@ public class CommandBus {
    */
   @SuppressWarnings("unchecked") // A command's answer has the command's type.
   public <T> CompletionStage<Answer<T>> run(Command<T> command) {
-    return pipelines
-        .get(command.resources().iterator().next().kind())
-        .submit(command)
-        .thenApply(answer -> (Answer<T>) answer);
+    Optional<RestanteException> refusal = command.refusalIn(gate.state());
+    CompletionStage<Answer<?>> answered =
+        refusal.isPresent()
+            ? CompletableFuture.failedStage(refusal.get())
+            : pipelines.get(command.resources().iterator().next().kind()).submit(command);
+    return answered.thenApply(answer -> (Answer<T>) answer);
   }
 }

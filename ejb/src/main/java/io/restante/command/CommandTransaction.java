@@ -2,6 +2,7 @@ package io.restante.command;
 
 import io.restante.audit.AuditTrail;
 import io.restante.database.AfterCommit;
+import io.restante.dispatch.DispatchGate;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.idempotency.Answer;
@@ -46,6 +47,7 @@ public class CommandTransaction {
   @Inject private AuditTrail audit;
   @Inject private Arrivals arrivals;
   @Inject private Clock clock;
+  @Inject private DispatchGate gate;
 
   @Resource(lookup = "java:comp/TransactionSynchronizationRegistry")
   private TransactionSynchronizationRegistry transaction;
@@ -77,6 +79,10 @@ public class CommandTransaction {
 
   /** Runs one command in the caller's transaction, or in a new one if the caller has none. */
   public <T> T runWithCaller(Command<T> command) {
+    Optional<RestanteException> refusal = command.refusalIn(gate.state());
+    if (refusal.isPresent()) {
+      throw refusal.get();
+    }
     UnitOfWork work = open(List.of(command), true, UnitOfWork.Run.WITH_CALLER);
     T outcome = command.execute(work);
     write(work);

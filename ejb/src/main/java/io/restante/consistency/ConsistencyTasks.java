@@ -23,7 +23,11 @@ class ConsistencyTasks {
   @Produces
   MaintenanceTask check(ConsistencyCheck check, @Any Instance<CountedResources<?>> kinds) {
     return MaintenanceTask.hourly(
-        "17", "45", "compare counters with rows", () -> kinds.forEach(kind -> check(check, kind)));
+            "17",
+            "45",
+            "compare counters with rows",
+            () -> kinds.forEach(kind -> check(check, kind)))
+        .alsoInAPause();
   }
 
   /**
@@ -42,9 +46,10 @@ class ConsistencyTasks {
               AtomicLong::doubleValue));
     }
     return MaintenanceTask.at(
-        "7/10",
-        "count inconsistent resources",
-        () -> kinds.forEach(kind -> marked.get(kind.kind()).set(transaction.countMarked(kind))));
+            "7/10",
+            "count inconsistent resources",
+            () -> kinds.forEach(kind -> marked.get(kind.kind()).set(transaction.countMarked(kind))))
+        .alsoInAPause();
   }
 
   private static <F extends ResourceTotals<F>> void check(

@@ -71,7 +71,9 @@ final class DueLoop implements Runnable {
   private void round(Instant second) throws InterruptedException {
     Instant previous = lastRound.isAfter(second) ? second : lastRound;
     lastRound = second;
-    if ((retried.isEmpty() && node.rows().page(kind, DueRows.Position.FIRST, second, 1).isEmpty())
+    if (!node.dispatches()
+        || (retried.isEmpty()
+            && node.rows().page(kind, DueRows.Position.FIRST, second, 1).isEmpty())
         || !node.hasRightClock()) {
       return;
     }

@@ -3,6 +3,7 @@ package io.restante.due;
 import io.restante.command.Command;
 import io.restante.command.CommandBus;
 import io.restante.command.CommandTransaction;
+import io.restante.dispatch.DispatchGate;
 import io.restante.idempotency.Answer;
 import io.restante.time.ServerClock;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -26,6 +27,7 @@ class DueNode {
   @Inject private CommandBus bus;
   @Inject private CommandTransaction transaction;
   @Inject private ServerClock clock;
+  @Inject private DispatchGate gate;
 
   DueRows rows() {
     return rows;
@@ -35,11 +37,19 @@ class DueNode {
     return clock.clock().instant();
   }
 
+  /** Returns false if the installation is paused or restored. */
+  boolean dispatches() {
+    return gate.isRunning();
+  }
+
   /**
    * Runs a command in the lane of its target. A command without a target waits for no lock, and
    * runs on this thread.
    */
   CompletionStage<Boolean> run(Command<Boolean> command) {
+    if (!dispatches()) {
+      return CompletableFuture.completedStage(false);
+    }
     return command.resources().isEmpty()
         ? CompletableFuture.completedStage(transaction.runWithCaller(command))
         : bus.run(command).thenApply(Answer::outcome);

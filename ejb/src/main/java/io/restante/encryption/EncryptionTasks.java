@@ -18,7 +18,8 @@ class EncryptionTasks {
 
   @Produces
   MaintenanceTask confirmKey() {
-    return MaintenanceTask.at("5", "confirm the encryption key", () -> keys.confirm());
+    return MaintenanceTask.at("5", "confirm the encryption key", () -> keys.confirm())
+        .alsoInAPause();
   }
 
   @Produces

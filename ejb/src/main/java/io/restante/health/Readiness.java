@@ -4,6 +4,7 @@ import io.restante.database.DatabaseErrors;
 import io.restante.database.MixedVersions;
 import io.restante.database.SchemaMigration;
 import io.restante.database.Start;
+import io.restante.dispatch.DispatchGate;
 import io.restante.node.NodeReporter;
 import io.restante.outbox.Broker;
 import io.restante.pipeline.RunningBatches;
@@ -54,6 +55,7 @@ public class Readiness {
   @Inject private Broker broker;
   @Inject private RunningBatches batches;
   @Inject private Ticker ticker;
+  @Inject private DispatchGate gate;
 
   private final CachedValue<List<Check>> checks =
       new CachedValue<>(this::check, MEMORY, () -> ticker.nanos());
@@ -77,6 +79,7 @@ public class Readiness {
                 : Check.down("schema", "the node has not started"),
             clock(before, database, clock.instant()),
             nodes(),
+            dispatch(),
             messaging());
       }
     } catch (SQLException e) {
@@ -106,6 +109,12 @@ public class Readiness {
     return reporter.conflicts().isEmpty()
         ? Check.up("nodes", earlier == 0 ? null : earlier + " with an earlier build")
         : Check.degraded("nodes", "conflict with another node, see the log");
+  }
+
+  private Check dispatch() {
+    return gate.isRunning()
+        ? Check.up("dispatch", null)
+        : Check.degraded("dispatch", start.isComplete() ? gate.state().name() : null);
   }
 
   private Check messaging() {

@@ -11,8 +11,10 @@ import java.util.function.IntUnaryOperator;
  * same time.
  *
  * @param name the name that the management console shows
+ * @param runsInAPause whether the task also runs if the dispatch state is not RUNNING
  */
-public record MaintenanceTask(String name, ScheduleExpression schedule, Runnable run) {
+public record MaintenanceTask(
+    String name, ScheduleExpression schedule, Runnable run, boolean runsInAPause) {
   /** The greatest number of batches in one run of a task that deletes. The next run continues. */
   private static final int BATCHES = 100;
 
@@ -33,6 +35,11 @@ public record MaintenanceTask(String name, ScheduleExpression schedule, Runnable
   /** Returns a task that runs in some minutes of each hour. */
   public static MaintenanceTask hourly(String minutes, String seconds, String name, Runnable run) {
     return new MaintenanceTask(
-        name, new ScheduleExpression().hour("*").minute(minutes).second(seconds), run);
+        name, new ScheduleExpression().hour("*").minute(minutes).second(seconds), run, false);
+  }
+
+  /** Returns this task for all dispatch states. It must not send, expire or delete stored data. */
+  public MaintenanceTask alsoInAPause() {
+    return new MaintenanceTask(name, schedule, run, true);
   }
 }

@@ -2,6 +2,7 @@ package io.restante.job;
 
 import io.restante.database.DatabaseErrors;
 import io.restante.database.FailureLog;
+import io.restante.dispatch.DispatchGate;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.Resource;
 import jakarta.ejb.ConcurrencyManagement;
@@ -33,6 +34,7 @@ public class MaintenanceTimers {
   private final Map<String, MaintenanceTask> tasks = new HashMap<>();
 
   @Inject @Any private Instance<MaintenanceTask> produced;
+  @Inject private DispatchGate gate;
   @Resource private TimerService timers;
 
   /** Creates the tasks. So a wrong setting of a task stops the deployment. */
@@ -55,8 +57,12 @@ public class MaintenanceTimers {
   @Timeout
   void run(Timer timer) {
     String name = (String) timer.getInfo();
+    MaintenanceTask task = tasks.get(name);
+    if (!task.runsInAPause() && !gate.isRunning()) {
+      return;
+    }
     try {
-      tasks.get(name).run().run();
+      task.run().run();
     } catch (RuntimeException failure) {
       if (!DatabaseErrors.isOfDatabase(failure)) {
         throw failure;

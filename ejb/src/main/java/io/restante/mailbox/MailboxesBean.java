@@ -6,6 +6,7 @@ import io.restante.command.Command;
 import io.restante.command.CommandTransaction;
 import io.restante.database.RefusedBeforeStart;
 import io.restante.database.TransactionRetry;
+import io.restante.installation.RefusedWhileRestored;
 import io.restante.pipeline.Decision;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
@@ -22,7 +23,7 @@ import org.jboss.logging.MDC;
  */
 @Stateless
 @TransactionAttribute(TransactionAttributeType.SUPPORTS)
-@Interceptors(RefusedBeforeStart.class)
+@Interceptors({RefusedBeforeStart.class, RefusedWhileRestored.class})
 public class MailboxesBean implements Mailboxes {
   @Inject private EnvelopeCommands commands;
   @Inject private CommandTransaction transaction;

@@ -2,6 +2,7 @@ package io.restante.node;
 
 import io.restante.database.MixedVersions;
 import io.restante.database.TransactionRetry;
+import io.restante.installation.RestoreWatch;
 import io.restante.job.MaintenanceTask;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
@@ -20,6 +21,7 @@ public class NodeReporter {
 
   @Inject private NodeRegistry registry;
   @Inject private MixedVersions versions;
+  @Inject private RestoreWatch restores;
   @Inject private TransactionRetry retry;
 
   /** Null until the first report. */
@@ -27,7 +29,8 @@ public class NodeReporter {
 
   @Produces
   MaintenanceTask task(NodeReporter reporter) {
-    return MaintenanceTask.at("4/10", "report that this node runs", reporter::report);
+    return MaintenanceTask.at("4/10", "report that this node runs", reporter::report)
+        .alsoInAPause();
   }
 
   void report() {
@@ -35,6 +38,7 @@ public class NodeReporter {
     conflicts = retry.call(() -> registry.report(conflicts == null));
     conflicts.stream().filter(conflict -> !known.contains(conflict)).forEach(LOG::warn);
     versions.update(registry.earlierBuilds());
+    restores.beat();
     registry.forgetOthers();
   }
 

@@ -6,6 +6,7 @@ import io.restante.database.SchemaMigration;
 import io.restante.database.Start;
 import io.restante.due.DueTimer;
 import io.restante.encryption.EncryptionKeys;
+import io.restante.installation.RestoreWatch;
 import io.restante.job.MaintenanceTimers;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
@@ -27,8 +28,8 @@ import org.jboss.logging.Logger;
 
 /**
  * Starts the application: prepares the schema, checks the encryption keys, creates the first
- * administrator, reports to the other nodes, and starts the timers. Until then, requests and
- * session beans are refused ({@link Start}).
+ * administrator, reports to the other nodes, looks for a restore, and starts the timers. Until
+ * then, requests and session beans are refused ({@link Start}).
  *
  * <p>The database may come up later than the server, and a migration may take longer than WildFly
  * allows for a deployment. The deployment succeeds in both cases, and a thread completes the start.
@@ -59,6 +60,7 @@ public class NodeStart {
   @Inject private SchemaMigration schema;
   @Inject private EncryptionKeys keys;
   @Inject private AdministratorBootstrap administrator;
+  @Inject private RestoreWatch restores;
   @Inject private NodeReporter reporter;
   @Inject private MaintenanceTimers timers;
   @Inject private DueTimer due;
@@ -74,6 +76,7 @@ public class NodeStart {
     try {
       schema.configure();
       administrator.configure();
+      restores.configure();
       attempt(timeForDeployment());
       return;
     } catch (TimeoutException e) {

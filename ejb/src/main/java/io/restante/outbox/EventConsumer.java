@@ -2,6 +2,7 @@ package io.restante.outbox;
 
 import io.restante.database.FailureLog;
 import io.restante.database.Start;
+import io.restante.dispatch.DispatchGate;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.keys.MissingKeyException;
@@ -28,6 +29,7 @@ public abstract class EventConsumer implements MessageListener {
   @Inject private OutboxService events;
   @Inject private UnwrittenFailures unwritten;
   @Inject private Start start;
+  @Inject private DispatchGate gate;
 
   @Override
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
@@ -43,7 +45,11 @@ public abstract class EventConsumer implements MessageListener {
       throw new IllegalStateException("The message of an outbox event cannot be read.", e);
     }
     try {
-      events.open(eventId).ifPresent(this::attempt);
+      if (gate.isRunning()) {
+        events.open(eventId).ifPresent(this::attempt);
+      } else {
+        events.hold(eventId);
+      }
     } catch (RuntimeException failure) {
       // The broker would log an exception with its message, which may quote data.
       FailureLog.failed("A consumer of outbox events", failure);

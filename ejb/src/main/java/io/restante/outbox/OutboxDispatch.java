@@ -2,6 +2,7 @@ package io.restante.outbox;
 
 import io.restante.database.BoundedSweep;
 import io.restante.database.FailureLog;
+import io.restante.dispatch.DispatchGate;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.concurrent.ManagedExecutorService;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -18,7 +19,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  *
  * <p>After a crash, claimed events wait until their claim expires after 30 seconds. Events that
  * were already sent are published twice, and the second message has no effect. While the broker
- * cannot be reached, nothing is claimed, and no attempt is counted.
+ * cannot be reached or the dispatch is paused, nothing is claimed, and no attempt is counted.
  */
 @ApplicationScoped
 public class OutboxDispatch {
@@ -28,6 +29,7 @@ public class OutboxDispatch {
   @Inject private OutboxService events;
   @Inject private UnwrittenFailures unwritten;
   @Inject private Broker broker;
+  @Inject private DispatchGate gate;
   @Resource private ManagedExecutorService executor;
 
   /** The number of requested runs. It is 0 if no run is active. */
@@ -57,6 +59,9 @@ public class OutboxDispatch {
   }
 
   private void run() {
+    if (!gate.isRunning()) {
+      return;
+    }
     unwritten.write();
     List<EventType> due = events.due();
     if (due.isEmpty()) {
@@ -70,7 +75,7 @@ public class OutboxDispatch {
   }
 
   private int publish(EventPublisher publisher, EventType type, int most) {
-    List<DueEvent> claimed = events.claim(type, most);
+    List<DueEvent> claimed = gate.isRunning() ? events.claim(type, most) : List.of();
     if (!claimed.isEmpty()) {
       Set<Long> published = publisher.publish(claimed);
       List<Long> refused = new ArrayList<>(claimed.stream().map(DueEvent::id).toList());

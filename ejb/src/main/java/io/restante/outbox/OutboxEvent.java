@@ -170,10 +170,15 @@ class OutboxEvent {
    * have the key.
    */
   void returnUncounted(Instant now) {
+    hold(now.plus(pause(Duration.between(createdAt, now))));
+  }
+
+  /** Ends an attempt, and does not count it. The event is due again at the given time. */
+  void hold(Instant until) {
     state = State.PENDING;
     leaseUntil = null;
     attempts = Math.max(0, attempts - 1);
-    availableAt = now.plus(pause(Duration.between(createdAt, now)));
+    availableAt = until;
   }
 
   /** Marks the event as done. An effect in the database is in the same transaction. */

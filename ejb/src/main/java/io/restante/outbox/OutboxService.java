@@ -102,6 +102,11 @@ public class OutboxService {
         .ifPresent(event -> event.returnUncounted(clock.instant()));
   }
 
+  /** Ends an attempt because the dispatch is paused. The event is published after the resume. */
+  public void hold(long eventId) {
+    store.lock(eventId).filter(OutboxEvent::isOpen).ifPresent(event -> event.hold(clock.instant()));
+  }
+
   /**
    * Takes back published events that were not carried out in time. This counts as a failed attempt.
    *

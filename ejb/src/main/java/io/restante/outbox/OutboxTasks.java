@@ -37,6 +37,6 @@ class OutboxTasks {
 
   @Produces
   MaintenanceTask count(OutboxGauge gauge) {
-    return MaintenanceTask.at("8/10", "count outbox events", gauge::refresh);
+    return MaintenanceTask.at("8/10", "count outbox events", gauge::refresh).alsoInAPause();
   }
 }

@@ -6,6 +6,7 @@ import io.restante.command.Command;
 import io.restante.command.CommandTransaction;
 import io.restante.database.RefusedBeforeStart;
 import io.restante.database.TransactionRetry;
+import io.restante.installation.RefusedWhileRestored;
 import io.restante.pipeline.Decision;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
@@ -21,7 +22,7 @@ import java.util.Optional;
  */
 @Stateless
 @TransactionAttribute(TransactionAttributeType.SUPPORTS)
-@Interceptors(RefusedBeforeStart.class)
+@Interceptors({RefusedBeforeStart.class, RefusedWhileRestored.class})
 public class QueuesBean implements Queues {
   @Inject private QueueCommands commands;
   @Inject private CommandTransaction transaction;

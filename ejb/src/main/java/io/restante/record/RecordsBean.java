@@ -6,6 +6,7 @@ import io.restante.command.AllItems;
 import io.restante.command.CommandTransaction;
 import io.restante.database.RefusedBeforeStart;
 import io.restante.database.TransactionRetry;
+import io.restante.installation.RefusedWhileRestored;
 import io.restante.resource.Change;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
@@ -20,7 +21,7 @@ import java.util.Optional;
  */
 @Stateless
 @TransactionAttribute(TransactionAttributeType.SUPPORTS)
-@Interceptors(RefusedBeforeStart.class)
+@Interceptors({RefusedBeforeStart.class, RefusedWhileRestored.class})
 public class RecordsBean implements Records {
   @Inject private RecordService records;
   @Inject private CommandTransaction transaction;

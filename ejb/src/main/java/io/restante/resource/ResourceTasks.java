@@ -11,8 +11,9 @@ class ResourceTasks {
   @Produces
   MaintenanceTask refresh(@Any Instance<ResourceDirectory<?, ?>> directories) {
     return MaintenanceTask.at(
-        "*/2",
-        "refresh known resources",
-        () -> directories.forEach(ResourceDirectory::forgetChanged));
+            "*/2",
+            "refresh known resources",
+            () -> directories.forEach(ResourceDirectory::forgetChanged))
+        .alsoInAPause();
   }
 }

@@ -5,6 +5,7 @@ import io.restante.consistency.ConsistencyCheck;
 import io.restante.consistency.CountedResources;
 import io.restante.database.BoundedSweep;
 import io.restante.database.TransactionRetry;
+import io.restante.dispatch.DispatchGate;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.mailbox.administration.MailboxTotals;
@@ -29,6 +30,7 @@ public class RetentionRunner {
   @Inject private ConsistencyCheck check;
   @Inject private CountedResources<MailboxTotals> counters;
   @Inject private TransactionRetry retry;
+  @Inject private DispatchGate gate;
   @Resource private ManagedExecutorService executor;
 
   /** Starts a run on another thread. If no thread is free, the timer starts the next run. */
@@ -52,7 +54,7 @@ public class RetentionRunner {
   }
 
   private void run(long key) {
-    while (step(key)) {
+    while (gate.isRunning() && step(key)) {
       BoundedSweep.pause();
     }
   }

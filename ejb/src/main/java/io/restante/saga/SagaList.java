@@ -4,14 +4,22 @@ import io.restante.access.Capability;
 import io.restante.database.Row;
 import io.restante.resource.ListedKind;
 import java.sql.SQLException;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.List;
+import java.util.Locale;
 
 /**
  * The list of sagas.
  *
  * @param state null for all states
+ * @param overdueAt only sagas whose deadline has passed at this time of the server; or null
  */
-public record SagaList(SagaState state) implements ListedKind<SagaStatus> {
+public record SagaList(SagaState state, Instant overdueAt) implements ListedKind<SagaStatus> {
+  private static final DateTimeFormatter SQL_TIME =
+      DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSS", Locale.ROOT).withZone(ZoneOffset.UTC);
+
   @Override
   public String collection() {
     return "sagas";
@@ -24,7 +32,8 @@ public record SagaList(SagaState state) implements ListedKind<SagaStatus> {
 
   @Override
   public String tables() {
-    return "saga r FORCE INDEX (%s)".formatted(state == null ? "saga_name" : "saga_by_state");
+    return "saga r FORCE INDEX (%s)"
+        .formatted(state == null && overdueAt == null ? "saga_name" : "saga_by_state");
   }
 
   @Override
@@ -34,7 +43,11 @@ public record SagaList(SagaState state) implements ListedKind<SagaStatus> {
 
   @Override
   public String filter() {
-    return state == null ? "TRUE" : "r.state = '" + state + "'";
+    String ofState = state == null ? "TRUE" : "r.state = '" + state + "'";
+    return overdueAt == null
+        ? ofState
+        : "%s AND r.state = 'RUNNING' AND r.deadline_at <= '%s'"
+            .formatted(ofState, SQL_TIME.format(overdueAt));
   }
 
   @Override

@@ -10,6 +10,7 @@ import io.restante.command.AllItems;
 import io.restante.command.CommandTransaction;
 import io.restante.database.RefusedBeforeStart;
 import io.restante.database.TransactionRetry;
+import io.restante.installation.RefusedWhileRestored;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -23,7 +24,7 @@ import java.util.Optional;
  */
 @Stateless
 @TransactionAttribute(TransactionAttributeType.SUPPORTS)
-@Interceptors(RefusedBeforeStart.class)
+@Interceptors({RefusedBeforeStart.class, RefusedWhileRestored.class})
 public class SagasBean implements Sagas {
   @Inject private AccessControl access;
   @Inject private SagaCommands commands;

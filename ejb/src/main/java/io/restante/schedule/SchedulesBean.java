@@ -8,6 +8,7 @@ import io.restante.database.TransactionRetry;
 import io.restante.error.NotFoundException;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Times;
+import io.restante.installation.RefusedWhileRestored;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -21,7 +22,7 @@ import java.util.Optional;
 /** The session bean for applications on the server. */
 @Stateless
 @TransactionAttribute(TransactionAttributeType.SUPPORTS)
-@Interceptors(RefusedBeforeStart.class)
+@Interceptors({RefusedBeforeStart.class, RefusedWhileRestored.class})
 public class SchedulesBean implements Schedules {
   private static final int MOST_OCCURRENCES = 100;
 

@@ -7,6 +7,7 @@ import io.restante.command.CommandTransaction;
 import io.restante.command.DeferredCommands;
 import io.restante.database.RefusedBeforeStart;
 import io.restante.database.TransactionRetry;
+import io.restante.installation.RefusedWhileRestored;
 import io.restante.pipeline.Decision;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.MessageState;
@@ -27,7 +28,7 @@ import java.util.Optional;
  */
 @Stateless
 @TransactionAttribute(TransactionAttributeType.SUPPORTS)
-@Interceptors(RefusedBeforeStart.class)
+@Interceptors({RefusedBeforeStart.class, RefusedWhileRestored.class})
 public class TopicsBean implements Topics {
   @Inject private TopicCommands commands;
   @Inject private TopicReader reader;

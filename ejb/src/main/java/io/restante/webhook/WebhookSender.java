@@ -2,6 +2,7 @@ package io.restante.webhook;
 
 import io.restante.database.FailureLog;
 import io.restante.database.TransactionRetry;
+import io.restante.dispatch.DispatchGate;
 import io.restante.keys.MissingKeyException;
 import io.restante.metrics.Meters;
 import io.restante.outbox.OutboxService;
@@ -38,6 +39,7 @@ class WebhookSender implements WebhookLanes.Sender {
   @Inject private TransactionRetry retry;
   @Inject private Ticker ticker;
   @Inject private Meters meters;
+  @Inject private DispatchGate gate;
   @Resource private ManagedThreadFactory threadFactory;
 
   private ThreadPoolExecutor threads;
@@ -78,6 +80,10 @@ class WebhookSender implements WebhookLanes.Sender {
   @Override
   public boolean send(long mailboxId, long eventId) {
     try {
+      if (!gate.isRunning()) {
+        events.hold(eventId);
+        return true;
+      }
       Optional<WebhookDelivery.DueWebhook> due = deliveries.find(mailboxId);
       if (due.isEmpty()) {
         finish(eventId);

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.restante.test.access.HostileRequests.Request;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.group.RestGroup;
+import io.restante.test.harness.Dispatch;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
 import io.restante.test.harness.ServerLog;
@@ -33,6 +34,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -64,6 +66,12 @@ class HostileRequestsIT {
   @AfterAll
   static void deleteForwards() {
     QueueCalls.deleteForwards();
+  }
+
+  /** One of the requests may have been a valid pause. */
+  @AfterEach
+  void resume() {
+    Dispatch.forceRunning(fixture.admin());
   }
 
   @Test

@@ -194,7 +194,7 @@ class TroubledDatabaseIT {
               + " expires_at = expires_at - INTERVAL 8 DAY WHERE message_id = 'expires'");
     }
     own.node(0).start().awaitReady();
-    own.admin(0).post("/admin/restored", Map.of()).expect(200);
+    own.admin(0).post("/admin/restored", Map.of("resume", true)).expect(200);
 
     assertThat(queue.result("ack", beforeRestore)).isEqualTo("TOKEN_INVALID");
     assertThat(queue.take().fence()).isGreaterThan(beforeRestore.fence() + 999_999);

@@ -1,5 +1,6 @@
 package io.restante.test.harness;
 
+import java.sql.SQLException;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -51,13 +52,13 @@ public final class FaultServer {
   static final class Ready implements BeforeAllCallback, BeforeEachCallback {
 
     @Override
-    public void beforeAll(ExtensionContext context) {
-      running();
+    public void beforeAll(ExtensionContext context) throws SQLException {
+      Dispatch.reset(running());
     }
 
     @Override
-    public void beforeEach(ExtensionContext context) {
-      running();
+    public void beforeEach(ExtensionContext context) throws SQLException {
+      Dispatch.reset(running());
       RULES.removeAll();
     }
   }

@@ -1,5 +1,6 @@
 package io.restante.test.harness;
 
+import java.sql.SQLException;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -10,7 +11,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  *
  * <p>The database isolates snapshots, as MariaDB 11.6.2 and newer do by default: a transaction that
  * locks a row which changed since its snapshot fails with error 1020. A time to live of one second
- * is allowed, so that tests see envelopes expire.
+ * is allowed, so that tests see envelopes expire. Webhooks may call loopback.
  */
 public final class TwoNodes {
 
@@ -30,6 +31,7 @@ public final class TwoNodes {
         .nodes(2)
         .databaseOption("--innodb-snapshot-isolation=ON")
         .property("restante.mailbox.ttl.minimum", "PT1S")
+        .environment("RESTANTE_WEBHOOK_ALLOWED_HOSTS", "127.0.0.1")
         .start();
   }
 
@@ -41,13 +43,13 @@ public final class TwoNodes {
   static final class Ready implements BeforeAllCallback, BeforeEachCallback {
 
     @Override
-    public void beforeAll(ExtensionContext context) {
-      running();
+    public void beforeAll(ExtensionContext context) throws SQLException {
+      Dispatch.reset(running());
     }
 
     @Override
-    public void beforeEach(ExtensionContext context) {
-      running();
+    public void beforeEach(ExtensionContext context) throws SQLException {
+      Dispatch.reset(running());
     }
   }
 }

@@ -16,6 +16,8 @@ public final class AdministrationCalls {
   /** Only administrators of the whole instance may use the route. */
   public static final String ADMINISTRATOR = "administrator";
 
+  static final Route PAUSE = new Route("POST", "/restante/v1/admin/dispatch/pause");
+
   private static final String PRINCIPAL = "/restante/v1/principals/{principal}";
   private static final String CHANGES = "/restante/v1/admin/retention-changes";
 
@@ -43,6 +45,9 @@ public final class AdministrationCalls {
               ADMINISTRATOR,
               "{\"domain\":\"{home}\",\"mailbox\":\"stays\"}"),
           new Sample("POST", "/restante/v1/admin/restored", ADMINISTRATOR, "{\"skip\":1}"),
+          new Sample("GET", "/restante/v1/admin/dispatch", ADMINISTRATOR, null),
+          new Sample("POST", PAUSE.template(), ADMINISTRATOR, null),
+          new Sample("POST", "/restante/v1/admin/dispatch/resume", ADMINISTRATOR, null),
           new Sample("GET", "/restante/v1/admin/audit", ADMINISTRATOR, null),
           new Sample("GET", "/restante/v1/admin/encryption", ADMINISTRATOR, null),
           new Sample("GET", "/restante/v1/admin/sealing", ADMINISTRATOR, null),

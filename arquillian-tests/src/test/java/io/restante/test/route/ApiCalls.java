@@ -1,5 +1,6 @@
 package io.restante.test.route;
 
+import io.restante.test.harness.Dispatch;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
 import java.util.HashMap;
@@ -55,7 +56,7 @@ public final class ApiCalls {
     return SAMPLES.get(route).capability();
   }
 
-  /** Sends the request of the route. */
+  /** Sends the request of the route. Ends a pause of the installation at once. */
   public static Reply send(RestClient caller, Route route, Map<String, String> some) {
     String body = SAMPLES.get(route).body();
     Map<String, String> parameters = withDefaults(some);
@@ -66,8 +67,15 @@ public final class ApiCalls {
     if (route.template().contains("{saga}")) {
       client = client.with("If-Match", "\"1\"");
     }
-    return client.send(
-        route.method(), route.path(parameters), body == null ? null : Route.fill(body, parameters));
+    Reply reply =
+        client.send(
+            route.method(),
+            route.path(parameters),
+            body == null ? null : Route.fill(body, parameters));
+    if (route.equals(AdministrationCalls.PAUSE) && reply.status() == 204) {
+      Dispatch.resume(caller.without("Idempotency-Key"));
+    }
+    return reply;
   }
 
   /** Returns the parameters, with defaults for those that most tests do not need. */

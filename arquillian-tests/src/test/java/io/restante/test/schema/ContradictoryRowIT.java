@@ -121,6 +121,9 @@ class ContradictoryRowIT {
       saga_state: state = 'running', finished_at = changed_at
       saga_deadline: due_at = NULL; deadline_at = NULL; state = 'TIMED_OUT'
       saga_deadline: refusal = 'X'; refused_at = changed_at
+      installation_slot: slot = 0; slot = 2
+      installation_beat: beat = -1
+      installation_dispatch: dispatch = 'paused'; dispatch = ''
       saga_part_number: number = -1, step = 's'; number = 102, step = 's'; number = 2; step = 's'
       """;
 

@@ -53,9 +53,10 @@ final class StoredRows {
     ScheduleCalls.run(queue).expect(201);
     new Changes(fixture.admin()).preview(domain, "*", 3_600);
     // A node that was last seen an hour ago, so that the server does not compare itself with it.
+    // If a test sets the clock back, the node must not count as an earlier build.
     Rows.change(
-        "INSERT INTO node (name, instance, encryption_key, seen_at)"
-            + " SELECT name, 'i1', 1, created_at - INTERVAL 1 HOUR FROM domain WHERE id = ?",
+        "INSERT INTO node (name, instance, version_instance, schema_version, encryption_key, seen_at)"
+            + " SELECT name, 'i1', 'i1', 999, 1, created_at - INTERVAL 1 HOUR FROM domain WHERE id = ?",
         domainId);
     // A forward that backs off, so that it leaves the messages alone.
     Rows.change(
@@ -120,6 +121,7 @@ final class StoredRows {
           "resource = (SELECT CONCAT('mailboxes/', name) FROM mailbox WHERE id = %d)"
               .formatted(mailboxId);
       case "encryption_key_use" -> "table_name = 'envelope'";
+      case "installation" -> "slot = 1";
       case "node" -> "name = '" + domain + "'";
       case "outbox" -> "subject_type = 'queue' AND subject_id = " + queueId;
       case "queue_message" -> "state = 2 AND queue_id = " + queueId;

@@ -37,6 +37,7 @@ class ReadinessIT {
     assertThat(checks(health("/ready").expect(200)))
         .containsEntry("database", "UP")
         .containsEntry("schema", "UP")
+        .containsKey("dispatch")
         .containsEntry("clock", "UP");
   }
 

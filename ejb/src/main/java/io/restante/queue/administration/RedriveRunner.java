@@ -3,6 +3,7 @@ package io.restante.queue.administration;
 import io.restante.database.BoundedSweep;
 import io.restante.database.FailureLog;
 import io.restante.database.TransactionRetry;
+import io.restante.dispatch.DispatchGate;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import jakarta.annotation.Resource;
@@ -22,6 +23,7 @@ class RedriveRunner {
 
   @Inject private RedriveTransaction transaction;
   @Inject private TransactionRetry retry;
+  @Inject private DispatchGate gate;
   @Resource private ManagedExecutorService executor;
 
   /** Starts a run on another thread. If no thread is free, the timer starts the next run. */
@@ -51,7 +53,7 @@ class RedriveRunner {
   /** Runs the batches of a job. Returns why the queue refused one, if it did. */
   private Optional<ErrorCode> runBatches(JpaRedriveStore.Due job) {
     try {
-      while (retry.call(() -> transaction.step(job))) {
+      while (gate.isRunning() && retry.call(() -> transaction.step(job))) {
         BoundedSweep.pause();
       }
     } catch (RestanteException refusal) {

@@ -44,6 +44,7 @@ class TopicTasks {
 
   @Produces
   MaintenanceTask warn(PinWarnings warnings) {
-    return MaintenanceTask.at("8/10", "warn of groups that may lose events", warnings::refresh);
+    return MaintenanceTask.at("8/10", "warn of groups that may lose events", warnings::refresh)
+        .alsoInAPause();
   }
 }

@@ -1,8 +1,8 @@
 package io.restante.web.admin;
 
 import io.restante.access.Authorization;
-import io.restante.consistency.ConsistencyTransaction;
 import io.restante.error.ValidationFailedException;
+import io.restante.installation.InstallationService;
 import io.restante.ratelimit.RateLimit;
 import io.restante.resource.ResourceKind;
 import io.restante.web.idempotency.Responses;
@@ -37,15 +37,16 @@ public class RestoredResource {
   private static final long DEFAULT_SKIP = 1_000_000;
   private static final long MAX_SKIP = 1_000_000_000_000L;
 
-  @Inject private ConsistencyTransaction transaction;
+  @Inject private InstallationService installation;
   @Inject private Writes writes;
 
   /**
    * The request after a restore.
    *
    * @param skip how far to raise each sequence. The default is 1,000,000
+   * @param resume whether the dispatch state becomes RUNNING. The default is false
    */
-  public record Restored(Long skip) {}
+  public record Restored(Long skip, Boolean resume) {}
 
   /** The numbers of resources whose sequences were raised. */
   public record Raised(
@@ -56,7 +57,8 @@ public class RestoredResource {
       summary = "Prepare all resources for use after a restore or a failover",
       description =
           "Raises all sequences, so that none is used twice. Delivery tokens of earlier receives"
-              + " become invalid.")
+              + " become invalid. The dispatch state `RESTORED` becomes `PAUSED`. With `resume`, each"
+              + " state becomes `RUNNING`.")
   @APIResponse(
       responseCode = "200",
       description = "The numbers of prepared resources",
@@ -72,7 +74,8 @@ public class RestoredResource {
         request,
         Authorization.administrator("database.restored"),
         () -> {
-          Map<ResourceKind, Integer> raised = transaction.restored(facts.caller(), skip);
+          Map<ResourceKind, Integer> raised =
+              installation.restored(facts.caller(), skip, Boolean.TRUE.equals(request.resume()));
           return Responses.json(
               200,
               new Raised(

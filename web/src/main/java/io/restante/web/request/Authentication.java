@@ -2,6 +2,7 @@ package io.restante.web.request;
 
 import io.restante.access.AccessControl;
 import io.restante.access.Caller;
+import io.restante.dispatch.DispatchGate;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.ratelimit.RateLimit;
@@ -12,7 +13,8 @@ import java.util.Optional;
 
 /**
  * The authentication of requests by their tokens. A request that waits is authenticated again
- * before its response.
+ * before its response. In the dispatch state RESTORED, all callers but administrators get
+ * UNAVAILABLE.
  *
  * <p>If an address has sent too many requests without a valid token, its next token is refused
  * without a look-up. A token that was valid within the last ten minutes is still looked up, so that
@@ -24,6 +26,7 @@ public class Authentication {
 
   @Inject private AccessControl access;
   @Inject private RateLimits limits;
+  @Inject private DispatchGate gate;
 
   /**
    * Returns the caller of a new request.
@@ -40,6 +43,7 @@ public class Authentication {
     }
     return token
         .flatMap(access::authenticate)
+        .map(this::requireServed)
         .orElseThrow(
             () -> {
               limits.spend(RateLimit.UNAUTHENTICATED, address);
@@ -57,7 +61,15 @@ public class Authentication {
   public Caller caller(String authorization) {
     return token(authorization)
         .flatMap(access::authenticate)
+        .map(this::requireServed)
         .orElseThrow(Authentication::unauthenticated);
+  }
+
+  private Caller requireServed(Caller caller) {
+    if (gate.isRestored() && !access.isAdministrator(caller)) {
+      throw DispatchGate.restored();
+    }
+    return caller;
   }
 
   private static Optional<String> token(String authorization) {

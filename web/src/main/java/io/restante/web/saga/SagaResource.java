@@ -20,27 +20,32 @@ import io.restante.web.idempotency.Idempotency;
 import io.restante.web.idempotency.Responses;
 import io.restante.web.request.BodyLimit;
 import io.restante.web.request.Preconditions;
+import io.restante.web.request.QueryValues;
 import io.restante.web.request.RequestFacts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import java.time.Clock;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.extensions.Extension;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
@@ -58,17 +63,24 @@ public class SagaResource {
   @Inject private CommandBus bus;
   @Inject private ResourceLists lists;
   @Inject private Idempotency idempotency;
+  @Inject private Clock clock;
 
   @GET
   @Operation(summary = "List the sagas that the caller may manage, without their content")
   public SagaView.Page list(
       @PathParam("domain") String domain,
       @BeanParam StateListParameters parameters,
+      @Parameter(description = "Only running sagas whose deadline has passed")
+          @QueryParam("overdue")
+          @DefaultValue("false")
+          String overdue,
       @Context HttpServletRequest http) {
     return SagaView.Page.of(
         lists.page(
             RequestFacts.of(http).caller(),
-            new SagaList(parameters.state(SagaState.class)),
+            new SagaList(
+                parameters.state(SagaState.class),
+                QueryValues.flag("overdue", overdue) ? clock.instant() : null),
             parameters.of(domain)));
   }
 

@@ -19,7 +19,12 @@ import org.junit.jupiter.api.function.Executable;
 record AdminScenarios(RestanteClient client, TestDomain fixture) {
   Stream<Executable> all() {
     return Stream.of(
-        this::principals, this::inspect, this::maintain, this::changeRetention, this::inbox);
+        this::principals,
+        this::inspect,
+        this::maintain,
+        this::pause,
+        this::changeRetention,
+        this::inbox);
   }
 
   private void principals() {
@@ -65,6 +70,16 @@ record AdminScenarios(RestanteClient client, TestDomain fixture) {
     // A valid request would change every resource of the shared server.
     assertThatThrownBy(() -> admin.restored(JsonObject.of("skip", -1)))
         .hasMessageContainingAll("VALIDATION_FAILED", "skip");
+  }
+
+  private void pause() {
+    AdminRequests admin = client.admin();
+    try {
+      admin.pauseDispatch();
+      assertThat(admin.dispatch().text("state")).isEqualTo("PAUSED");
+    } finally {
+      admin.resumeDispatch();
+    }
   }
 
   private void changeRetention() {

@@ -146,7 +146,7 @@ class TransferKillIT {
     source.database().restoreFrom(dump);
     proxy.always(Fault.NONE);
     source.node(0).start().awaitReady();
-    source.admin(0).post("/admin/restored", Map.of()).expect(200);
+    source.admin(0).post("/admin/restored", Map.of("resume", true)).expect(200);
 
     ordered.send(100);
     ordered.requireDelivered();

@@ -86,7 +86,27 @@ public final class AdminRequests {
         answer -> answer.number("pruned"));
   }
 
-  /** Prepares all resources for use after a restore or a failover. Field: {@code skip}. */
+  /**
+   * Returns the dispatch {@code state} of the installation, and the work that is {@code overdue}.
+   */
+  public JsonObject dispatch() {
+    return transport.send(Request.get("/admin/dispatch")).body();
+  }
+
+  /** Pauses the installation: it refuses receives, and its background work waits. */
+  public void pauseDispatch() {
+    transport.send(Request.post("/admin/dispatch/pause"));
+  }
+
+  /** Ends a pause of the installation. After a restore, call {@link #restored} first. */
+  public void resumeDispatch() {
+    transport.send(Request.post("/admin/dispatch/resume"));
+  }
+
+  /**
+   * Prepares all resources for use after a restore or a failover. Fields: {@code skip}, {@code
+   * resume}.
+   */
   public JsonObject restored(JsonObject fields) {
     return transport.send(Request.post("/admin/restored").body(fields)).body();
   }

@@ -50,7 +50,10 @@ public final class SagaRequests {
     return transport.find(path(saga).get(), DueJson::saga);
   }
 
-  /** Lists the sagas that the caller manages. Parameters: {@code prefix}, {@code state}. */
+  /**
+   * Lists the sagas that the caller manages. Parameters: {@code prefix}, {@code state}, {@code
+   * overdue}.
+   */
   public Listing<SagaStatus> list(String domain) {
     return Listing.of(transport, path("/domains/{}/sagas", domain), "sagas", DueJson::sagaStatus);
   }

@@ -1,0 +1,15 @@
+package io.restante.installation;
+
+import io.restante.dispatch.DispatchState;
+import java.time.Instant;
+
+/**
+ * The dispatch state, and the work that waits for a resume.
+ *
+ * @param since the time of the last change of the state
+ * @param forwards the number of queues that have a forward
+ */
+public record DispatchStatus(DispatchState state, Instant since, Overdue overdue, long forwards) {
+  /** The numbers of sagas whose deadline has passed, and of schedules that are due. */
+  public record Overdue(long sagas, long schedules) {}
+}

@@ -1,0 +1,26 @@
+package io.restante.installation;
+
+import io.restante.access.AccessControl;
+import io.restante.access.Caller;
+import io.restante.dispatch.DispatchGate;
+import jakarta.inject.Inject;
+import jakarta.interceptor.AroundInvoke;
+import jakarta.interceptor.InvocationContext;
+
+/** In the state RESTORED, refuses calls of a session bean whose caller is no administrator. */
+public class RefusedWhileRestored {
+  @Inject private DispatchGate gate;
+  @Inject private AccessControl access;
+
+  @AroundInvoke
+  Object call(InvocationContext call) throws Exception {
+    if (gate.isRestored()) {
+      for (Object parameter : call.getParameters()) {
+        if (parameter instanceof Caller caller && !access.isAdministrator(caller)) {
+          throw DispatchGate.restored();
+        }
+      }
+    }
+    return call.proceed();
+  }
+}
