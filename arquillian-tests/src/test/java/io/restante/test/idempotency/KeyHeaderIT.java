@@ -58,11 +58,17 @@ class KeyHeaderIT {
         "Idempotency-Key: two words",
         "Idempotency-Key: \u00e9",
         "Idempotency-Key: \u20ac",
-        "Idempotency-Key: a\tb",
-        "Idempotency-Key: a\u007f"
+        "Idempotency-Key: a\tb"
       })
   void keyThatIsNotVisibleAsciiIsRefused(String header) {
     assertRefused(submit(header));
+  }
+
+  /** No header may have a control character, so the server refuses it before Restante does. */
+  @Test
+  void keyWithAControlCharacterIsRefused() {
+    assertThat(submit("Idempotency-Key: a\u007f")).startsWith("HTTP/1.1 400");
+    assertThat(mailbox.count()).isZero();
   }
 
   @Test
