@@ -19,7 +19,8 @@ final class Host {
   /** MariaDB 12 returns {@code read_only} as text, and earlier versions return a number. */
   private static final String SESSION =
       """
-      SELECT ID, HOST, @@global.read_only IN ('0', 'OFF') AND NOT @@global.innodb_read_only
+      SELECT ID, HOST, @@global.read_only IN ('0', 'OFF') AND NOT @@global.innodb_read_only,
+        CONCAT(@@hostname, ':', @@port)
       FROM information_schema.PROCESSLIST WHERE ID = CONNECTION_ID()
       """;
 
@@ -27,7 +28,10 @@ final class Host {
   private final Watchdog watchdog;
   private volatile long failedAt = System.nanoTime() - TRIED_LAST.toNanos();
 
-  record Login(Connection connection, boolean takesWrites) {}
+  /**
+   * @param server the name and port that the server gives itself
+   */
+  record Login(Connection connection, boolean takesWrites, String server) {}
 
   Host(Configuration one) {
     // A socket factory of the operator stays. Its connections are not watched.
@@ -69,7 +73,7 @@ final class Host {
       Session session = new Session(row.getLong(1), row.getString(2));
       WatchedSockets.last().ifPresent(socket -> watchdog.watch(socket, session));
       connection.setNetworkTimeout(Runnable::run, configuration.socketTimeout());
-      return new Login(connection, row.getBoolean(3));
+      return new Login(connection, row.getBoolean(3), row.getString(4));
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.restante.driver;
 
+import java.lang.System.Logger.Level;
 import java.sql.Connection;
 import java.sql.Driver;
 import java.sql.DriverPropertyInfo;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.logging.Logger;
 import org.mariadb.jdbc.Configuration;
 import org.mariadb.jdbc.export.HaMode;
@@ -25,12 +27,17 @@ import org.mariadb.jdbc.export.HaMode;
  */
 public final class PrimaryDriver implements Driver {
 
+  private static final System.Logger LOG = System.getLogger(PrimaryDriver.class.getName());
+
   /** MariaDB's number for a write to a read-only server. */
   private static final int READ_ONLY = 1290;
 
   private final Driver mariaDb = new org.mariadb.jdbc.Driver();
 
   private final Map<Target, List<Host>> hosts = new ConcurrentHashMap<>();
+
+  /** The server of the last connection. */
+  private final AtomicReference<String> server = new AtomicReference<>();
 
   /** A pool has one target, unless its password changes. */
   private record Target(String url, Map<Object, Object> properties) {}
@@ -46,7 +53,11 @@ public final class PrimaryDriver implements Driver {
             new Target(url, properties == null ? Map.of() : Map.copyOf(properties)),
             target -> hostsOf(configuration));
     // A single host also serves while it is read-only, because it is no replica of another.
-    return all.size() == 1 ? all.get(0).open().connection() : primary(inOrderOfTrial(all));
+    Host.Login login = all.size() == 1 ? all.get(0).open() : primary(inOrderOfTrial(all));
+    if (!login.server().equals(server.getAndSet(login.server()))) {
+      LOG.log(Level.INFO, "New connections go to the database server " + login.server() + ".");
+    }
+    return login.connection();
   }
 
   /** Leaves out the hosts that a URL names as replicas. */
@@ -66,13 +77,13 @@ public final class PrimaryDriver implements Driver {
     return candidates;
   }
 
-  private static Connection primary(List<Host> candidates) throws SQLException {
+  private static Host.Login primary(List<Host> candidates) throws SQLException {
     SQLException failure = new SQLNonTransientConnectionException("The URL has no host", "08000");
     for (Host host : candidates) {
       try {
         Host.Login login = host.open();
         if (login.takesWrites()) {
-          return login.connection();
+          return login;
         }
         login.connection().close();
         failure =

@@ -83,9 +83,7 @@ public class Readiness {
             messaging());
       }
     } catch (SQLException e) {
-      String reason =
-          DatabaseErrors.isReadOnly(e) ? "read-only" : "error " + DatabaseErrors.number(e);
-      return List.of(Check.down("database", reason), messaging());
+      return List.of(Check.down("database", reason(e)), messaging());
     }
   }
 
@@ -102,6 +100,15 @@ public class Readiness {
     return logsStatements
         ? Check.down("database", "binlog_format=STATEMENT")
         : Check.up("database", null);
+  }
+
+  private static String reason(SQLException failure) {
+    if (DatabaseErrors.isReadOnly(failure)) {
+      return "read-only";
+    }
+    // The errors of the driver have no positive number.
+    int number = DatabaseErrors.number(failure);
+    return number > 0 ? "error " + number : "no connection";
   }
 
   private Check nodes() {

@@ -158,6 +158,9 @@ class DurabilityIT {
 
     await().atMost(Duration.ofSeconds(30)).until(() -> readiness().status() == 503);
     assertThat(readiness().text("status")).isEqualTo("DOWN");
+    await()
+        .atMost(Duration.ofSeconds(30))
+        .until(() -> readiness().text().contains("no connection"));
     assertThat(RestClient.at(health()).get("/live").status()).isEqualTo(200);
 
     own.database().start();

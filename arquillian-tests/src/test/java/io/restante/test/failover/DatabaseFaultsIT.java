@@ -8,6 +8,7 @@ import io.restante.test.durability.Workload;
 import io.restante.test.harness.OnOwnServer;
 import io.restante.test.harness.OwnServer;
 import io.restante.test.harness.RestClient;
+import io.restante.test.harness.ServerLog;
 import io.restante.test.harness.Soak;
 import java.io.IOException;
 import java.sql.SQLException;
@@ -38,6 +39,7 @@ class DatabaseFaultsIT {
     try (ReplicatedSetup setup = new ReplicatedSetup()) {
       setup.start();
       OwnServer own = setup.own();
+      List<ServerLog> logs = List.of(ServerLog.fromNow(own, 0), ServerLog.fromNow(own, 1));
       RestClient anyNode =
           RestClient.atAnyOf(() -> own.baseUri(ThreadLocalRandom.current().nextInt(own.size())))
               .withToken(own.adminToken());
@@ -52,6 +54,7 @@ class DatabaseFaultsIT {
           DatabaseFault.awaitReadiness(own, 200);
         }
         report(books);
+        assertThat(logs).allMatch(DatabaseFaultsIT::namesAnotherServer);
         awaitEndOfSilentSessions(setup);
         commands.verify();
         books.verify();
@@ -61,6 +64,10 @@ class DatabaseFaultsIT {
         .allSatisfy(
             (fault, times) ->
                 assertThat(Collections.max(times)).as("%s", fault).isLessThan(RECOVERY));
+  }
+
+  private static boolean namesAnotherServer(ServerLog log) {
+    return log.lines().stream().anyMatch(line -> line.contains("New connections go to"));
   }
 
   /** Sessions that stayed would use up the connections of the server. */
