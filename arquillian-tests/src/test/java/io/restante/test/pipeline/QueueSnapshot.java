@@ -9,7 +9,9 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * The rows that writes to a queue have left in the database, as texts. Ids, times and the progress
@@ -75,9 +77,9 @@ final class QueueSnapshot {
 
   private final OwnServer own;
   private final RestQueue queue;
-  private final long answersBefore;
+  private final Set<String> answersBefore;
 
-  /** Remembers how many answers are stored for retries. */
+  /** Remembers which answers are stored for retries. */
   QueueSnapshot(OwnServer own, RestQueue queue) throws SQLException {
     this.own = own;
     this.queue = queue;
@@ -90,7 +92,9 @@ final class QueueSnapshot {
    */
   List<String> now() throws SQLException {
     List<String> all = ofQueue();
-    all.add("stored answers " + (answers() - answersBefore));
+    Set<String> answers = answers();
+    answers.removeAll(answersBefore);
+    all.add("stored answers " + answers.size());
     return all;
   }
 
@@ -106,14 +110,19 @@ final class QueueSnapshot {
     return all;
   }
 
-  /** Counts the stored answers of all resources. No other test uses the server. */
-  private long answers() throws SQLException {
+  /**
+   * Returns the keys of all stored answers. No other test adds any, but a timer may delete some.
+   */
+  private Set<String> answers() throws SQLException {
+    Set<String> keys = new HashSet<>();
     try (Connection database = own.openDatabase();
         Statement statement = database.createStatement();
-        ResultSet row = statement.executeQuery("SELECT COUNT(*) FROM idempotency_record")) {
-      row.next();
-      return row.getLong(1);
+        ResultSet row = statement.executeQuery("SELECT HEX(key_hash) FROM idempotency_record")) {
+      while (row.next()) {
+        keys.add(row.getString(1));
+      }
     }
+    return keys;
   }
 
   private List<String> read(String query) throws SQLException {

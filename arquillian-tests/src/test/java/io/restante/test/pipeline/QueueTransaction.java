@@ -15,7 +15,8 @@ enum QueueTransaction {
       new Beginning(
           "io.restante.command.CommandTransaction",
           "run(java.util.List, io.restante.pipeline.BatchTransaction$Attempt)",
-          "$1.size() > 1"),
+          // Timers also make batches, for the queues that other tests have left.
+          "$1.size() > 1 AND $1.toString().contains(\"requestId=again\")"),
       stock ->
           List.of(
               settle("ack", stock.held("acked"), "ACKED"),
