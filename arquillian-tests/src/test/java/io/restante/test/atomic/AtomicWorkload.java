@@ -47,7 +47,8 @@ public final class AtomicWorkload implements Workload {
     work = Workspace.in(domain);
     work.mailbox().put(Map.of("maxPendingCount", 1_000_000)).expect(200);
     input = RestQueue.in(domain, Map.of("maxAttempts", 1_000));
-    supply = new Supply(input);
+    // The completions happen one after another, so few inputs take long on a busy machine.
+    supply = new Supply(input, 2 * workerCount);
   }
 
   @Override

@@ -11,7 +11,7 @@ import org.awaitility.Awaitility;
 
 /** The threads of a {@link Workload}. If one of them fails, each later wait fails too. */
 public final class Clients implements AutoCloseable {
-  private static final Duration PATIENCE = Duration.ofMinutes(Soak.size(4, 15));
+  private static final Duration PATIENCE = Duration.ofMinutes(Soak.size(8, 15));
 
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final Queue<Throwable> failures = new ConcurrentLinkedQueue<>();

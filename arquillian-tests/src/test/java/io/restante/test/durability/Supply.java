@@ -8,14 +8,21 @@ import java.util.stream.IntStream;
 
 /** A producer that keeps messages in a queue, so that its consumers have work at any moment. */
 public final class Supply implements AutoCloseable {
-  private static final int BATCH = 48;
-
   private final RestQueue queue;
+  private final int batch;
   private final Clients producer = new Clients();
   private final List<String> sent = new CopyOnWriteArrayList<>();
 
   public Supply(RestQueue queue) {
+    this(queue, 48);
+  }
+
+  /**
+   * @param batch the number of messages that it sends when less than half as many are left
+   */
+  public Supply(RestQueue queue, int batch) {
     this.queue = queue;
+    this.batch = batch;
   }
 
   public void start() {
@@ -24,11 +31,11 @@ public final class Supply implements AutoCloseable {
 
   private void refill() {
     List<String> ids =
-        IntStream.range(sent.size(), sent.size() + BATCH).mapToObj(i -> "order-" + i).toList();
+        IntStream.range(sent.size(), sent.size() + batch).mapToObj(i -> "order-" + i).toList();
     Retries.untilSuccess(() -> queue.enqueueBatch(ids));
     sent.addAll(ids);
     Retries.until(
-        queue::get, state -> state.json().path("storedMessages").asLong(BATCH) < BATCH / 2);
+        queue::get, state -> state.json().path("storedMessages").asLong(batch) < batch / 2);
   }
 
   /** Waits until the condition is true. Fails as soon as the producer has failed. */
@@ -37,11 +44,11 @@ public final class Supply implements AutoCloseable {
   }
 
   /**
-   * Stops sending after at least 96 messages, and returns the ids of all. The consumers must still
+   * Stops sending after at least two batches, and returns the ids of all. The consumers must still
    * run.
    */
   public List<String> finish() {
-    await(() -> sent.size() >= 2 * BATCH);
+    await(() -> sent.size() >= 2 * batch);
     producer.finish();
     return sent;
   }

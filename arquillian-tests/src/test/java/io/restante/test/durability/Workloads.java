@@ -3,6 +3,7 @@ package io.restante.test.durability;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.restante.test.harness.Together;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -12,6 +13,9 @@ import org.junit.jupiter.api.function.ThrowingConsumer;
 
 /** Workloads that share kills. If one fails, the others go on, and each has its own result. */
 public final class Workloads implements AutoCloseable {
+
+  /** Longer steps are printed, so that the log of a build shows which workload nears its limit. */
+  private static final int SLOW_STEP_SECONDS = 20;
 
   private final List<Workload> all;
   private final Map<Workload, Throwable> failures = new ConcurrentHashMap<>();
@@ -57,10 +61,16 @@ public final class Workloads implements AutoCloseable {
   /** Runs the step unless an earlier one has failed. Returns the workload. */
   private Workload attempt(Workload workload, ThrowingConsumer<Workload> step) {
     if (!failures.containsKey(workload)) {
+      long begun = System.nanoTime();
       try {
         step.accept(workload);
       } catch (Throwable e) {
         failures.put(workload, e);
+      }
+      long seconds = Duration.ofNanos(System.nanoTime() - begun).toSeconds();
+      if (seconds >= SLOW_STEP_SECONDS) {
+        System.out.printf(
+            "A step of %s took %d s.%n", workload.getClass().getSimpleName(), seconds);
       }
     }
     return workload;
