@@ -8,8 +8,8 @@
 #                                                as --controller.
 #
 # "apply" also sets up HTTPS if RESTANTE_TLS_KEYSTORE is set: see 90-tls.cli.
-# "apply" also adds the JDBC drivers of this directory and the problem document of 40-http.cli to $JBOSS_HOME, or updates
-# them. "undo" leaves them: see 05-driver-module-undo.cli.
+# "apply" also adds the JDBC drivers of this directory and the problem document of 40-http.cli to $JBOSS_HOME, or
+# updates them. "undo" leaves them: see 05-driver-module-undo.cli.
 # "apply" replaces Undertow 2.3.23, and "undo" restores it: see 06-undertow-module.cli.
 set -eu
 
