@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.group.RestGroup;
 import io.restante.test.harness.Dispatch;
-import io.restante.test.harness.Management;
 import io.restante.test.harness.Metrics;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
@@ -162,13 +161,13 @@ class PauseIT {
     RestMailbox mailbox = domain.mailbox();
     try (WebhookReceiver receiver = WebhookReceiver.start()) {
       receiver.register(mailbox, "/held");
-      onWebhookQueue("pause");
+      TestServer.management().switchJmsQueue("pause", "restante.webhook");
       try {
         mailbox.submit("mail").expect(201);
         awaitEvent(mailbox, "PUBLISHED 1");
         Dispatch.pause(admin);
       } finally {
-        onWebhookQueue("resume");
+        TestServer.management().switchJmsQueue("resume", "restante.webhook");
       }
 
       awaitEvent(mailbox, "PENDING 0");
@@ -217,18 +216,5 @@ class PauseIT {
                         + " ON m.id = o.subject_id WHERE o.event_type = 'WEBHOOK' AND m.name = ?",
                     mailbox.name()),
             events -> events.contains(stateAndAttempts));
-  }
-
-  private static void onWebhookQueue(String operation) {
-    TestServer.management()
-        .execute(
-            Management.operation(
-                operation,
-                "subsystem",
-                "messaging-activemq",
-                "server",
-                "default",
-                "jms-queue",
-                "restante.webhook"));
   }
 }

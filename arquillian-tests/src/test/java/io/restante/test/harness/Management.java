@@ -75,6 +75,13 @@ public final class Management implements AutoCloseable {
     return answer(operation("read-resource", address)).get("outcome").asString().equals("success");
   }
 
+  /** Pauses or resumes a JMS queue, so that its outbox events stay unfinished. */
+  public void switchJmsQueue(String name, String queue) {
+    execute(
+        operation(
+            name, "subsystem", "messaging-activemq", "server", "default", "jms-queue", queue));
+  }
+
   @Override
   public synchronized void close() {
     if (client != null) {
