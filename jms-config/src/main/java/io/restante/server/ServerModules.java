@@ -33,10 +33,16 @@ record ServerModules(Path home, Path work, Path undertow) {
   /** Adds the modules, or replaces those of an earlier build. */
   void install(Consumer<String> cli) {
     try {
-      copy(jarOf(org.mariadb.jdbc.Driver.class), MARIADB);
-      copy(jarOf(PrimaryDriver.class), DRIVER);
-      copy(undertow, UNDERTOW);
-      if (!areInstalled()) {
+      Map<String, Path> sources =
+          Map.of(
+              MARIADB, jarOf(org.mariadb.jdbc.Driver.class),
+              DRIVER, jarOf(PrimaryDriver.class),
+              UNDERTOW, undertow);
+      if (!areInstalled(sources)) {
+        for (Map.Entry<String, Path> jar : sources.entrySet()) {
+          Files.copy(
+              jar.getValue(), work.resolve(jar.getKey()), StandardCopyOption.REPLACE_EXISTING);
+        }
         CliScripts.copyUndertowModule(work);
         JARS.keySet().forEach(module -> Directories.delete(directory(module)));
         cli.accept(CliScripts.text(List.of(CliScripts.DRIVER_MODULE, CliScripts.UNDERTOW_MODULE)));
@@ -46,13 +52,13 @@ record ServerModules(Path home, Path work, Path undertow) {
     }
   }
 
-  private boolean areInstalled() throws IOException {
+  private boolean areInstalled(Map<String, Path> sources) throws IOException {
     for (Map.Entry<String, List<String>> module : JARS.entrySet()) {
       Path directory = directory(module.getKey());
       for (String jar : module.getValue()) {
         if (!Files.exists(directory.resolve("module.xml"))
             || !Files.exists(directory.resolve(jar))
-            || Files.mismatch(work.resolve(jar), directory.resolve(jar)) >= 0) {
+            || Files.mismatch(sources.get(jar), directory.resolve(jar)) >= 0) {
           return false;
         }
       }
@@ -62,10 +68,6 @@ record ServerModules(Path home, Path work, Path undertow) {
 
   private Path directory(String module) {
     return home.resolve("modules").resolve(module).resolve("main");
-  }
-
-  private void copy(Path jar, String name) throws IOException {
-    Files.copy(jar, work.resolve(name), StandardCopyOption.REPLACE_EXISTING);
   }
 
   private static Path jarOf(Class<?> type) {
