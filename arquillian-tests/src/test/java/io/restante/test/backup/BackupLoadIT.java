@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Reply;
+import io.restante.test.harness.Soak;
 import io.restante.test.harness.TestServer;
 import io.restante.test.harness.Together;
 import io.restante.test.mailbox.RestMailbox;
@@ -19,6 +20,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * The throughput, and the time of a receive, with and without a snapshot of the database. This long
@@ -26,9 +28,11 @@ import org.junit.jupiter.api.Test;
  * holds the snapshot for {@code restante.test.backup.seconds}, by default ten minutes.
  */
 @Tag("soak")
+@Isolated("Compares throughputs, so other tests must not take the processor")
 class BackupLoadIT {
 
-  private static final int HELD = Integer.getInteger("restante.test.backup.seconds", 600);
+  private static final int HELD =
+      Integer.getInteger("restante.test.backup.seconds", Soak.repeats(60, 600));
   private static final int ROUNDS = 10;
   private static final Duration ROUND = Duration.ofSeconds(HELD / ROUNDS);
   private static final int COMPARED = 3;

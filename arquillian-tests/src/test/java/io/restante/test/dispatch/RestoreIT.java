@@ -113,7 +113,7 @@ class RestoreIT {
   void killsAndConcurrentReportsNeverSetRestored() {
     List<String> before = noticedRestores();
 
-    for (int kill = 0; kill < Soak.size(1, 20); kill++) {
+    for (int kill = 0; kill < Soak.repeats(1, 20); kill++) {
       reportOnBothNodes();
       nodes.node(kill % 2).kill();
       TwoNodes.running();

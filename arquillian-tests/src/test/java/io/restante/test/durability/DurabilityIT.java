@@ -33,7 +33,7 @@ import org.junit.jupiter.api.TestFactory;
 @OnFaultServer
 class DurabilityIT {
 
-  private static final int MORE_ROUNDS = Soak.size(0, 200);
+  private static final int MORE_ROUNDS = Soak.repeats(0, 200);
 
   /** MariaDB restarts in one second and WildFly in ten, so MariaDB is killed more often. */
   private static final List<Crash> CRASHES =

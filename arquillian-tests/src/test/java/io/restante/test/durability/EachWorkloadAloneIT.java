@@ -5,15 +5,18 @@ import io.restante.test.client.worker.WorkerWorkload;
 import io.restante.test.harness.FaultServer;
 import io.restante.test.harness.OnFaultServer;
 import io.restante.test.harness.OwnServer;
+import io.restante.test.harness.Soak;
 import io.restante.test.inbox.InboxWorkload;
 import io.restante.test.saga.SagaWorkload;
 import io.restante.test.topic.GroupWorkload;
 import io.restante.test.topic.TopicWorkload;
 import java.io.IOException;
 import java.sql.SQLException;
-import org.junit.jupiter.api.RepeatedTest;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** The long forms of the workloads. Each has the server to itself, and meets many kills. */
 @OnFaultServer
@@ -37,7 +40,12 @@ class EachWorkloadAloneIT {
     killDuring(new InboxWorkload(own), 10);
   }
 
-  @RepeatedTest(50)
+  static IntStream topics() {
+    return IntStream.range(0, Soak.repeats(1, 50));
+  }
+
+  @ParameterizedTest
+  @MethodSource("topics")
   void eachEventIsStoredOnce() throws IOException, SQLException {
     killDuring(new TopicWorkload(own), 2);
   }
@@ -56,7 +64,7 @@ class EachWorkloadAloneIT {
   private void killDuring(Workload workload, int kills) throws IOException, SQLException {
     try (workload) {
       workload.start();
-      for (int i = 0; i < kills; i++) {
+      for (int i = 0; i < Soak.repeats(2, kills); i++) {
         Crash crash = i % 2 == 0 ? Crash.DATABASE : Crash.SERVER;
         workload.awaitProgress();
         crash.kill(own);

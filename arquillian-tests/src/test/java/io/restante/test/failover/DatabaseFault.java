@@ -100,7 +100,7 @@ enum DatabaseFault {
   static List<DatabaseFault> plan() {
     List<DatabaseFault> plan = new ArrayList<>();
     for (DatabaseFault fault : values()) {
-      plan.addAll(Collections.nCopies(Soak.size(1, 10 * fault.share), fault));
+      plan.addAll(Collections.nCopies(Soak.repeats(1, 10 * fault.share), fault));
     }
     if (Soak.ON) {
       Collections.shuffle(plan);

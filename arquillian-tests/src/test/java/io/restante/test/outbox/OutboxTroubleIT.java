@@ -35,7 +35,7 @@ class OutboxTroubleIT {
   /** Longer than a claim lasts (30 s), and than a consumer may take (2 min). */
   private static final Duration LONG = Duration.ofMinutes(3);
 
-  private static final int ROUNDS = Soak.size(1, 20);
+  private static final int ROUNDS = Soak.repeats(1, 20);
   private static final Duration OUTAGE = Duration.ofSeconds(Soak.size(3, 60));
   private static final String[] ACK_QUEUE = {
     "subsystem", "messaging-activemq", "server", "default", "jms-queue", "restante.ack"

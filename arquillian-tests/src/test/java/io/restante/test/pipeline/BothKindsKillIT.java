@@ -24,6 +24,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.AfterAll;
@@ -113,7 +114,7 @@ class BothKindsKillIT {
     int commit = all.indexOf(TransactionSteps.COMMIT) + 1;
     if (Soak.ON) {
       killDatabaseAt(way, commit);
-      for (int step = 1; step <= all.size(); step++) {
+      for (int step : Soak.kills(IntStream.rangeClosed(1, all.size()).boxed().toList())) {
         killServerAt(way, step);
       }
     } else if (way == Way.APPLICATION) {

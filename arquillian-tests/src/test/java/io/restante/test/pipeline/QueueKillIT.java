@@ -81,7 +81,7 @@ class QueueKillIT {
   /** Returns the steps at which the server is killed, counted from 1. */
   private static List<Integer> kills(List<String> all) {
     return Soak.ON
-        ? IntStream.rangeClosed(1, all.size()).boxed().toList()
+        ? Soak.kills(IntStream.rangeClosed(1, all.size()).boxed().toList())
         : List.of(all.indexOf(TransactionSteps.COMMIT) + 1, all.size());
   }
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Kills a {@link ChatProcess} at random steps, and then opens its store in this process. */
 @Tag("slow")
 class KilledChatIT {
-  private static final int KILLS = Soak.size(2, 20);
+  private static final int KILLS = Soak.repeats(2, 20);
 
   @TempDir static Path directory;
   @AutoClose private final Devices devices = new Devices();

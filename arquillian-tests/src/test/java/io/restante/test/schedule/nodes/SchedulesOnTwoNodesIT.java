@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Test;
 @OnTwoNodes
 class SchedulesOnTwoNodesIT {
   private static final int PAIRS = Soak.size(10, 100);
-  private static final int KILLS = Soak.size(1, 10);
-  private static final Duration LENGTH = Duration.ofMinutes(Soak.size(0, 10));
+  private static final int KILLS = Soak.repeats(1, 10);
+  private static final Duration LENGTH = Duration.ofMinutes(Soak.repeats(0, 10));
   private static final Duration AHEAD = Duration.ofMillis(1_500);
 
   private final OwnServer own = TwoNodes.running();

@@ -85,7 +85,7 @@ class TransferKillIT {
     forwardToAnotherInstallation();
     List<Kill> kills =
         Soak.ON
-            ? everyKill(List.of(Point.values()), Victim.values())
+            ? Soak.kills(everyKill(List.of(Point.values()), Victim.values()))
             : List.of(
                 new Kill(Point.REQUEST_IS_SENT, Victim.SOURCE_DATABASE),
                 new Kill(Point.TARGET_STORES, Victim.TARGET_DATABASE),
@@ -117,7 +117,7 @@ class TransferKillIT {
             Point.ACKNOWLEDGED);
     List<Kill> kills =
         Soak.ON
-            ? everyKill(points, Victim.SOURCE_NODE, Victim.SOURCE_DATABASE)
+            ? Soak.kills(everyKill(points, Victim.SOURCE_NODE, Victim.SOURCE_DATABASE))
             : List.of(new Kill(Point.SOURCE_ACKNOWLEDGES, Victim.SOURCE_DATABASE));
 
     for (Kill kill : kills) {
