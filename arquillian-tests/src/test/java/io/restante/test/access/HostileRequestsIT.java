@@ -27,6 +27,7 @@ import io.restante.test.route.ScheduleCalls;
 import io.restante.test.route.TopicCalls;
 import io.restante.test.topic.RestTopic;
 import java.net.URI;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -44,7 +45,10 @@ class HostileRequestsIT {
 
   private static final long SEED = Long.getLong("restante.test.seed", 20_261_217);
   private static final int THREADS = 4;
-  private static final int RUNS = Soak.size(5, 1_000);
+  private static final int RUNS = 5;
+
+  /** The long form has a time instead of a number, because each new route makes a run longer. */
+  private static final Duration LENGTH = Duration.ofMinutes(Soak.repeats(0, 8));
 
   /** The resources that are deleted during a request, with the names of their lists. */
   private static final Map<String, String> DELETED =
@@ -94,7 +98,8 @@ class HostileRequestsIT {
         RestClient.at(
             URI.create(TestServer.rootUri().resolve("/").toString().replaceAll("/$", "")));
     List<String> failures = new ArrayList<>();
-    for (int run = 0; run < RUNS; run++) {
+    long end = System.nanoTime() + LENGTH.toNanos();
+    for (int run = 0; run < RUNS || System.nanoTime() - end < 0; run++) {
       for (Route route : routes) {
         Request request = requests.next(route, TestServer.adminToken());
         try {
