@@ -80,6 +80,8 @@
     <version.cron-utils>9.2.1</version.cron-utils>
     <version.assertj>3.27.6</version.assertj>
     <version.awaitility>4.3.0</version.awaitility>
+    <version.openapi-generator>7.25.0</version.openapi-generator>
+    <version.json-schema-validator>1.5.9</version.json-schema-validator>
     <version.cloudevents>4.0.1</version.cloudevents>
     <version.hdrhistogram>2.2.2</version.hdrhistogram>
     <version.elasticmq>1.6.14</version.elasticmq>
@@ -483,6 +485,11 @@
         <groupId>org.awaitility</groupId>
         <artifactId>awaitility</artifactId>
         <version>${version.awaitility}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.networknt</groupId>
+        <artifactId>json-schema-validator</artifactId>
+        <version>${version.json-schema-validator}</version>
       </dependency>
       <dependency>
         <groupId>io.cloudevents</groupId>

@@ -194,6 +194,11 @@
     </dependency>
     <!-- The official SDK writes and reads the events of CloudEventsSdkIT. -->
     <dependency>
+      <groupId>com.networknt</groupId>
+      <artifactId>json-schema-validator</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>io.cloudevents</groupId>
       <artifactId>cloudevents-http-basic</artifactId>
       <scope>test</scope>
@@ -321,14 +326,36 @@
           <version>${version.playwright}</version>
           <scope>test</scope>
         </dependency>
-        <!-- Playwright opens a zip file, so Java loads all file systems on the class path. One of them comes with
-             WildFly's client, and logs with SLF4J. -->
-        <dependency>
-          <groupId>org.slf4j</groupId>
-          <artifactId>slf4j-api</artifactId>
-          <scope>test</scope>
-        </dependency>
       </dependencies>
+      <build>
+        <plugins>
+          <!-- GeneratedClientsIT runs the generator as a process. -->
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>copy-generator</id>
+                <phase>pre-integration-test</phase>
+                <goals>
+                  <goal>copy</goal>
+                </goals>
+                <configuration>
+                  <artifactItems>
+                    <artifactItem>
+                      <groupId>org.openapitools</groupId>
+                      <artifactId>openapi-generator-cli</artifactId>
+                      <version>${version.openapi-generator}</version>
+                      <outputDirectory>${project.build.directory}</outputDirectory>
+                      <destFileName>openapi-generator.jar</destFileName>
+                    </artifactItem>
+                  </artifactItems>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
   </profiles>
 </project>

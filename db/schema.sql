@@ -354,10 +354,23 @@ CREATE TABLE `queue_counter` (
   `first_retained` bigint(20) NOT NULL,
   `retained_since` datetime(3) DEFAULT NULL,
   `inconsistent_since` datetime(3) DEFAULT NULL,
+  `ready_messages` bigint(20) NOT NULL DEFAULT 0,
+  `scheduled_messages` bigint(20) NOT NULL DEFAULT 0,
+  `counted_stamp` bigint(20) DEFAULT NULL,
   PRIMARY KEY (`queue_id`),
   KEY `queue_counter_inconsistent_since` (`inconsistent_since`),
   CONSTRAINT `queue_counter_queue` FOREIGN KEY (`queue_id`) REFERENCES `queue` (`id`) ON DELETE CASCADE,
   CONSTRAINT `queue_counter_sound` CHECK (`stored_messages` >= 0 and `stored_bytes` >= 0 and `in_flight_messages` >= 0 and `in_flight_bytes` >= 0 and `dead_letter_messages` >= 0 and `dead_letter_bytes` >= 0 and `next_sequence` >= 1 and `next_fence` >= 1)
+) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
+
+CREATE TABLE `queue_failure` (
+  `queue_id` bigint(20) NOT NULL,
+  `position` bigint(20) NOT NULL,
+  `failure` bigint(20) NOT NULL,
+  `encryption_key` int(10) unsigned NOT NULL,
+  `detail` varbinary(2048) NOT NULL,
+  PRIMARY KEY (`queue_id`,`position`),
+  CONSTRAINT `queue_failure_queue` FOREIGN KEY (`queue_id`) REFERENCES `queue` (`id`) ON DELETE CASCADE
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
 
 CREATE TABLE `queue_forward` (
@@ -773,6 +786,16 @@ CREATE TABLE `topic_event` (
   UNIQUE KEY `topic_event_id` (`topic_id`,`event_id`),
   KEY `topic_event_key` (`topic_id`,`event_key`,`position`),
   CONSTRAINT `topic_event_counts` CHECK (`position` >= 1 and `body_bytes` >= 0)
+) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
+
+CREATE TABLE `topic_failure` (
+  `group_id` bigint(20) NOT NULL,
+  `position` bigint(20) NOT NULL,
+  `failure` bigint(20) NOT NULL,
+  `encryption_key` int(10) unsigned NOT NULL,
+  `detail` varbinary(2048) NOT NULL,
+  PRIMARY KEY (`group_id`,`position`),
+  CONSTRAINT `topic_failure_group` FOREIGN KEY (`group_id`) REFERENCES `topic_group` (`id`) ON DELETE CASCADE
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
 
 CREATE TABLE `topic_group` (

@@ -24,6 +24,11 @@ public final class ValidationFailedException extends RestanteException {
     return new ValidationFailedException(part + "." + field, rule);
   }
 
+  /** Returns what the field must be, such as {@code must be 1 to 100}. */
+  public String rule() {
+    return rule;
+  }
+
   /** Returns the name of the field, such as {@code items[3].messageId}. */
   public String field() {
     return field;

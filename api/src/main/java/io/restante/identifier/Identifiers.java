@@ -1,11 +1,12 @@
 package io.restante.identifier;
 
 import io.restante.error.ValidationFailedException;
+import java.util.function.IntPredicate;
 
 /**
- * The rule for identifiers, such as the names of domains, mailboxes and queues, and message ids. An
- * identifier has 1 to 128 characters of {@code A-Z a-z 0-9} and {@code . _ - : @ + ~}. Identifiers
- * are compared byte by byte: {@code abc} and {@code ABC} are different.
+ * The rule for identifiers: the names of resources and headers, and reasons. An identifier has 1 to
+ * 128 characters of {@code A-Z a-z 0-9} and {@code . _ - : @ + ~}. Identifiers are compared byte by
+ * byte: {@code abc} and {@code ABC} are different. Ids and keys have the wider rule of {@link Ids}.
  */
 public final class Identifiers {
   /** The greatest length of an identifier, in characters. */
@@ -37,24 +38,54 @@ public final class Identifiers {
    */
   public static void require(String field, String identifier, int longest) {
     if (!isValid(identifier) || identifier.length() > longest) {
-      throw new ValidationFailedException(field, RULE.formatted(longest));
+      throw new ValidationFailedException(
+          field, RULE.formatted(longest) + fault(identifier, Identifiers::isAllowed));
     }
   }
 
   /** Returns true if the text is a valid identifier, and false for null. */
   public static boolean isValid(String identifier) {
-    if (identifier == null || identifier.isEmpty() || identifier.length() > MAX_LENGTH) {
+    return consistsOf(identifier, Identifiers::isAllowed);
+  }
+
+  /**
+   * Requires that a new resource can have an identifier as its name.
+   *
+   * @throws ValidationFailedException for {@code .} and {@code ..}, which clients resolve in URLs
+   */
+  public static void requireNewName(String field, String name) {
+    if (name.equals(".") || name.equals("..")) {
+      throw new ValidationFailedException(
+          field, "must not be . or .., because HTTP clients remove these from a URL");
+    }
+  }
+
+  static boolean consistsOf(String text, IntPredicate allowed) {
+    if (text == null || text.isEmpty() || text.length() > MAX_LENGTH) {
       return false;
     }
-    for (int i = 0; i < identifier.length(); i++) {
-      if (!isAllowed(identifier.charAt(i))) {
+    for (int i = 0; i < text.length(); i++) {
+      if (!allowed.test(text.charAt(i))) {
         return false;
       }
     }
     return true;
   }
 
-  private static boolean isAllowed(char c) {
+  /** Returns a sentence that says why a text is refused. */
+  static String fault(String text, IntPredicate allowed) {
+    if (text == null) {
+      return ". It is missing";
+    }
+    return text.codePoints()
+        .filter(allowed.negate())
+        .mapToObj(c -> c >= ' ' && c <= '~' ? "'%c'".formatted(c) : "U+%04X".formatted(c))
+        .findFirst()
+        .map(character -> ". It has the character " + character)
+        .orElse(". It has " + text.length() + " characters");
+  }
+
+  private static boolean isAllowed(int c) {
     return (c >= 'a' && c <= 'z')
         || (c >= 'A' && c <= 'Z')
         || (c >= '0' && c <= '9')

@@ -1,6 +1,12 @@
 package io.restante.identifier;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.restante.error.ValidationFailedException;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.CoderResult;
+import java.nio.charset.CodingErrorAction;
 
 /**
  * The check that text can be encoded as UTF-8. A Java string can contain half of a surrogate pair,
@@ -36,5 +42,19 @@ public final class UnicodeText {
       }
     }
     return true;
+  }
+
+  /**
+   * Returns the longest beginning of a text that fits into a number of UTF-8 bytes. A lone
+   * surrogate becomes a question mark.
+   */
+  public static String cut(String text, int bytes) {
+    ByteBuffer kept = ByteBuffer.allocate(bytes);
+    CoderResult unused =
+        UTF_8
+            .newEncoder()
+            .onMalformedInput(CodingErrorAction.REPLACE)
+            .encode(CharBuffer.wrap(text), kept, true);
+    return new String(kept.array(), 0, kept.position(), UTF_8);
   }
 }

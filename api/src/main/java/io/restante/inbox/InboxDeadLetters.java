@@ -34,7 +34,7 @@ public interface InboxDeadLetters {
    * the next one. This method causes no delivery: have the messages delivered again afterwards. It
    * can be repeated.
    *
-   * @param ids 1 to {@link #MAX_IDS}
+   * @param ids up to {@link #MAX_IDS}
    * @return the ids of the messages that were dead
    */
   List<MessageId> retry(InboxScope scope, List<MessageId> ids);
@@ -43,7 +43,7 @@ public interface InboxDeadLetters {
    * Deletes the records of dead messages. If such a message is delivered again, it is new. This
    * method can be repeated.
    *
-   * @param ids 1 to {@link #MAX_IDS}
+   * @param ids up to {@link #MAX_IDS}
    * @return the ids of the messages that were dead
    */
   List<MessageId> purge(InboxScope scope, List<MessageId> ids);

@@ -1,6 +1,7 @@
 package io.restante.mailbox;
 
 import io.restante.identifier.Identifiers;
+import io.restante.identifier.Ids;
 
 /**
  * The identity of an envelope in its mailbox.
@@ -12,6 +13,6 @@ import io.restante.identifier.Identifiers;
 public record EnvelopeIdentity(String sender, String messageId) {
   public EnvelopeIdentity {
     Identifiers.require("sender", sender);
-    Identifiers.require("messageId", messageId);
+    Ids.require("messageId", messageId);
   }
 }

@@ -2,6 +2,7 @@ package io.restante.mailbox;
 
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Identifiers;
+import io.restante.identifier.Ids;
 import java.util.Objects;
 
 /**
@@ -41,7 +42,7 @@ public record Submission(
    */
   public Submission {
     Objects.requireNonNull(mailbox);
-    Identifiers.require("messageId", messageId);
+    Ids.require("messageId", messageId);
     if (body == null) {
       throw new ValidationFailedException("body", "must be present, standard padded base64");
     }

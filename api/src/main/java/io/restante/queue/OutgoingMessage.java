@@ -2,7 +2,7 @@ package io.restante.queue;
 
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Headers;
-import io.restante.identifier.Identifiers;
+import io.restante.identifier.Ids;
 import io.restante.identifier.Times;
 import java.time.Instant;
 import java.util.Map;
@@ -41,13 +41,13 @@ public record OutgoingMessage(
    */
   public OutgoingMessage {
     Objects.requireNonNull(queue);
-    Identifiers.require("messageId", messageId);
+    Ids.require("messageId", messageId);
     if (payload == null) {
       throw new ValidationFailedException("payload", "is required");
     }
     headers = Headers.require(headers);
     if (orderingKey != null) {
-      Identifiers.require("orderingKey", orderingKey);
+      Ids.require("orderingKey", orderingKey);
     }
     notBefore = Times.require("notBefore", notBefore);
     expiresAt = Times.require("expiresAt", expiresAt);

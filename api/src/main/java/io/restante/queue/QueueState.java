@@ -12,6 +12,7 @@ import java.time.Instant;
  *     until an administrator has repaired it
  * @param counters the counters
  * @param createdAt the time at which the queue was created
+ * @param backlog the messages that wait
  */
 public record QueueState(
     QueueAddress address,
@@ -19,7 +20,32 @@ public record QueueState(
     boolean paused,
     boolean inconsistent,
     QueueCounters counters,
-    Instant createdAt) {
+    Instant createdAt,
+    QueueBacklog backlog) {
+
+  /** Creates a state whose backlog is unknown. */
+  public QueueState(
+      QueueAddress address,
+      QueuePolicy policy,
+      boolean paused,
+      boolean inconsistent,
+      QueueCounters counters,
+      Instant createdAt) {
+    this(address, policy, paused, inconsistent, counters, createdAt, QueueBacklog.UNKNOWN);
+  }
+
+  /** Returns this state with the age of the oldest ready message. */
+  public QueueState withOldestSeconds(Long seconds) {
+    return new QueueState(
+        address,
+        policy,
+        paused,
+        inconsistent,
+        counters,
+        createdAt,
+        new QueueBacklog(backlog.readyMessages(), backlog.scheduledMessages(), seconds));
+  }
+
   /**
    * Returns whether the counters do not match the messages.
    *

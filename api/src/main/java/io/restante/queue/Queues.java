@@ -77,6 +77,14 @@ public interface Queues {
   List<Delivery> receive(Caller caller, QueueAddress queue, ReceiveRequest request);
 
   /**
+   * Leases messages as {@link #receive} does. The result also says if the next one is too large.
+   */
+  default DeliveryPage<Delivery> receivePage(
+      Caller caller, QueueAddress queue, ReceiveRequest request) {
+    return DeliveryPage.of(receive(caller, queue, request));
+  }
+
+  /**
    * Settles a delivery, or renews its lease. A {@link Settlement#RENEW} can be repeated. If another
    * settlement is repeated, it fails with {@code STALE_LEASE}.
    *
@@ -87,4 +95,12 @@ public interface Queues {
    */
   MessageState settle(
       Caller caller, QueueAddress queue, Settlement settlement, DeliverySettlement delivery);
+
+  /**
+   * Returns the committed policy, counters and backlog of a queue. Takes no lock. Needs the
+   * capability {@code queue:inspect} or {@code queue:manage}.
+   */
+  default QueueState state(Caller caller, QueueAddress queue) {
+    throw new UnsupportedOperationException("This implementation does not show queues.");
+  }
 }

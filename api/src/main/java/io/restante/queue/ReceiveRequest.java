@@ -1,7 +1,7 @@
 package io.restante.queue;
 
 import io.restante.error.ValidationFailedException;
-import io.restante.identifier.Identifiers;
+import io.restante.identifier.Ids;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -10,14 +10,17 @@ import java.time.Duration;
 /**
  * A request to lease messages.
  *
- * @param requestId an identifier for safe retries, or null. For a day, the same request with the
- *     same id returns the same deliveries
+ * @param requestId an id for safe retries, or null. For a day, the same request with the same id
+ *     returns the same deliveries
  * @param maxMessages the greatest number of messages, 1 to 100
  * @param maxBytes the greatest total size of their bodies, 1 byte to 16 MiB. If the next message is
- *     larger, the result is empty
- * @param lease the length of the leases, from 1 second to the limit of the queue
+ *     larger, the result is empty, and has {@link DeliveryPage#neededBytes()}
+ * @param lease the length of the leases, from 1 second to the limit of the queue. Null for the
+ *     default
+ * @param defaultLease true if the lease is the default, which a lower limit of the queue shortens
  */
-public record ReceiveRequest(String requestId, int maxMessages, int maxBytes, Duration lease) {
+public record ReceiveRequest(
+    String requestId, int maxMessages, int maxBytes, Duration lease, boolean defaultLease) {
   /** The greatest number of messages in one request. */
   public static final int MAX_MESSAGES = 100;
 
@@ -27,7 +30,7 @@ public record ReceiveRequest(String requestId, int maxMessages, int maxBytes, Du
   /** The greatest value of {@code maxBytes}. */
   public static final int MAX_BYTES = 16 << 20;
 
-  /** The default length of a lease over REST. */
+  /** The default length of a lease, unless the limit of the queue or group is lower. */
   public static final Duration DEFAULT_LEASE = Duration.ofSeconds(30);
 
   /**
@@ -35,7 +38,7 @@ public record ReceiveRequest(String requestId, int maxMessages, int maxBytes, Du
    */
   public ReceiveRequest {
     if (requestId != null) {
-      Identifiers.require("requestId", requestId);
+      Ids.require("requestId", requestId);
     }
     if (maxMessages < 1 || maxMessages > MAX_MESSAGES) {
       throw new ValidationFailedException("maxMessages", "must be 1 to " + MAX_MESSAGES);
@@ -44,8 +47,24 @@ public record ReceiveRequest(String requestId, int maxMessages, int maxBytes, Du
       throw new ValidationFailedException("maxBytes", "must be 1 to " + MAX_BYTES);
     }
     if (lease == null) {
-      throw new ValidationFailedException("leaseSeconds", "is required");
+      lease = DEFAULT_LEASE;
+      defaultLease = true;
     }
+  }
+
+  /** Creates a request. If the lease is null, it is the default. */
+  public ReceiveRequest(String requestId, int maxMessages, int maxBytes, Duration lease) {
+    this(requestId, maxMessages, maxBytes, lease, false);
+  }
+
+  /** Returns the length of the leases in a queue or group with this limit. */
+  public Duration leaseWithin(int maxLeaseSeconds) {
+    return defaultLease ? defaultWithin(maxLeaseSeconds) : lease;
+  }
+
+  /** Returns the default length of a lease in a queue or group with this limit. */
+  public static Duration defaultWithin(int maxLeaseSeconds) {
+    return Duration.ofSeconds(Math.min(DEFAULT_LEASE.toSeconds(), maxLeaseSeconds));
   }
 
   /** Returns a hash of all fields but the request id. A retry must have the same one. */
@@ -65,6 +84,6 @@ public record ReceiveRequest(String requestId, int maxMessages, int maxBytes, Du
 
   /** Returns a request for up to this number of messages, with the default size and lease. */
   public static ReceiveRequest of(int maxMessages) {
-    return new ReceiveRequest(null, maxMessages, DEFAULT_BYTES, DEFAULT_LEASE);
+    return new ReceiveRequest(null, maxMessages, DEFAULT_BYTES, null);
   }
 }

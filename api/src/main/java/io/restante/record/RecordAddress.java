@@ -1,7 +1,7 @@
 package io.restante.record;
 
 import io.restante.error.ValidationFailedException;
-import io.restante.identifier.Identifiers;
+import io.restante.identifier.Ids;
 import java.util.Objects;
 
 /**
@@ -16,6 +16,6 @@ public record RecordAddress(CollectionAddress collection, String key) {
    */
   public RecordAddress {
     Objects.requireNonNull(collection);
-    Identifiers.require("key", key);
+    Ids.require("key", key);
   }
 }

@@ -1,7 +1,7 @@
 package io.restante.topic;
 
 import io.restante.error.ValidationFailedException;
-import io.restante.identifier.Identifiers;
+import io.restante.identifier.Ids;
 import io.restante.identifier.Times;
 import java.time.Instant;
 
@@ -27,10 +27,10 @@ public record EventDetails(
     }
     occurredAt = Times.require("occurredAt", occurredAt);
     if (correlationId != null) {
-      Identifiers.require("correlationId", correlationId);
+      Ids.require("correlationId", correlationId);
     }
     if (causationId != null) {
-      Identifiers.require("causationId", causationId);
+      Ids.require("causationId", causationId);
     }
   }
 }

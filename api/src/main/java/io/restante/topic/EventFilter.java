@@ -1,12 +1,13 @@
 package io.restante.topic;
 
 import io.restante.error.ValidationFailedException;
-import io.restante.identifier.Identifiers;
+import io.restante.identifier.Ids;
 import io.restante.identifier.UnicodeText;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Selects the events that a group gets. Each list has patterns: an identifier, or the beginning of
@@ -41,6 +42,15 @@ public record EventFilter(
   /** Returns true if the group gets all events. */
   public boolean selectsAll() {
     return types.isEmpty() && keys.isEmpty() && headers.isEmpty();
+  }
+
+  /** Returns the patterns of types and keys without their wildcards. Leaves out empty ones. */
+  public List<String> stems() {
+    return Stream.concat(types.stream(), keys.stream())
+        .filter(pattern -> !pattern.equals(ANY))
+        .map(
+            pattern -> pattern.endsWith(ANY) ? pattern.substring(0, pattern.length() - 1) : pattern)
+        .toList();
   }
 
   /** Returns true if the filter names keys, and none of them is a prefix. */
@@ -79,9 +89,10 @@ public record EventFilter(
           pattern != null && pattern.endsWith(ANY)
               ? pattern.substring(0, pattern.length() - 1)
               : pattern;
-      if (!Identifiers.isValid(stem) && !ANY.equals(pattern)) {
+      if (!Ids.isValid(stem) && !ANY.equals(pattern)) {
         throw new ValidationFailedException(
-            field, "must have identifiers, or beginnings of identifiers and *");
+            field,
+            "must have patterns of 1 to 128 visible ASCII characters. A final * is a wildcard");
       }
     }
     return patterns.stream().distinct().sorted().toList();

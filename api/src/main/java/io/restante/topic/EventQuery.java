@@ -1,7 +1,7 @@
 package io.restante.topic;
 
 import io.restante.error.ValidationFailedException;
-import io.restante.identifier.Identifiers;
+import io.restante.identifier.Ids;
 import java.time.Instant;
 
 /**
@@ -34,10 +34,10 @@ public record EventQuery(
       throw new ValidationFailedException("after", "must be at least 0");
     }
     if (type != null) {
-      Identifiers.require("type", type);
+      Ids.require("type", type);
     }
     if (key != null) {
-      Identifiers.require("key", key);
+      Ids.require("key", key);
     }
     if (limit < 1 || limit > MAX_LIMIT) {
       throw new ValidationFailedException("limit", "must be 1 to " + MAX_LIMIT);

@@ -18,6 +18,8 @@ import java.time.Instant;
  * @param lag the events above the checkpoint
  * @param idle why the group delivers nothing, or null if its consumers can receive events
  * @param createdAt the time at which the group was created
+ * @param neededBytes the size of the next event, which {@code maxBytes} of a receive must allow.
+ *     Null if no event is available
  */
 public record GroupState(
     GroupAddress address,
@@ -31,7 +33,39 @@ public record GroupState(
     long deadLetters,
     Lag lag,
     Idle idle,
-    Instant createdAt) {
+    Instant createdAt,
+    Integer neededBytes) {
+
+  /** Creates a state without the size of the next event. */
+  public GroupState(
+      GroupAddress address,
+      GroupSettings settings,
+      boolean paused,
+      boolean inconsistent,
+      long generation,
+      long checkpoint,
+      long issued,
+      long unfinished,
+      long deadLetters,
+      Lag lag,
+      Idle idle,
+      Instant createdAt) {
+    this(
+        address,
+        settings,
+        paused,
+        inconsistent,
+        generation,
+        checkpoint,
+        issued,
+        unfinished,
+        deadLetters,
+        lag,
+        idle,
+        createdAt,
+        null);
+  }
+
   /**
    * The events above the checkpoint of a group.
    *

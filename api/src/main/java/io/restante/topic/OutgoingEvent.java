@@ -2,7 +2,7 @@ package io.restante.topic;
 
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Headers;
-import io.restante.identifier.Identifiers;
+import io.restante.identifier.Ids;
 import java.util.Map;
 import java.util.Objects;
 
@@ -18,6 +18,9 @@ import java.util.Objects;
  *     1,024 characters. The topic's {@code filterHeaders} are also stored unencrypted
  * @param details further facts about the event
  * @param expected the state of the topic that the producer expects
+ * @param originalForm null, unless the REST API publishes a CloudEvent. Then it has what payload
+ *     and headers lack to restore the CloudEvent. It is no part of the content by which a duplicate
+ *     is recognized
  */
 public record OutgoingEvent(
     TopicAddress topic,
@@ -27,7 +30,8 @@ public record OutgoingEvent(
     String payload,
     Map<String, String> headers,
     EventDetails details,
-    Expected expected) {
+    Expected expected,
+    String originalForm) {
 
   /**
    * The state of a topic that a producer expects. If it is another one, the event is refused.
@@ -58,10 +62,10 @@ public record OutgoingEvent(
    */
   public OutgoingEvent {
     Objects.requireNonNull(topic);
-    Identifiers.require("eventId", eventId);
-    Identifiers.require("type", type);
+    Ids.require("eventId", eventId);
+    Ids.require("type", type);
     if (key != null) {
-      Identifiers.require("key", key);
+      Ids.require("key", key);
     }
     if (payload == null) {
       throw new ValidationFailedException("payload", "is required");
@@ -71,6 +75,19 @@ public record OutgoingEvent(
     if (expected.keyPosition() != null && key == null) {
       throw new ValidationFailedException("expectedKeyPosition", "needs a key");
     }
+  }
+
+  /** Creates an event that is no CloudEvent. */
+  public OutgoingEvent(
+      TopicAddress topic,
+      String eventId,
+      String type,
+      String key,
+      String payload,
+      Map<String, String> headers,
+      EventDetails details,
+      Expected expected) {
+    this(topic, eventId, type, key, payload, headers, details, expected, null);
   }
 
   /**

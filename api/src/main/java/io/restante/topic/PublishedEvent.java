@@ -17,6 +17,7 @@ import java.util.Map;
  * @param headers the headers as they were published
  * @param details further facts about the event
  * @param publishedAt when the event was published. It never decreases from one position to the next
+ * @param originalForm see {@link OutgoingEvent#originalForm()}. Always null in the Java client
  */
 public record PublishedEvent(
     long position,
@@ -27,4 +28,20 @@ public record PublishedEvent(
     String payload,
     Map<String, String> headers,
     EventDetails details,
-    Instant publishedAt) {}
+    Instant publishedAt,
+    String originalForm) {
+
+  /** Creates an event that is no CloudEvent. */
+  public PublishedEvent(
+      long position,
+      long sequence,
+      String eventId,
+      String type,
+      String key,
+      String payload,
+      Map<String, String> headers,
+      EventDetails details,
+      Instant publishedAt) {
+    this(position, sequence, eventId, type, key, payload, headers, details, publishedAt, null);
+  }
+}

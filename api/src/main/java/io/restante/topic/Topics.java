@@ -2,6 +2,7 @@ package io.restante.topic;
 
 import io.restante.access.Caller;
 import io.restante.error.RestanteException;
+import io.restante.queue.DeliveryPage;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.MessageState;
 import io.restante.queue.ReceiveRequest;
@@ -37,7 +38,7 @@ public interface Topics {
    * Publishes events, all or none. Safe to repeat: if the topic already has an event with the same
    * id and content, the result is a duplicate, and nothing is stored.
    *
-   * @param events 1 to 100 events
+   * @param events up to 100 events
    * @return a receipt for each event, in their order
    * @throws RestanteException {@code DISPATCH_PAUSED} if the topic is paused; {@code
    *     MESSAGE_ID_CONFLICT} if the topic has another event with this id; {@code REVISION_CONFLICT}
@@ -57,7 +58,7 @@ public interface Topics {
    * <p>The transaction must not use groups or queues: they would be locked before the topic, and
    * two such transactions could block each other.
    *
-   * @param events 1 to 100 events
+   * @param events up to 100 events
    * @throws EJBTransactionRequiredException if the caller has no transaction
    */
   void publishAtCommit(Caller caller, List<OutgoingEvent> events);
@@ -80,6 +81,12 @@ public interface Topics {
    *     if an administrator must repair the group or the topic
    */
   List<EventDelivery> receive(Caller caller, GroupAddress group, ReceiveRequest request);
+
+  /** Leases events as {@link #receive} does. The result also says if the next one is too large. */
+  default DeliveryPage<EventDelivery> receivePage(
+      Caller caller, GroupAddress group, ReceiveRequest request) {
+    return DeliveryPage.of(receive(caller, group, request));
+  }
 
   /**
    * Settles a delivery. If it is acknowledged in the transaction of its effect, both commit or

@@ -11,10 +11,11 @@ class ReceiveRequestTest {
   private static final Duration LEASE = Duration.ofSeconds(30);
 
   @Test
-  void leaseIsRequired() {
-    requireRefused("leaseSeconds", 1, 1, null);
-
-    assertThat(new ReceiveRequest(null, 1, 1, LEASE).lease()).isEqualTo(LEASE);
+  void onlyTheDefaultLeaseAdaptsToALimit() {
+    assertThat(ReceiveRequest.of(1).leaseWithin(10)).hasSeconds(10);
+    assertThat(ReceiveRequest.of(1).leaseWithin(300)).hasSeconds(30);
+    assertThat(new ReceiveRequest(null, 1, 1, ReceiveRequest.DEFAULT_LEASE).leaseWithin(10))
+        .hasSeconds(30);
   }
 
   @Test

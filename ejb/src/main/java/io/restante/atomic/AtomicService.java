@@ -20,6 +20,7 @@ import io.restante.topic.TopicCommands;
 import io.restante.topic.group.GroupCommands;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -40,6 +41,7 @@ public class AtomicService {
   @Inject private TopicCommands topics;
   @Inject private EnvelopeCommands envelopes;
   @Inject private CommandBus bus;
+  @Inject private Clock clock;
 
   /**
    * Runs an atomic command.
@@ -70,6 +72,12 @@ public class AtomicService {
     inbox
         .map(Decision::refusal)
         .ifPresent(reason -> refusals.add(new AtomicResult.Refusal(AtomicCommand.INBOX, reason)));
+    if (refusals.isEmpty() && command.resources().isEmpty()) {
+      AtomicResult nothing =
+          new AtomicResult.Committed(
+              List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), clock.instant());
+      return CompletableFuture.completedStage(Answer.fresh(nothing, null));
+    }
     return refusals.isEmpty()
         ? bus.run(command)
         : CompletableFuture.completedStage(

@@ -3,18 +3,27 @@ package io.restante.body;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.UnicodeText;
 import jakarta.json.Json;
+import jakarta.json.JsonArray;
 import jakarta.json.JsonException;
+import jakarta.json.JsonNumber;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonReader;
+import jakarta.json.JsonValue;
 import jakarta.json.stream.JsonParser;
 import java.io.StringReader;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /** Checks of JSON texts. */
 public final class JsonText {
   /** The most levels of arrays and objects in a payload or value. */
-  public static final int MAX_DEPTH = 16;
+  public static final int MAX_DEPTH = 64;
+
+  /** The most levels that builds before migration 018 accept. */
+  public static final int FORMER_DEPTH = 16;
 
   // The limits of the parser of REST requests.
   private static final int LONGEST_NAME = 50_000;
@@ -50,7 +59,51 @@ public final class JsonText {
     }
   }
 
-  public static void requireDepth(String field, int depth) {
+  /** Returns the levels of arrays and objects in a well-formed text. */
+  public static int depth(String text) {
+    int deepest = 0;
+    try (JsonParser parser = Json.createParser(new StringReader(text))) {
+      for (int depth = 0; parser.hasNext(); deepest = Math.max(deepest, depth)) {
+        depth +=
+            switch (parser.next()) {
+              case START_ARRAY, START_OBJECT -> 1;
+              case END_ARRAY, END_OBJECT -> -1;
+              default -> 0;
+            };
+      }
+    }
+    return deepest;
+  }
+
+  /**
+   * Returns true if two well-formed texts are the same value. White space, escapes, the order of
+   * members and the spelling of numbers make no difference.
+   */
+  public static boolean areEqual(String first, String second) {
+    try (JsonReader one = Json.createReader(new StringReader(first));
+        JsonReader other = Json.createReader(new StringReader(second))) {
+      return areEqual(one.readValue(), other.readValue());
+    } catch (JsonException | NumberFormatException | UnsupportedOperationException hugeNumber) {
+      return false;
+    }
+  }
+
+  private static boolean areEqual(JsonValue first, JsonValue second) {
+    if (first instanceof JsonNumber one && second instanceof JsonNumber other) {
+      return one.bigDecimalValue().compareTo(other.bigDecimalValue()) == 0;
+    }
+    if (first instanceof JsonArray one && second instanceof JsonArray other) {
+      return one.size() == other.size()
+          && IntStream.range(0, one.size()).allMatch(i -> areEqual(one.get(i), other.get(i)));
+    }
+    if (first instanceof JsonObject one && second instanceof JsonObject other) {
+      return one.keySet().equals(other.keySet())
+          && one.keySet().stream().allMatch(name -> areEqual(one.get(name), other.get(name)));
+    }
+    return first.equals(second);
+  }
+
+  private static void requireDepth(String field, int depth) {
     if (depth > MAX_DEPTH) {
       throw new ValidationFailedException(field, "must have at most " + MAX_DEPTH + " levels");
     }

@@ -45,6 +45,14 @@ public record MessageBody(String payload, Map<String, String> headers) {
     return Optional.of(new MessageBody(payload, others));
   }
 
+  /**
+   * Returns true if the payloads are equal as JSON, and the headers differ at most in the trace.
+   */
+  public boolean isEquivalent(MessageBody other) {
+    return withoutTrace().orElse(this).headers.equals(other.withoutTrace().orElse(other).headers)
+        && JsonText.areEqual(payload, other.payload);
+  }
+
   public static MessageBody ofBytes(byte[] bytes) {
     ByteBuffer buffer = ByteBuffer.wrap(bytes);
     int first = buffer.getInt();

@@ -42,8 +42,8 @@ public class InboxDeadLettersBean implements InboxDeadLetters {
 
   private List<MessageId> require(InboxScope scope, List<MessageId> ids) {
     domains.require(scope.domain());
-    if (ids == null || ids.isEmpty() || ids.size() > MAX_IDS) {
-      throw new ValidationFailedException("ids", "must be 1 to " + MAX_IDS);
+    if (ids == null || ids.size() > MAX_IDS) {
+      throw new ValidationFailedException("ids", "must be at most " + MAX_IDS);
     }
     return List.copyOf(ids);
   }

@@ -3,6 +3,7 @@ package io.restante.mailbox;
 import io.restante.access.AccessControl;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
+import io.restante.body.WideInput;
 import io.restante.command.ItemOrder;
 import io.restante.command.ItemsCommand;
 import io.restante.error.ErrorCode;
@@ -32,6 +33,7 @@ public class EnvelopeCommands {
   static final int MAX_ITEMS = 100;
 
   @Inject private AccessControl access;
+  @Inject private WideInput wide;
   @Inject private MailboxDirectory directory;
   @Inject private EnvelopeEncryption encryption;
   @Inject private JpaMailboxStore store;
@@ -90,8 +92,8 @@ public class EnvelopeCommands {
   }
 
   <T> List<T> requireItems(List<T> items) {
-    if (items.isEmpty() || items.size() > MAX_ITEMS) {
-      throw new ValidationFailedException("items", "must have 1 to " + MAX_ITEMS + " elements");
+    if (items.size() > MAX_ITEMS) {
+      throw new ValidationFailedException("items", "must have at most " + MAX_ITEMS + " elements");
     }
     return items;
   }
@@ -113,9 +115,15 @@ public class EnvelopeCommands {
     }
     Submission submission = wanted.result();
     Decision<MailboxEntry> target =
-        targets.computeIfAbsent(
-            submission.mailbox(),
-            mailbox -> Decision.from(() -> requireSubmitter(caller, mailbox)));
+        targets
+            .computeIfAbsent(
+                submission.mailbox(),
+                mailbox -> Decision.from(() -> requireSubmitter(caller, mailbox)))
+            .then(
+                mailbox -> {
+                  wide.require(null, submission.messageId());
+                  return mailbox;
+                });
     if (target.refusal() != null) {
       return SubmitCommand.Item.refused(target.refusal());
     }

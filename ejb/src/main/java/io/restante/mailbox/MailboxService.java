@@ -9,6 +9,7 @@ import io.restante.command.CommandTransaction;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
+import io.restante.identifier.Identifiers;
 import io.restante.mailbox.store.JpaMailboxStore;
 import io.restante.mailbox.store.Mailbox;
 import io.restante.mailbox.store.MailboxConfig;
@@ -64,6 +65,7 @@ public class MailboxService {
       audit.record(entry(caller, "mailbox.change", address));
       return Change.unchanged(mailbox.state(address));
     }
+    Identifiers.requireNewName("mailbox", address.mailbox());
     Mailbox mailbox =
         new Mailbox(
             domains.requireId(address.domain()), address.mailbox(), wanted, clock.instant());

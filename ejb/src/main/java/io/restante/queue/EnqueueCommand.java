@@ -7,6 +7,7 @@ import io.restante.command.UnitOfWork;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.idempotency.StoredReplay;
+import io.restante.keys.KeyedDigest;
 import io.restante.pipeline.Decision;
 import io.restante.pipeline.RequestSize;
 import io.restante.queue.message.MessageTerms;
@@ -16,6 +17,7 @@ import io.restante.resource.ResourceId;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -38,6 +40,7 @@ record EnqueueCommand(
    * One message.
    *
    * @param queue null if the message is refused
+   * @param producer the id of the principal, or null if the message is refused
    * @param terms null if the message is refused
    * @param body null if the message is refused
    * @param orderingKey null if the message has none, or if it could not be read
@@ -45,6 +48,7 @@ record EnqueueCommand(
    */
   record Item(
       QueueEntry queue,
+      String producer,
       MessageTerms terms,
       EncryptedBody body,
       OrderingKey orderingKey,
@@ -127,7 +131,7 @@ record EnqueueCommand(
     LockedQueue queue = queues.queue(item.queue());
     Optional<QueueMessage> earlier = queues.sent(item.id());
     if (earlier.isPresent()) {
-      requireSame(earlier.get(), item);
+      requireSame(queues, earlier.get(), item);
       return receipt(earlier.get(), true);
     }
     if (refused.contains(item.orderingKey())) {
@@ -142,17 +146,38 @@ record EnqueueCommand(
     return receipt(message, false);
   }
 
-  private static void requireSame(QueueMessage earlier, Item item) {
-    if (!item.terms().digest().recognizes(earlier.contentHash())) {
-      throw new RestanteException(
-          ErrorCode.CONFLICT,
-          item.terms()
-              .digest()
-              .whyUnrecognized(
-                  earlier.contentHash(),
-                  "The queue has a message with this messageId and other content, another origin, or of"
-                      + " another principal. Use a new messageId."));
+  private static void requireSame(LockedQueues queues, QueueMessage earlier, Item item) {
+    KeyedDigest digest = item.terms().digest();
+    if (digest.recognizes(earlier.contentHash()) || isEquivalent(queues, earlier, item)) {
+      return;
     }
+    String why =
+        earlier.state().isTerminal()
+            ? "It is finished, so only identical text from the same principal is recognized."
+            : "Its content, origin or principal differs.";
+    throw new RestanteException(
+        ErrorCode.CONFLICT,
+        digest.whyUnrecognized(
+            earlier.contentHash(),
+            "A message with this messageId is stored. "
+                + why
+                + " If you have sent this message before, do not send it again. Only another message needs another messageId."));
+  }
+
+  /** Returns true if the same producer has stored the message in another spelling of its JSON. */
+  private static boolean isEquivalent(LockedQueues queues, QueueMessage earlier, Item item) {
+    return item.terms().origin() == null
+        && Objects.equals(item.terms().orderingKey(), earlier.orderingKey())
+        && queues
+            .changes()
+            .body(earlier)
+            .filter(
+                stored ->
+                    queues
+                        .beans()
+                        .encryption()
+                        .isEquivalent(earlier, stored, item.producer(), item.body()))
+            .isPresent();
   }
 
   private static EnqueueReceipt receipt(QueueMessage message, boolean duplicate) {

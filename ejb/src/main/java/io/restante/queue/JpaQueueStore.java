@@ -4,9 +4,11 @@ import io.restante.database.Entities;
 import io.restante.database.JsonList;
 import io.restante.database.RowLock;
 import io.restante.database.Sql;
+import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.notification.Arrivals;
 import io.restante.queue.message.QueueCounterRow;
+import io.restante.queue.message.SearchStarts;
 import io.restante.queue.store.JpaMessageStore;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.persistence.EntityManager;
@@ -17,6 +19,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.concurrent.ThreadLocalRandom;
 
 /**
  * Tables {@code queue} and {@code queue_counter}. {@link JpaMessageStore} has the messages.
@@ -50,8 +53,11 @@ public class JpaQueueStore {
   /** Sets a new stamp in statements that change counters of queues. */
   public static final String NEW_STAMP = "stamp = FLOOR(RAND() * 9000000000000000000)";
 
+  /** MariaDB assigns from left to right, so the comparison sees the old stamp. */
   private static final String NOTIFY =
-      "UPDATE queue_counter SET arrivals = arrivals + 1, " + NEW_STAMP + " WHERE queue_id = :id";
+      "UPDATE queue_counter SET arrivals = arrivals + 1,"
+          + " counted_stamp = IF(counted_stamp = stamp, :stamp, NULL), stamp = :stamp"
+          + " WHERE queue_id = :id";
 
   private static final Sql SAVE_COUNTERS =
       new Sql(
@@ -72,7 +78,9 @@ public class JpaQueueStore {
             first_ready BIGINT PATH '$[12]',
             first_timer DATETIME(3) PATH '$[13]',
             first_retained BIGINT PATH '$[14]',
-            retained_since DATETIME(3) PATH '$[15]')) k
+            retained_since DATETIME(3) PATH '$[15]',
+            ready_messages BIGINT PATH '$[16]', scheduled_messages BIGINT PATH '$[17]',
+            counted_stamp BIGINT PATH '$[18]')) k
             STRAIGHT_JOIN queue_counter c FORCE INDEX (PRIMARY) ON c.queue_id = k.queue_id
             SET c.stored_messages = k.stored_messages, c.stored_bytes = k.stored_bytes,
               c.stamp = k.stamp,
@@ -81,7 +89,9 @@ public class JpaQueueStore {
               c.dead_letter_bytes = k.dead_letter_bytes, c.next_sequence = k.next_sequence,
               c.next_fence = k.next_fence, c.arrivals = k.arrivals, c.next_unread = k.next_unread,
               c.first_ready = k.first_ready, c.first_timer = k.first_timer,
-              c.first_retained = k.first_retained, c.retained_since = k.retained_since
+              c.first_retained = k.first_retained, c.retained_since = k.retained_since,
+            c.ready_messages = k.ready_messages, c.scheduled_messages = k.scheduled_messages,
+            c.counted_stamp = k.counted_stamp
           """);
 
   private static final List<String> CONTENT =
@@ -127,6 +137,13 @@ public class JpaQueueStore {
     QueueCounterRow counters = Entities.find(entities, QueueCounterRow.class, entry.id());
     return Optional.ofNullable(Entities.find(entities, Queue.class, entry.id()))
         .map(queue -> queue.state(entry.address(), counters));
+  }
+
+  /** Returns where the searches of a queue begin, read without a lock. */
+  public SearchStarts starts(long id) {
+    return Optional.ofNullable(Entities.find(entities, QueueCounterRow.class, id))
+        .orElseThrow(NotFoundException::new)
+        .starts();
   }
 
   /**
@@ -208,7 +225,11 @@ public class JpaQueueStore {
    * they remember of it.
    */
   public void notifyConsumers(long id) {
-    entities.createNativeQuery(NOTIFY).setParameter("id", id).executeUpdate();
+    entities
+        .createNativeQuery(NOTIFY)
+        .setParameter("stamp", ThreadLocalRandom.current().nextLong())
+        .setParameter("id", id)
+        .executeUpdate();
   }
 
   void saveCounters(Collection<QueueCounterRow> changed) {

@@ -27,6 +27,7 @@ final class LeaseBatch {
   private final List<Leased> leased = new ArrayList<>();
   private long bytes;
   private boolean postponed;
+  private Integer neededBytes;
 
   /**
    * @param lease the length of the leases, which the queue allows
@@ -50,12 +51,13 @@ final class LeaseBatch {
    *
    * @param postponed whether it got nothing because the transaction has no more memory for bodies
    * @param unfinished whether it got nothing because it had to set aside too many messages
+   * @param neededBytes the size of the first message, if it got nothing because it is too large
    */
-  record Page(List<Leased> leased, boolean postponed, boolean unfinished) {
-    static final Page POSTPONED = new Page(List.of(), true, false);
+  record Page(List<Leased> leased, boolean postponed, boolean unfinished, Integer neededBytes) {
+    static final Page POSTPONED = new Page(List.of(), true, false, null);
 
     static Page of(List<Leased> leased) {
-      return new Page(leased, false, false);
+      return new Page(leased, false, false, null);
     }
   }
 
@@ -72,7 +74,7 @@ final class LeaseBatch {
     }
     return postponed
         ? Page.POSTPONED
-        : new Page(leased, false, leased.isEmpty() && !ready.maySetAside());
+        : new Page(leased, false, leased.isEmpty() && !ready.maySetAside(), neededBytes);
   }
 
   /** Leases a message, or sets it aside. Returns true if the next message may be leased. */
@@ -81,6 +83,9 @@ final class LeaseBatch {
       ready.setAside();
       queue.applyDueTransition(message);
       return true;
+    }
+    if (leased.isEmpty() && message.bytes() > request.maxBytes()) {
+      neededBytes = message.bytes();
     }
     if (message.bytes() > remaining().bytes()
         || !queue.counters().hasRoomInFlight(message.bytes(), queue.policy())) {

@@ -4,6 +4,7 @@ import io.restante.body.EncryptedBody;
 import io.restante.command.Mark;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
+import io.restante.failure.FailureChanges;
 import io.restante.outbox.OutboxIntent;
 import io.restante.queue.message.MessageTerms;
 import io.restante.queue.message.MessageVersion;
@@ -41,6 +42,7 @@ public final class LockedQueue {
   private final QueuePolicy policy;
   private final LockedQueuesFactory beans;
   private final MessageChanges changes;
+  private final FailureChanges failures;
   private final MessageIndex index;
   private final MessageRetention retention;
   private final QueueMemory memory;
@@ -59,6 +61,7 @@ public final class LockedQueue {
     this.policy = queue.policy();
     this.beans = queues.beans();
     this.changes = queues.changes();
+    this.failures = queues.failures();
     this.now = queues.now();
     this.index = new MessageIndex(counters, policy, changes);
     this.retention =
@@ -177,6 +180,7 @@ public final class LockedQueue {
   QueueMessage enqueue(MessageTerms terms, EncryptedBody body) {
     QueueMessage message = QueueMessage.send(terms, policy, counters, now);
     changes.add(message, body);
+    counters.count(null, message.state());
     if (index.add(message)) {
       hasNewMessages = true;
       memory.add(message, body);
@@ -185,27 +189,31 @@ public final class LockedQueue {
     return message;
   }
 
-  /**
-   * Settles a delivery. Returns the new state of its message.
-   *
-   * @param length the length of the lease, for RENEW
-   * @param reason the reason of the consumer for NACK, or null
-   */
+  /** Settles a delivery. Returns the new state of its message. */
   public MessageState settle(
-      QueueMessage message, long fence, Settlement settlement, Duration length, String reason) {
+      QueueMessage message, long fence, Settlement settlement, DeliverySettlement how) {
     QueueMessage settled =
         switch (settlement) {
           case ACK -> message.ack(fence, counters, now);
-          case NACK -> message.nack(fence, reason, policy, counters, beans.random(), now);
-          case RENEW -> message.renew(fence, policy.requireLease(length), now);
+          case NACK -> nack(message, fence, how);
+          case RENEW ->
+              message.renew(
+                  fence, policy.requireLease(how.leaseWithin(policy.maxLeaseSeconds())), now);
           case RELEASE -> message.release(fence, counters, now);
         };
     return change(message, settled).state();
   }
 
-  /** Nacks a delivery, and parks its message at once. Returns the new state. */
-  public MessageState nackFinal(QueueMessage message, long fence, String reason) {
-    return change(message, message.nackFinal(fence, reason, policy, counters, now)).state();
+  private QueueMessage nack(QueueMessage message, long fence, DeliverySettlement how) {
+    QueueMessage failed =
+        how.isFinal()
+            ? message.nackFinal(fence, how.reason(), policy, counters, now)
+            : message.nack(fence, how.reason(), policy, counters, beans.random(), now);
+    if (failed.state().isParked()) {
+      failures.store(failed.failure(), how.detail());
+      return failed;
+    }
+    return how.delay() == null ? failed : failed.retryAt(now.plusMillis(how.delay().toMillis()));
   }
 
   /** Releases a delivery of a forward that has not reached the target. Returns the new state. */
@@ -338,6 +346,10 @@ public final class LockedQueue {
       return after;
     }
     changes.change(after);
+    counters.count(before.state(), after.state());
+    if (before.state().isParked() && !after.state().isParked()) {
+      failures.delete(entry.id(), after.sequence());
+    }
     memory.change(after);
     if (before.state() == MessageState.READY && !receives.hasBegun()) {
       memory.forgetUnread();

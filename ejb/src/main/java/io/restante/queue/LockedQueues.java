@@ -6,6 +6,7 @@ import io.restante.command.UnitOfWork;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
+import io.restante.failure.FailureChanges;
 import io.restante.queue.message.ContradictionException;
 import io.restante.queue.message.MessageKey;
 import io.restante.queue.message.QueueCounterRow;
@@ -38,6 +39,7 @@ public final class LockedQueues implements Participant {
   private final UnitOfWork work;
   private final MessageChanges changes;
   private final MessageBodies bodies;
+  private final FailureChanges failures;
   private final Map<Long, LockedQueue> queues = new TreeMap<>();
   private final Map<Long, QueueEntry> entries = new HashMap<>();
   private final Set<SentId> expectedIds = new HashSet<>();
@@ -56,6 +58,7 @@ public final class LockedQueues implements Participant {
     this.beans = beans;
     this.work = work;
     this.changes = new MessageChanges(beans.messages(), beans.places(), beans.timers());
+    this.failures = new FailureChanges(beans.failures());
     this.bodies = new MessageBodies(beans.messages()::bodies);
   }
 
@@ -163,6 +166,10 @@ public final class LockedQueues implements Participant {
     return changes;
   }
 
+  FailureChanges failures() {
+    return failures;
+  }
+
   MessageBodies bodies() {
     return bodies;
   }
@@ -256,6 +263,7 @@ public final class LockedQueues implements Participant {
   public void mark(Mark mark, Set<Long> ids) {
     ids.stream().filter(queues::containsKey).forEach(id -> queues.get(id).mark(mark));
     changes.mark(mark);
+    failures.mark(mark);
     mark.keep(sent);
     boolean knewSent = knowsSent;
     ContradictionException earlier = contradiction;
@@ -274,6 +282,7 @@ public final class LockedQueues implements Participant {
     List<LockedQueue> modified = queues.values().stream().filter(LockedQueue::isModified).toList();
     modified.forEach(LockedQueue::complete);
     changes.write();
+    failures.write();
     beans.queues().saveCounters(modified.stream().map(LockedQueue::counters).toList());
     beans.receipts().insert(newReceipts);
     newReceipts.clear();

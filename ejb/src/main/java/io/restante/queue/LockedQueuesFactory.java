@@ -3,6 +3,7 @@ package io.restante.queue;
 import io.restante.command.ParticipantFactory;
 import io.restante.command.RememberedStates;
 import io.restante.command.UnitOfWork;
+import io.restante.failure.FailureDetails;
 import io.restante.queue.store.JpaMessageListStore;
 import io.restante.queue.store.JpaMessageStore;
 import io.restante.queue.store.JpaPlaceStore;
@@ -27,6 +28,7 @@ class LockedQueuesFactory implements ParticipantFactory {
   @Inject private JpaTimerStore timers;
   @Inject private JpaReceiptStore receipts;
   @Inject private MessageEncryption encryption;
+  @Inject private FailureDetails.OfQueues failures;
   @Inject private QueueConfig config;
   @Inject private RememberedStates memories;
 
@@ -70,6 +72,10 @@ class LockedQueuesFactory implements ParticipantFactory {
 
   MessageEncryption encryption() {
     return encryption;
+  }
+
+  FailureDetails failures() {
+    return failures;
   }
 
   RememberedStates memories() {

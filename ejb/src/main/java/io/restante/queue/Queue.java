@@ -224,7 +224,13 @@ public class Queue {
 
   public QueueState state(QueueAddress address, QueueCounterRow counters) {
     return new QueueState(
-        address, policy(), paused, counters.isInconsistent(), counters.counters(), createdAt);
+        address,
+        policy(),
+        paused,
+        counters.isInconsistent(),
+        counters.counters(),
+        createdAt,
+        counters.backlog());
   }
 
   private static void requireDeliverable(int bytes, long most) {

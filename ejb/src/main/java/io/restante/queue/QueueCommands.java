@@ -5,6 +5,7 @@ import io.restante.access.Caller;
 import io.restante.access.Capability;
 import io.restante.body.EncryptedBody;
 import io.restante.body.MessageBody;
+import io.restante.body.WideInput;
 import io.restante.command.ItemOrder;
 import io.restante.command.ItemsCommand;
 import io.restante.error.ErrorCode;
@@ -35,6 +36,7 @@ public class QueueCommands {
   static final int MAX_ITEMS = 100;
 
   @Inject private AccessControl access;
+  @Inject private WideInput wide;
   @Inject private QueueDirectory directory;
   @Inject private MessageEncryption encryption;
   @Inject private DeliveryTokens tokens;
@@ -140,10 +142,14 @@ public class QueueCommands {
   }
 
   /** Returns the deliveries for the consumer, with their tokens. */
-  List<Delivery> deliveries(ReceiveCommand command, ReceiveCommand.Received received) {
-    return received.leased().stream()
-        .map(leased -> delivery(received.queue(), command.principalId(), leased))
-        .toList();
+  DeliveryPage<Delivery> deliveries(ReceiveCommand command, ReceiveCommand.Received received) {
+    return DeliveryPage.of(
+        received.leased().stream()
+            .map(leased -> delivery(received.queue(), command.principalId(), leased))
+            .toList(),
+        received.page().neededBytes(),
+        command.request(),
+        received.maxLeaseSeconds());
   }
 
   private Delivery delivery(QueueEntry queue, String principalId, Leased leased) {
@@ -167,8 +173,8 @@ public class QueueCommands {
   }
 
   private static <T> void requireItems(List<T> items) {
-    if (items.isEmpty() || items.size() > MAX_ITEMS) {
-      throw new ValidationFailedException("items", "must have 1 to " + MAX_ITEMS + " elements");
+    if (items.size() > MAX_ITEMS) {
+      throw new ValidationFailedException("items", "must have at most " + MAX_ITEMS + " elements");
     }
   }
 
@@ -191,8 +197,14 @@ public class QueueCommands {
             ? null
             : new EnqueueCommand.OrderingKey(message.queue(), message.orderingKey());
     Decision<QueueEntry> target =
-        targets.computeIfAbsent(
-            message.queue(), queue -> Decision.from(() -> requireProducer(caller, queue)));
+        targets
+            .computeIfAbsent(
+                message.queue(), queue -> Decision.from(() -> requireProducer(caller, queue)))
+            .then(
+                queue -> {
+                  wide.require(message.payload(), message.messageId(), message.orderingKey());
+                  return queue;
+                });
     if (target.refusal() != null) {
       return refused(key, target.refusal());
     }
@@ -208,12 +220,12 @@ public class QueueCommands {
             message.notBefore(),
             message.expiresAt(),
             message.origin());
-    return new EnqueueCommand.Item(queue, terms, body, key, null);
+    return new EnqueueCommand.Item(queue, caller.principalId(), terms, body, key, null);
   }
 
   private static EnqueueCommand.Item refused(
       EnqueueCommand.OrderingKey key, RestanteException refusal) {
-    return new EnqueueCommand.Item(null, null, null, key, refusal);
+    return new EnqueueCommand.Item(null, null, null, null, key, refusal);
   }
 
   private SettleCommand.Item item(

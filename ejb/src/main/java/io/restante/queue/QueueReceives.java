@@ -64,7 +64,10 @@ final class QueueReceives {
    */
   LeaseBatch.Page receive(ReceiveCommand command) {
     queue.requireRunning();
-    Duration length = queue.policy().requireLease(command.request().lease());
+    Duration length =
+        queue
+            .policy()
+            .requireLease(command.request().leaseWithin(queue.policy().maxLeaseSeconds()));
     if (bodies.room() == 0) {
       return LeaseBatch.Page.POSTPONED;
     }

@@ -58,7 +58,7 @@ public class QueueService {
    *
    * @param client must be connected and have a valid token before each lease
    */
-  public CompletionStage<List<Delivery>> receive(
+  public CompletionStage<DeliveryPage<Delivery>> receive(
       Caller caller, QueueAddress queue, ReceiveRequest request, Duration wait, Client client) {
     return poll(new Poll(caller, queue, request, System.nanoTime() + wait.toNanos(), client));
   }
@@ -95,11 +95,11 @@ public class QueueService {
     }
   }
 
-  private CompletionStage<List<Delivery>> poll(Poll poll) {
+  private CompletionStage<DeliveryPage<Delivery>> poll(Poll poll) {
     Duration left = poll.left();
     poll.client().authenticate();
     if (!poll.client().isThere()) {
-      return CompletableFuture.completedStage(List.of());
+      return CompletableFuture.completedStage(DeliveryPage.of(List.of()));
     }
     ReceiveCommand command =
         commands
@@ -134,13 +134,13 @@ public class QueueService {
    * Repeats the receive behind the requests that wait now. The last transaction had no more memory
    * for bodies.
    */
-  private CompletionStage<List<Delivery>> repeatNow(Poll poll) {
+  private CompletionStage<DeliveryPage<Delivery>> repeatNow(Poll poll) {
     return CompletableFuture.completedStage(poll)
         .thenComposeAsync(this::poll, executor)
         .exceptionallyCompose(LongPolls::unavailableIfStopping);
   }
 
-  private CompletionStage<List<Delivery>> repeatAfterArrival(
+  private CompletionStage<DeliveryPage<Delivery>> repeatAfterArrival(
       Poll poll, Arrivals.Waiter waiter, ReceiveCommand.Received received) {
     return waiter
         .await(received.arrivals(), received.pause(clock.instant(), poll.left()))

@@ -8,6 +8,7 @@ import io.restante.database.RefusedBeforeStart;
 import io.restante.database.TransactionRetry;
 import io.restante.installation.RefusedWhileRestored;
 import io.restante.pipeline.Decision;
+import io.restante.queue.administration.QueueAdministration;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -27,6 +28,7 @@ public class QueuesBean implements Queues {
   @Inject private QueueCommands commands;
   @Inject private CommandTransaction transaction;
   @Inject private TransactionRetry retry;
+  @Inject private QueueAdministration administration;
 
   @Override
   public EnqueueReceipt enqueue(Caller caller, OutgoingMessage message) {
@@ -36,6 +38,12 @@ public class QueuesBean implements Queues {
 
   @Override
   public List<Delivery> receive(Caller caller, QueueAddress queue, ReceiveRequest request) {
+    return receivePage(caller, queue, request).deliveries();
+  }
+
+  @Override
+  public DeliveryPage<Delivery> receivePage(
+      Caller caller, QueueAddress queue, ReceiveRequest request) {
     ReceiveCommand command = commands.receive(caller, queue, request, false);
     return commands.deliveries(command, run(command));
   }
@@ -47,6 +55,11 @@ public class QueuesBean implements Queues {
         run(
             commands.settle(
                 caller, queue, settlement, List.of(Decision.of(delivery)), Optional.empty())));
+  }
+
+  @Override
+  public QueueState state(Caller caller, QueueAddress queue) {
+    return retry.call(() -> administration.get(caller, queue));
   }
 
   private <T> T run(Command<T> command) {

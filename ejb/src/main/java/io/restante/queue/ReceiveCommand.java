@@ -53,11 +53,23 @@ public record ReceiveCommand(
    * @param nextDue when the next transition is due, for a caller that waits; null if there is none,
    *     or if the receive got messages
    * @param arrivals the number of arrivals of the queue, for {@link Arrivals}
-   * @param postponed whether the receive got nothing only because other receives of the transaction
-   *     have used up the memory for bodies. The caller must repeat it
+   * @param maxLeaseSeconds the limit of the queue
    */
   public record Received(
-      QueueEntry queue, List<Leased> leased, Instant nextDue, long arrivals, boolean postponed) {
+      QueueEntry queue, LeaseBatch.Page page, Instant nextDue, long arrivals, int maxLeaseSeconds) {
+
+    public List<Leased> leased() {
+      return page.leased();
+    }
+
+    /**
+     * Returns true if the receive got nothing only because other receives of the transaction have
+     * used up the memory for bodies. The caller must repeat it.
+     */
+    public boolean postponed() {
+      return page.postponed();
+    }
+
     /**
      * Returns how long to wait for new messages: until the next transition is due, or for the
      * longest time.
@@ -105,9 +117,11 @@ public record ReceiveCommand(
     LockedQueues queues = LockedQueues.of(work);
     LockedQueue locked = queues.queue(queue);
     QueueEntry current = locked.current(queue);
+    int limit = locked.policy().maxLeaseSeconds();
     locked.receives().begin(request);
     if (!present.getAsBoolean()) {
-      return new Received(current, List.of(), null, locked.counters().arrivals(), false);
+      return new Received(
+          current, LeaseBatch.Page.of(List.of()), null, locked.counters().arrivals(), limit);
     }
     Optional<QueueReceipt> earlier = receipt().flatMap(queues::receipt);
     LeaseBatch.Page page =
@@ -115,18 +129,18 @@ public record ReceiveCommand(
             ? locked.receives().repeat(deliveries(earlier.get()))
             : queues.decide(() -> locked.receives().receive(this));
     if (page.postponed()) {
-      return new Received(current, List.of(), null, 0, true);
+      return new Received(current, page, null, 0, limit);
     }
     if (page.leased().isEmpty()) {
       Instant nextDue = waits ? next(locked, page) : null;
-      return new Received(current, List.of(), nextDue, locked.counters().arrivals(), false);
+      return new Received(current, page, nextDue, locked.counters().arrivals(), limit);
     }
     if (earlier.isEmpty()) {
       receipt()
           .map(key -> new QueueReceipt(key, request.fingerprint(), page.leased(), locked.now()))
           .ifPresent(queues::store);
     }
-    return new Received(current, page.leased(), null, 0, false);
+    return new Received(current, page, null, 0, limit);
   }
 
   private static Instant next(LockedQueue locked, LeaseBatch.Page page) {

@@ -86,10 +86,6 @@ record SettleCommand(
     }
     locked.requireIncarnation(queue);
     QueueMessage message = queues.requireDelivered(item.token().message());
-    DeliverySettlement delivery = item.delivery();
-    long fence = item.token().fence();
-    return settlement == Settlement.NACK && delivery.isFinal()
-        ? locked.nackFinal(message, fence, delivery.reason())
-        : locked.settle(message, fence, settlement, delivery.lease(), delivery.reason());
+    return locked.settle(message, item.token().fence(), settlement, item.delivery());
   }
 }

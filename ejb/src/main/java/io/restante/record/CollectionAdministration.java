@@ -8,6 +8,7 @@ import io.restante.audit.AuditTrail;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
+import io.restante.identifier.Identifiers;
 import io.restante.record.store.CollectionRow;
 import io.restante.record.store.CollectionSettings;
 import io.restante.record.store.JpaCollectionStore;
@@ -53,6 +54,7 @@ public class CollectionAdministration {
       store.change(present.get().id(), settings.apply(present.get().settings()));
       record(caller, "collection.change", address);
     } else {
+      Identifiers.requireNewName("collection", address.collection());
       store.add(
           domains.requireId(address.domain()),
           address.collection(),

@@ -3,12 +3,13 @@ package io.restante.record;
 import io.restante.access.AccessControl;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
+import io.restante.body.WideInput;
 import io.restante.command.CommandBus;
 import io.restante.command.ItemsCommand;
 import io.restante.idempotency.Answer;
 import io.restante.idempotency.Replay;
 import io.restante.idempotency.StoredReplay;
-import io.restante.identifier.Identifiers;
+import io.restante.identifier.Ids;
 import io.restante.pipeline.Decision;
 import io.restante.record.store.RecordEncryption;
 import io.restante.record.store.RecordKey;
@@ -29,6 +30,7 @@ import java.util.concurrent.CompletionStage;
 @ApplicationScoped
 public class RecordService {
   @Inject private AccessControl access;
+  @Inject private WideInput wide;
   @Inject private CollectionDirectory directory;
   @Inject private RecordEncryption encryption;
   @Inject private RecordReader reader;
@@ -47,7 +49,7 @@ public class RecordService {
   public record Query(CollectionAddress collection, String prefix, String cursor, int limit) {
     public Query {
       if (!prefix.isEmpty()) {
-        Identifiers.require("prefix", prefix);
+        Ids.require("prefix", prefix);
       }
     }
   }
@@ -72,6 +74,9 @@ public class RecordService {
       RecordChange change,
       Optional<StoredReplay<List<Decision<Change<Long>>>>> replay) {
     RecordKey id = require(caller, change.capability(), change.record());
+    if (change.value() != null) {
+      wide.require(change.value(), id.key());
+    }
     return new RecordCommand(
         id,
         change.value() == null ? null : encryption.encrypt(id, change.value()),
@@ -81,7 +86,9 @@ public class RecordService {
   }
 
   public InboxEntry inboxEntry(Caller caller, RecordAddress record, byte[] inputHash) {
-    return new InboxEntry(require(caller, Capability.RECORD_WRITE, record), inputHash, encryption);
+    RecordKey id = require(caller, Capability.RECORD_WRITE, record);
+    wide.require(null, id.key());
+    return new InboxEntry(id, inputHash, encryption);
   }
 
   public Optional<StoredRecord> get(Caller caller, RecordAddress record) {

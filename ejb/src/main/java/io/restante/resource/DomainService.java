@@ -37,6 +37,7 @@ public class DomainService {
     if (present.isPresent()) {
       return Change.unchanged(present.get().state());
     }
+    Identifiers.requireNewName("domain", name);
     Domain made = new Domain(name, clock.instant());
     entities.persist(made);
     audit.record(AuditEntry.of(caller.principalId(), "domain.create").in(name));

@@ -10,7 +10,7 @@ package io.restante.resource;
 public record NameRange(String lowest, String end) {
   private static final String ANY = "*";
 
-  /** Names have no character above {@code ~}, and none below {@code +}. */
+  /** Names and keys have only visible ASCII characters. */
   private static final char AFTER_ALL = '\u007f';
 
   private static final char BEFORE_ALL = '\u0001';

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.restante.access.AccessControl;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
+import io.restante.body.WideInput;
 import io.restante.command.Command;
 import io.restante.command.ItemsCommand;
 import io.restante.due.DueReports;
@@ -18,6 +19,7 @@ import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
 import io.restante.idempotency.Replay;
+import io.restante.identifier.Identifiers;
 import io.restante.pipeline.Decision;
 import io.restante.resource.DomainService;
 import io.restante.resource.ResourceKind;
@@ -46,6 +48,7 @@ public class SagaCommands implements DueWork {
   private static final int LARGEST_DATA = 256 << 10;
 
   @Inject private AccessControl access;
+  @Inject private WideInput wide;
   @Inject private DomainService domains;
   @Inject private JpaSagaStore store;
   @Inject private SagaEncryption encryption;
@@ -58,6 +61,9 @@ public class SagaCommands implements DueWork {
       Caller caller, SagaRequest request, Optional<Replay<List<Decision<SagaStatus>>>> replay) {
     SagaAddress saga = request.saga();
     access.require(caller, Capability.SAGA_MANAGE, saga.domain(), saga.resource());
+    if (request.ifRevision() == 0) {
+      Identifiers.requireNewName("saga", saga.saga());
+    }
     return new SagaCommand(
         SagaRow.idOf(saga),
         saga,
@@ -93,6 +99,7 @@ public class SagaCommands implements DueWork {
     if (data.length > LARGEST_DATA) {
       throw new ValidationFailedException("data", "must have at most 256 KiB");
     }
+    wide.require(change.data());
     SagaChange.Deadline deadline = change.deadline();
     SendItem item = deadline == null ? null : deadline.send();
     return new SagaContent(

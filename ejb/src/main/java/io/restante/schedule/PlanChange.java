@@ -1,6 +1,7 @@
 package io.restante.schedule;
 
 import io.restante.error.ValidationFailedException;
+import io.restante.identifier.Times;
 import io.restante.schedule.plan.Timetable;
 import java.time.Duration;
 import java.time.Instant;
@@ -40,13 +41,20 @@ final class PlanChange {
           or(wanted.until(), present.until()));
     }
     SchedulePlan plan =
-        new SchedulePlan(wanted.type(), wanted.expression(), zone, wanted.from(), wanted.until());
+        new SchedulePlan(wanted.type(), expression(wanted), zone, wanted.from(), wanted.until());
     // An application may repeat its request at each start. That must not postpone a period.
     boolean repeats =
         plan.equals(present.between(null, present.until())) && !present.from().isAfter(now);
     return repeats
         ? present
         : plan.between(or(plan.from(), now.truncatedTo(ChronoUnit.SECONDS)), plan.until());
+  }
+
+  /** Returns the expression to store. A time gets the spelling that every build reads. */
+  private static String expression(SchedulePlan plan) {
+    return plan.type() == SchedulePlan.Type.AT
+        ? Times.parse("at", plan.expression()).toString()
+        : plan.expression();
   }
 
   private static void requireFuture(SchedulePlan plan, Instant now) {

@@ -5,6 +5,7 @@ import io.restante.access.Caller;
 import io.restante.access.Capability;
 import io.restante.audit.AuditEntry;
 import io.restante.audit.AuditTrail;
+import io.restante.body.WideInput;
 import io.restante.due.ItemFormat;
 import io.restante.due.SendItem;
 import io.restante.due.TargetCheck;
@@ -12,11 +13,13 @@ import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
+import io.restante.identifier.Identifiers;
 import io.restante.pipeline.Decision;
 import io.restante.resource.Change;
 import io.restante.resource.DomainService;
 import io.restante.schedule.HistoryEntry.Outcome;
 import io.restante.schedule.HistoryEntry.Source;
+import io.restante.schedule.plan.Timetable;
 import jakarta.ejb.Stateless;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -40,6 +43,7 @@ public class ScheduleAdministration {
   @Inject private TargetCheck targets;
   @Inject private DomainService domains;
   @Inject private AccessControl access;
+  @Inject private WideInput wide;
   @Inject private AuditTrail audit;
   @Inject private Clock clock;
 
@@ -79,7 +83,13 @@ public class ScheduleAdministration {
   private List<HistoryEntry> apply(
       Caller caller, Schedule schedule, ScheduleChange change, Instant now) {
     boolean isNew = schedule.revision() == 0;
+    if (isNew) {
+      Identifiers.requireNewName("schedule", schedule.address().schedule());
+    }
     SchedulePlan plan = PlanChange.apply(change.plan(), schedule.plan(), now);
+    if (Timetable.hasNewForms(plan)) {
+      wide.requireFor("Tabs, ?, @ and L- in cron, and time zones such as GMT");
+    }
     SchedulePolicy policy =
         change.policy() == null ? schedule.policy() : change.policy().orElse(schedule.policy());
     Decision<SendItem> stored =

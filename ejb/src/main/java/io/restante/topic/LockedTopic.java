@@ -10,6 +10,7 @@ import io.restante.topic.store.FilterHeaders;
 import io.restante.topic.store.JpaTopicStore;
 import io.restante.topic.store.Topic;
 import io.restante.topic.store.TopicCounters;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
@@ -100,6 +101,8 @@ final class LockedTopic {
         .orElseThrow(
             () ->
                 new RestanteException(
-                    ErrorCode.RESOURCE_EXHAUSTED, "The topic is full. Repeat the request later."));
+                    ErrorCode.RESOURCE_EXHAUSTED,
+                    "The topic is full. Repeat the request later.",
+                    Duration.ofSeconds(1)));
   }
 }

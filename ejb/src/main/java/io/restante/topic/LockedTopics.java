@@ -7,6 +7,7 @@ import io.restante.command.UnitOfWork;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.resource.ResourceKind;
+import io.restante.topic.store.EventEncryption;
 import io.restante.topic.store.EventId;
 import io.restante.topic.store.EventTotals;
 import io.restante.topic.store.JpaEventStore;
@@ -19,6 +20,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
@@ -33,6 +35,7 @@ public final class LockedTopics implements Participant {
   private final JpaTopicStore store;
   private final JpaEventStore events;
   private final Cuts cuts;
+  private final EventEncryption encryption;
   private final UnitOfWork work;
   private final Map<Long, LockedTopic> topics = new TreeMap<>();
   private final List<EventDraft> announced = new ArrayList<>();
@@ -45,7 +48,13 @@ public final class LockedTopics implements Participant {
   /** The number of the transaction, for all events that it publishes. */
   private long transaction;
 
-  LockedTopics(JpaTopicStore store, JpaEventStore events, Cuts cuts, UnitOfWork work) {
+  LockedTopics(
+      JpaTopicStore store,
+      JpaEventStore events,
+      Cuts cuts,
+      EventEncryption encryption,
+      UnitOfWork work) {
+    this.encryption = encryption;
     this.store = store;
     this.events = events;
     this.cuts = cuts;
@@ -143,6 +152,18 @@ public final class LockedTopics implements Participant {
   /** Returns the earlier event with this id, as far as this transaction knows it. */
   Optional<StoredEvent> published(EventId id) {
     return Optional.ofNullable(published.get(id));
+  }
+
+  /** Returns true if an event repeats an earlier one in another spelling of its JSON. */
+  boolean isEquivalent(StoredEvent earlier, EventDraft event) {
+    if (!earlier.type().equals(event.type()) || !Objects.equals(earlier.key(), event.key())) {
+      return false;
+    }
+    EncryptedBody stored =
+        added.containsKey(earlier)
+            ? added.get(earlier)
+            : events.bodies(earlier.topicId(), List.of(earlier.position())).get(earlier.position());
+    return stored != null && encryption.isEquivalent(earlier, stored, event.body());
   }
 
   /** Returns the position of the last retained event of an announced key, or 0 if there is none. */

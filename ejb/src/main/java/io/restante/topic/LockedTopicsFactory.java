@@ -3,6 +3,7 @@ package io.restante.topic;
 import io.restante.command.ParticipantFactory;
 import io.restante.command.UnitOfWork;
 import io.restante.resource.ResourceKind;
+import io.restante.topic.store.EventEncryption;
 import io.restante.topic.store.JpaEventStore;
 import io.restante.topic.store.JpaTopicStore;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -14,6 +15,7 @@ class LockedTopicsFactory implements ParticipantFactory {
   @Inject private JpaTopicStore topics;
   @Inject private JpaEventStore events;
   @Inject private Cuts cuts;
+  @Inject private EventEncryption encryption;
 
   @Override
   public ResourceKind kind() {
@@ -22,6 +24,6 @@ class LockedTopicsFactory implements ParticipantFactory {
 
   @Override
   public LockedTopics join(UnitOfWork work) {
-    return new LockedTopics(topics, events, cuts, work);
+    return new LockedTopics(topics, events, cuts, encryption, work);
   }
 }

@@ -94,7 +94,7 @@ record PublishCommand(
     topic.requireAccepting(event.expected());
     Optional<StoredEvent> earlier = topics.published(event.id());
     if (earlier.isPresent()) {
-      requireSame(earlier.get(), event);
+      requireSame(topics, earlier.get(), event);
       return receipt(earlier.get(), true);
     }
     if (event.key() != null && refusedKeys.contains(event.keyOfTopic())) {
@@ -111,15 +111,15 @@ record PublishCommand(
     return receipt(topics.publish(event), false);
   }
 
-  private static void requireSame(StoredEvent earlier, EventDraft event) {
-    if (!event.digest().recognizes(earlier.contentHash())) {
+  private static void requireSame(LockedTopics topics, StoredEvent earlier, EventDraft event) {
+    if (!event.digest().recognizes(earlier.contentHash()) && !topics.isEquivalent(earlier, event)) {
       throw new RestanteException(
           ErrorCode.MESSAGE_ID_CONFLICT,
           event
               .digest()
               .whyUnrecognized(
                   earlier.contentHash(),
-                  "The topic has another event with this eventId. Use a new eventId."));
+                  "An event with this eventId is stored. Its content differs, or it was removed and had another text. If you have published this event before, do not publish it again. Only another event needs another eventId."));
     }
   }
 

@@ -3,12 +3,14 @@ package io.restante.topic;
 import io.restante.access.AccessControl;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
+import io.restante.body.WideInput;
 import io.restante.command.ItemOrder;
 import io.restante.command.ItemsCommand;
 import io.restante.error.NotFoundException;
 import io.restante.error.ValidationFailedException;
 import io.restante.idempotency.StoredReplay;
 import io.restante.pipeline.Decision;
+import io.restante.topic.store.EventContent;
 import io.restante.topic.store.EventEncryption;
 import io.restante.topic.store.JpaTopicStore;
 import io.restante.topic.store.TopicEntry;
@@ -28,6 +30,7 @@ public class TopicCommands {
   private static final int MAX_ITEMS = 100;
 
   @Inject private AccessControl access;
+  @Inject private WideInput wide;
   @Inject private TopicDirectory directory;
   @Inject private EventEncryption encryption;
   @Inject private JpaTopicStore store;
@@ -49,8 +52,8 @@ public class TopicCommands {
       List<Decision<OutgoingEvent>> events,
       ItemOrder order,
       Optional<StoredReplay<List<Decision<PublishReceipt>>>> replay) {
-    if (events.isEmpty() || events.size() > MAX_ITEMS) {
-      throw new ValidationFailedException("items", "must have 1 to " + MAX_ITEMS + " elements");
+    if (events.size() > MAX_ITEMS) {
+      throw new ValidationFailedException("items", "must have at most " + MAX_ITEMS + " elements");
     }
     Map<TopicAddress, Decision<TopicEntry>> topics = new HashMap<>();
     return new PublishCommand(
@@ -89,8 +92,14 @@ public class TopicCommands {
   private Decision<EventDraft> draft(
       Caller caller, OutgoingEvent event, Map<TopicAddress, Decision<TopicEntry>> topics) {
     Decision<TopicEntry> topic =
-        topics.computeIfAbsent(
-            event.topic(), address -> Decision.from(() -> requireProducer(caller, address)));
+        topics
+            .computeIfAbsent(
+                event.topic(), address -> Decision.from(() -> requireProducer(caller, address)))
+            .then(
+                entry -> {
+                  requireReadable(event);
+                  return entry;
+                });
     if (topic.refusal() != null) {
       return Decision.refused(topic.refusal());
     }
@@ -107,6 +116,21 @@ public class TopicCommands {
             encrypted.digest(),
             encrypted.body(),
             event.expected()));
+  }
+
+  /** Requires that all nodes can read an event. */
+  private void requireReadable(OutgoingEvent event) {
+    EventDetails details = event.details();
+    wide.require(
+        event.payload(),
+        event.eventId(),
+        event.type(),
+        event.key(),
+        details.correlationId(),
+        details.causationId());
+    if (EventContent.needsLongLength(event)) {
+      wide.requireFor("CloudEvents with more than 30 KiB of formatted JSON in data_base64");
+    }
   }
 
   private TopicEntry requireProducer(Caller caller, TopicAddress topic) {

@@ -9,6 +9,7 @@ import io.restante.database.RefusedBeforeStart;
 import io.restante.database.TransactionRetry;
 import io.restante.installation.RefusedWhileRestored;
 import io.restante.pipeline.Decision;
+import io.restante.queue.DeliveryPage;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.MessageState;
 import io.restante.queue.ReceiveRequest;
@@ -40,13 +41,15 @@ public class TopicsBean implements Topics {
   @Override
   public List<PublishReceipt> publish(Caller caller, List<OutgoingEvent> events) {
     AllItems<PublishReceipt> command = command(caller, events);
-    return retry.call(() -> transaction.runWithCaller(command));
+    return events.isEmpty() ? List.of() : retry.call(() -> transaction.runWithCaller(command));
   }
 
   @Override
   @TransactionAttribute(TransactionAttributeType.MANDATORY)
   public void publishAtCommit(Caller caller, List<OutgoingEvent> events) {
-    deferred.add(command(caller, events));
+    if (!events.isEmpty()) {
+      deferred.add(command(caller, events));
+    }
   }
 
   @Override
@@ -56,6 +59,12 @@ public class TopicsBean implements Topics {
 
   @Override
   public List<EventDelivery> receive(Caller caller, GroupAddress group, ReceiveRequest request) {
+    return receivePage(caller, group, request).deliveries();
+  }
+
+  @Override
+  public DeliveryPage<EventDelivery> receivePage(
+      Caller caller, GroupAddress group, ReceiveRequest request) {
     return retry.call(() -> groups.receiveWithCaller(caller, group, request));
   }
 

@@ -5,6 +5,7 @@ import io.restante.command.UnitOfWork;
 import io.restante.error.ErrorCode;
 import io.restante.pipeline.Decision;
 import io.restante.pipeline.RequestSize;
+import io.restante.queue.DeliverySettlement;
 import io.restante.queue.LockedQueue;
 import io.restante.queue.LockedQueues;
 import io.restante.queue.MessageState;
@@ -76,12 +77,17 @@ record SettleBatchCommand(QueueEntry source, List<Item> items)
     QueueMessage message = queues.requireDelivered(item.leased().key());
     long fence = item.leased().fence();
     return switch (outcome) {
-      case ACKED -> queue.settle(message, fence, Settlement.ACK, null, null);
+      case ACKED -> queue.settle(message, fence, Settlement.ACK, how(null));
       case RELEASED ->
           item.result().mayBeStored()
-              ? queue.settle(message, fence, Settlement.RELEASE, null, null)
+              ? queue.settle(message, fence, Settlement.RELEASE, how(null))
               : queue.releaseUndelivered(message, fence);
-      case PARKED -> queue.nackFinal(message, fence, item.result().code());
+      case PARKED -> queue.settle(message, fence, Settlement.NACK, how(item.result().code()));
     };
+  }
+
+  /** Returns the arguments of a settlement. A forward has no tokens, and its nacks are final. */
+  private static DeliverySettlement how(String reason) {
+    return new DeliverySettlement("forward", null, reason, true);
   }
 }

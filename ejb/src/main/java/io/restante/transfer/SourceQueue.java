@@ -2,7 +2,7 @@ package io.restante.transfer;
 
 import com.github.f4b6a3.uuid.UuidCreator;
 import io.restante.error.ErrorCode;
-import io.restante.identifier.Identifiers;
+import io.restante.identifier.Ids;
 import io.restante.queue.MessageOrigin;
 import io.restante.queue.OutgoingMessage;
 import io.restante.queue.QueueEntry;
@@ -51,7 +51,7 @@ public record SourceQueue(
     if (message.hops() >= MessageOrigin.MAX_HOPS) {
       return Optional.of("TOO_MANY_HOPS");
     }
-    return Identifiers.isValid(forward.target().messageId(message.messageId()))
+    return Ids.isValid(forward.target().messageId(message.messageId()))
         ? Optional.empty()
         : Optional.of(ErrorCode.VALIDATION_FAILED.name());
   }

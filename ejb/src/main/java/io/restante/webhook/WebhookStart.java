@@ -1,5 +1,6 @@
 package io.restante.webhook;
 
+import io.restante.http.AllowedOrigins;
 import io.restante.notification.StreamLimits;
 import jakarta.annotation.PostConstruct;
 import jakarta.ejb.Singleton;
@@ -18,9 +19,10 @@ public class WebhookStart {
 
   @Inject private WebhookSettings settings;
   @Inject private StreamLimits streams;
+  @Inject private AllowedOrigins origins;
 
   @PostConstruct
   void read() {
-    LOG.infof("Allowing %s; %s.", settings.get(), streams.config());
+    LOG.infof("Allowing %s; %s; %s.", settings.get(), streams.config(), origins.get());
   }
 }

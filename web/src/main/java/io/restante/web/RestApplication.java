@@ -1,7 +1,9 @@
 package io.restante.web;
 
+import io.restante.web.atomic.AtomicView;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.error.Problem;
+import io.restante.web.topic.group.GroupRequest;
 import jakarta.ws.rs.ApplicationPath;
 import jakarta.ws.rs.core.Application;
 import org.eclipse.microprofile.openapi.annotations.Components;
@@ -14,6 +16,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.security.SecurityRequirement;
 import org.eclipse.microprofile.openapi.annotations.security.SecurityScheme;
+import org.eclipse.microprofile.openapi.annotations.servers.Server;
 
 /**
  * The JAX-RS application at {@code /restante}. The API is in {@code /v1}, and the health routes are
@@ -26,16 +29,18 @@ import org.eclipse.microprofile.openapi.annotations.security.SecurityScheme;
             title = "Restante",
             version = "1",
             description =
-                "Durable messaging. Mailboxes store envelopes until their receivers finalize them,"
-                    + " and queues lease messages to competing consumers. Errors are RFC 9457"
-                    + " problem documents, and their `code` is one of a closed list. Every write"
-                    + " except a receive accepts an `Idempotency-Key`.",
+                "Durable messaging: mailboxes, queues, topics, records, schedules and sagas. Errors are RFC 9457 problem documents, and their `code` is one of a closed list. Every write except a receive accepts an `Idempotency-Key`.",
             license =
                 @License(
                     name = "Apache 2.0",
                     url = "https://www.apache.org/licenses/LICENSE-2.0.txt")),
+    servers = @Server(url = "/", description = "The server from which this document was read"),
     components =
         @Components(
+            schemas = {
+              @Schema(name = "RefusedMember", implementation = AtomicView.Member.class),
+              @Schema(name = "GroupPlace", implementation = GroupRequest.Start.class)
+            },
             responses =
                 @APIResponse(
                     name = OpenApiRefusals.COMPONENT,

@@ -110,6 +110,7 @@ class ArchitectureTest {
                   "consistency",
                   "dispatch",
                   "encryption",
+                  "failure",
                   "idempotency",
                   "installation",
                   "job",

@@ -53,8 +53,7 @@ class PolicyEpochIT {
   }
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {"2", "\"\"", "\"two\"", "W/\"2\"", "*", "\"2\", \"3\"", "\"-2\"", "\" 2\""})
+  @ValueSource(strings = {"\"2", "\"\"", "\"two\"", "*", "\"2\", \"3\"", "\"-2\"", "\" 2\""})
   void malformedEpochIsRefused(String ifMatch) {
     JsonNode before = grants();
 

@@ -167,7 +167,6 @@ record AtomicCommandIT(
     List<Map<String, Object>> many =
         IntStream.range(0, 101).mapToObj(i -> message(output, "m" + i)).toList();
 
-    Refusals.requireInvalid(run(List.of(), List.of(), List.of()), "The command");
     Refusals.requireInvalid(run(List.of(), many, List.of()), "The command");
     Refusals.requireInvalid(run(List.of(), List.of(once, once), List.of()), "messages");
 

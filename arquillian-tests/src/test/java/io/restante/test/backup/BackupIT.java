@@ -47,6 +47,7 @@ class BackupIT {
           "purge the inbox",
           "apply due transitions of messages",
           "delete old receipts",
+          "count the backlogs of queues",
           "delete finished sagas",
           "delete old occurrences and ended schedules",
           "delete finished redrives");

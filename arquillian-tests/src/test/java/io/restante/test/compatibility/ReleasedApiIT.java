@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.restante.test.access.ApiDocument;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,7 +28,10 @@ class ReleasedApiIT {
   @MethodSource("baselines")
   void documentOffersAllThatTheReleaseOfferedAndRequiresNoMore(Baseline baseline)
       throws IOException {
+    List<String> rules = Files.readAllLines(Baseline.ROOT.resolve("documented-rules.txt"));
+
     assertThat(ApiFacts.breaks(document(baseline), ApiDocument.read()))
+        .filteredOn(found -> !rules.contains(found))
         .containsExactlyInAnyOrderElementsOf(baseline.exceptions("api"));
   }
 

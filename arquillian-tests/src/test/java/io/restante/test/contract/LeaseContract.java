@@ -131,8 +131,7 @@ public abstract class LeaseContract<R extends RestLeases<R, D>, D extends Lease>
   }
 
   @Test
-  void receiveAcknowledgesOneToAHundredTokens() {
-    Refusals.requireInvalid(source.receive(Map.of("ack", List.of())), "ack");
+  void receiveAcknowledgesAtMostAHundredTokens() {
     Refusals.requireInvalid(source.receive(Map.of("ack", Collections.nCopies(101, "a"))), "ack");
   }
 
@@ -200,11 +199,11 @@ public abstract class LeaseContract<R extends RestLeases<R, D>, D extends Lease>
     assertThat(results(source.settle("ack", List.of("", leased.token()), Map.of())))
         .containsExactly("VALIDATION_FAILED", "ACKED");
     List<String> tokens = List.of(leased.token(), "x");
-    assertThat(results(source.settle("ack", tokens, Map.of("leaseSeconds", 1))))
+    assertThat(results(source.settle("ack", tokens, Map.of("colour", 1))))
         .containsOnly("VALIDATION_FAILED");
-    assertThat(results(source.settle("renew", tokens, Map.of("reason", "no"))))
+    assertThat(results(source.settle("renew", tokens, Map.of("final", true))))
         .containsOnly("VALIDATION_FAILED");
-    assertThat(results(source.settle("nack", tokens, Map.of("reason", "n o"))))
+    assertThat(results(source.settle("nack", tokens, Map.of("reason", 17))))
         .containsOnly("VALIDATION_FAILED");
     assertThat(results(source.settle("nack", List.of("x"), Map.of())))
         .containsExactly("TOKEN_INVALID");

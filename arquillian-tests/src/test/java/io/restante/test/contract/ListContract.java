@@ -3,6 +3,7 @@ package io.restante.test.contract;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
@@ -133,7 +134,10 @@ public interface ListContract {
     for (JsonNode item : byName) {
       JsonNode single =
           expected.stream().filter(one -> name(one).equals(name(item))).findFirst().orElseThrow();
-      assertThat(item.properties()).containsAll(single.properties());
+      // Only the route of one queue looks up its oldest message.
+      assertThat(item.properties())
+          .containsAll(
+              single.<ObjectNode>deepCopy().<ObjectNode>without("oldestSeconds").properties());
     }
     for (String number : numbers()) {
       Comparator<JsonNode> order =

@@ -203,7 +203,6 @@ record GroupDeadLetterIT(TestDomain domain, RestTopic topic) {
     for (Map<String, ?> fields :
         List.<Map<String, ?>>of(
             Map.of(),
-            Map.of("positions", List.of()),
             Map.of("positions", List.of(0)),
             Map.of("positions", List.of(1), "reason", "BAD"),
             Map.of("reason", "B A D", "max", 1),

@@ -134,7 +134,6 @@ record GroupFilterIT(RestTopic topic) {
             Map.of("types", "order.paid"),
             Map.of("colours", List.of("red")),
             types("not a type"),
-            types("*.paid"),
             manyKeys(129));
 
     assertThat(malformed)

@@ -63,7 +63,8 @@ record GroupPageTokenIT(RestGroup group) {
 
     assertThat(RestGroup.results(group.settle("ack", List.of(page.text("pageToken")), Map.of())))
         .containsExactly("TOKEN_INVALID");
-    Refusals.requireInvalid(settle(group, "ack", page, Map.of("items", List.of())), "items");
+    Refusals.requireInvalid(
+        settle(group, "ack", page, Map.of("items", List.of(Map.of("token", "x")))), "items");
     assertThat(settle(RestGroup.of(group.topic(), Map.of()), "ack", page, Map.of()).code())
         .isEqualTo("TOKEN_INVALID");
     group.seek("BEGINNING").expect(200);

@@ -94,7 +94,6 @@ record GroupReplayIT(RestGroup group) {
     Refusals.require(replay(2, 1), 410, "HISTORY_UNAVAILABLE");
     Refusals.require(replay(2, 3), 409, "CONFLICT");
     Refusals.requireInvalid(replay(2, 4), "positions");
-    Refusals.requireInvalid(replay(), "positions");
     Refusals.requireInvalid(group.replay(Map.of("key", "a", "positions", List.of(2))), "positions");
     Refusals.require(group.replay(Map.of("key", "a", "after", 0)), 410, "HISTORY_UNAVAILABLE");
     assertThat(group.counter("unfinished")).isZero();

@@ -61,6 +61,7 @@ record GroupSettingsIT(TestDomain domain, RestTopic topic) {
             "ordering=\"COMPETING\"",
             "parkedHead=\"CONTINUE\"",
             "maxWindow=10000",
+            "neededBytes=15",
             "maxDeadLetters=1000",
             "maxAttempts=5",
             "maxLeaseSeconds=300",

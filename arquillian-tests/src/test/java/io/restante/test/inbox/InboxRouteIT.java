@@ -186,8 +186,7 @@ class InboxRouteIT {
   void invalidRequestBodyIsRefused() {
     String long201 = "x".repeat(201);
     for (Object ids :
-        List.of(
-            List.of(), List.of(""), List.of(long201), java.util.Collections.nCopies(101, "m"))) {
+        List.of(List.of(""), List.of(long201), java.util.Collections.nCopies(101, "m"))) {
       Refusals.require(
           operator.post(path + "/dead/retry", Map.of("ids", ids)), 400, "VALIDATION_FAILED");
     }

@@ -18,7 +18,7 @@ import java.util.List;
  * The rows of an inbox scope in the database of the shared server. Tests can insert rows of any
  * age.
  */
-record InboxRows(String domain, String scope) {
+public record InboxRows(String domain, String scope) {
 
   /** The same time for all rows, so that rows of the same age are exactly equally old. */
   private static final Instant NOW = TestServer.now();
@@ -36,7 +36,7 @@ record InboxRows(String domain, String scope) {
     return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
   }
 
-  void dead(String id, int daysAgo) {
+  public void dead(String id, int daysAgo) {
     insert(id, daysAgo, false, true, 3);
   }
 

@@ -120,10 +120,9 @@ class AcknowledgeIT {
   }
 
   @Test
-  void emptyTooLongOrMalformedRequestAcknowledgesNothing() {
+  void tooLongOrMalformedRequestAcknowledgesNothing() {
     sending.submit("m1").expect(201);
 
-    Reply none = mailbox.acknowledge(List.of()).expect(400);
     Reply tooMany =
         mailbox
             .acknowledge(
@@ -134,7 +133,7 @@ class AcknowledgeIT {
             .acknowledge(List.of(identity(sender.id(), "m1"), identity(sender.id(), "no id")))
             .expect(400);
 
-    assertThat(List.of(none, tooMany, malformed))
+    assertThat(List.of(tooMany, malformed))
         .allSatisfy(
             reply -> {
               assertThat(reply.code()).isEqualTo("VALIDATION_FAILED");

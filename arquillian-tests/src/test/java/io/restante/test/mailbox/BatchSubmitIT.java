@@ -153,7 +153,6 @@ class BatchSubmitIT {
         IntStream.range(0, 101).mapToObj(i -> item(first, "m" + i)).toList();
 
     assertThat(submit(tooMany).expect(400).code()).isEqualTo("VALIDATION_FAILED");
-    assertThat(submit(List.of()).expect(400).code()).isEqualTo("VALIDATION_FAILED");
     assertThat(sender.client().post(route(), "{}").expect(400).code())
         .isEqualTo("VALIDATION_FAILED");
     assertThat(first.count()).isZero();

@@ -56,7 +56,6 @@ class RefusalIT {
     refusals.put("sender drains", () -> sending.drain(10));
     refusals.put("drain 0", () -> mailbox.drain(0));
     refusals.put("drain 101", () -> mailbox.drain(101));
-    refusals.put("acknowledge nothing", () -> mailbox.acknowledge(List.of()));
     refusals.put(
         "acknowledge 101",
         () -> mailbox.acknowledge(Collections.nCopies(101, RestMailbox.identity("s", "pending"))));

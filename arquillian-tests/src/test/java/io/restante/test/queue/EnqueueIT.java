@@ -174,9 +174,8 @@ record EnqueueIT(TestDomain domain, RestQueue queue) {
   }
 
   @Test
-  void batchHasOneToAHundredItems() {
+  void batchHasAtMostAHundredItems() {
     List<Object> items = new ArrayList<>();
-    Refusals.requireInvalid(batch(items), "items");
     for (int i = 0; i <= 100; i++) {
       items.add(RestQueue.message("m" + i, Map.of("queue", queue.name())));
     }

@@ -20,7 +20,9 @@ public final class QueueBooks {
         c.in_flight_messages, COALESCE(SUM(m.state = 2), 0),
         c.in_flight_bytes, COALESCE(SUM(IF(m.state = 2, m.body_bytes, 0)), 0),
         c.dead_letter_messages, COALESCE(SUM(m.state = 4), 0),
-        c.dead_letter_bytes, COALESCE(SUM(IF(m.state = 4, m.body_bytes, 0)), 0)
+        c.dead_letter_bytes, COALESCE(SUM(IF(m.state = 4, m.body_bytes, 0)), 0),
+        IF(c.counted_stamp = c.stamp, c.ready_messages - COALESCE(SUM(m.state = 1), 0), 0), 0,
+        IF(c.counted_stamp = c.stamp, c.scheduled_messages - COALESCE(SUM(m.state = 0), 0), 0), 0
         FROM domain d JOIN queue q ON q.domain_id = d.id JOIN queue_counter c ON c.queue_id = q.id
         LEFT JOIN queue_message m ON m.queue_id = q.id AND m.state NOT IN (3, 5, 6)
         WHERE d.name = ? AND q.name = ? GROUP BY q.id

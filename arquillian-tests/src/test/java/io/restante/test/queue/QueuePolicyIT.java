@@ -81,7 +81,7 @@ record QueuePolicyIT(TestDomain domain) {
     "maxLeaseSeconds, 43201",
     "retryBaseMillis, 0",
     "retryBaseMillis, 31622400001",
-    "retryMaxMillis, 999",
+    "retryMaxMillis, 0",
     "retryMaxMillis, 31622400001",
     "retryMaxMillis, 9223372036854775807",
     "retryFactor, 0",
@@ -103,7 +103,9 @@ record QueuePolicyIT(TestDomain domain) {
   void payloadLimitAboveAnotherByteLimitIsRefused(String field, long bad) {
     RestQueue queue = absent();
 
-    assertThat(Refusals.requireInvalid(queue.put(Map.of(field, bad)), "payloadLimitBytes"))
+    assertThat(
+            Refusals.requireInvalid(
+                queue.put(Map.of(field, bad, "payloadLimitBytes", bad + 1)), "payloadLimitBytes"))
         .extracting(reply -> reply.text("detail"))
         .asString()
         .contains("262144", field + ", which is 262143");

@@ -100,7 +100,8 @@ record QueueStampIT(TestDomain domain) {
     for (String table : TABLES) {
       rows.addAll(
           Rows.texts(
-              "SELECT %s FROM %s WHERE queue_id = ?".formatted(Rows.columns(table, "stamp"), table),
+              "SELECT %s FROM %s WHERE queue_id = ?"
+                  .formatted(Rows.columns(table, "stamp", "counted_stamp"), table),
               id));
     }
     return new Stored(Rows.count("SELECT stamp FROM queue_counter WHERE queue_id = ?", id), rows);

@@ -13,6 +13,7 @@ import io.restante.queue.EnqueueReceipt;
 import io.restante.queue.MessageState;
 import io.restante.queue.OutgoingMessage;
 import io.restante.queue.QueueAddress;
+import io.restante.queue.QueueBacklog;
 import io.restante.queue.Queues;
 import io.restante.queue.ReceiveRequest;
 import io.restante.queue.Settlement;
@@ -69,7 +70,12 @@ class QueuesBeanIT {
             "queue=" + queue.name(),
             "producer=" + domain.principal(domain.grant("queue:enqueue", "queues/*")).id(),
             "other=" + domain.principal(domain.grant("queue:enqueue", "queues/*")).id(),
-            "consumer=" + domain.principal(domain.grant("queue:consume", "queues/*")).id());
+            "consumer="
+                + domain
+                    .principal(
+                        domain.grant("queue:consume", "queues/*"),
+                        domain.grant("queue:inspect", "queues/*"))
+                    .id());
     return InsideServer.archive(QueuesBeanIT.class)
         .addAsResource(new StringAsset(properties), RESOURCE);
   }
@@ -236,6 +242,26 @@ class QueuesBeanIT {
 
     assertThat(queues.settle(consumer(), queue, Settlement.NACK, last))
         .isEqualTo(MessageState.DEAD_LETTERED);
+  }
+
+  @Test
+  void beanShowsTheBacklogAndWhatTheNextMessageNeeds() {
+    enqueue("tenant/" + id());
+
+    assertThat(
+            queues
+                .receivePage(consumer(), queue, new ReceiveRequest(null, 1, 1, null))
+                .neededBytes())
+        .isEqualTo(11);
+    assertThat(queues.state(consumer(), queue).backlog().readyMessages()).isEqualTo(1);
+    DeliverySettlement nack =
+        new DeliverySettlement(receive(1).get(0).token(), null, "No route to host")
+            .withDelay(Duration.ofDays(300));
+    assertThat(queues.settle(consumer(), queue, Settlement.NACK, nack))
+        .isEqualTo(MessageState.SCHEDULED);
+
+    assertThat(queues.state(consumer(), queue).backlog()).isEqualTo(new QueueBacklog(0L, 1L, null));
+    assertRefused(ErrorCode.FORBIDDEN, () -> queues.state(producer(), queue));
   }
 
   private static void assertRefused(ErrorCode code, Runnable call) {

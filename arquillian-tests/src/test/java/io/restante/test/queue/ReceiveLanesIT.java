@@ -89,7 +89,6 @@ record ReceiveLanesIT(TestDomain domain, RestQueue queue, RestQueue second) {
         "maxBytes");
     Refusals.requireInvalid(
         lanes("r0", lane(queue.name(), "r1", Map.of("maxMessages", 0))), "lanes[0].maxMessages");
-    Refusals.requireInvalid(lanes("r0"), "lanes");
 
     assertThat(queue.take().attempt()).isEqualTo(1);
   }

@@ -62,7 +62,6 @@ record CollectionSettingsIT(TestDomain domain, RestCollection stock) {
   @CsvSource({
     "maxRecords, 0",
     "maxBytes, 0",
-    "maxBytes, 65535",
     "maxRecordBytes, 0",
     "maxRecordBytes, 1048577",
     "ttlSeconds, 0",

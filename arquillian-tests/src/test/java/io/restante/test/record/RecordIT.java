@@ -55,8 +55,8 @@ record RecordIT(RestCollection stock) {
   }
 
   @Test
-  void valueMayHaveSixteenLevelsAloneAndInAnAtomicCommand() {
-    String deepest = "[".repeat(16) + "]".repeat(16);
+  void valueMayHave64LevelsAloneAndInAnAtomicCommand() {
+    String deepest = "[".repeat(64) + "]".repeat(64);
     String commands = "/domains/" + stock.domain() + "/commands";
     String command = "{\"records\":[{\"collection\":\"%s\",\"key\":\"lamp\",\"value\":%s}]}";
 
@@ -81,7 +81,7 @@ record RecordIT(RestCollection stock) {
 
   @ParameterizedTest
   @CsvSource({
-    "If-Match, 1",
+    "If-Match, *",
     "If-Match, \"x\"",
     "If-Match, \"-1\"",
     "If-Match, \"99999999999999999999\"",

@@ -49,7 +49,7 @@ record RecordListIT(RestCollection stock) {
   }
 
   @ParameterizedTest
-  @CsvSource({"limit, 0", "limit, 101", "prefix, %25", "prefix, %C3%A4"})
+  @CsvSource({"limit, 0", "limit, 101", "prefix, %20", "prefix, %C3%A4"})
   void invalidParameterIsRefused(String name, String value) {
     Refusals.requireInvalid(stock.list(name + "=" + value), name);
   }

@@ -157,7 +157,7 @@ class RecordsBeanIT {
             "",
             "{",
             "1 2",
-            "[".repeat(17) + "]".repeat(17),
+            "[".repeat(65) + "]".repeat(65),
             "\"" + "x".repeat(65_535) + "\"")) {
       requireRefused(ErrorCode.VALIDATION_FAILED, () -> put(value, null));
     }

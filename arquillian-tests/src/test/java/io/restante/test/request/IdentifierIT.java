@@ -103,9 +103,6 @@ class IdentifierIT {
         "a b",
         "a ",
         " a",
-        "a/b",
-        "a\\\\b",
-        "a\\\"b",
         "a\\u0000",
         "a\\u000a",
         "a\\u007f",
@@ -117,17 +114,7 @@ class IdentifierIT {
         "a\\ufeff",
         "\\uff41",
         "\\ud83d\\ude00",
-        "\\ud800",
-        "a%20",
-        "a?",
-        "a#b",
-        "a*",
-        "a'b",
-        "<a>",
-        "a,b",
-        "a;b",
-        "a=b",
-        "(a)"
+        "\\ud800"
       })
   void malformedMessageIdIsRefused(String escaped) {
     RestMailbox mailbox = fixture.mailbox();

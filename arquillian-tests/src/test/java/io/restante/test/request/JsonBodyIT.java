@@ -101,12 +101,12 @@ class JsonBodyIT {
 
   @Test
   void unknownFieldOfAnItemIsRefusedWithItsPath() {
-    String item = "{\"mailbox\":\"" + mailbox.name() + "\",\"messageId\":\"m\",\"body\":\"\"";
-    String body = "{\"items\":[" + item + "}," + item + ",\"x\":\"do-not-repeat-me\"}]}";
+    Reply reply =
+        admin.post(
+            mailbox.path() + "/acknowledgements",
+            "{\"items\":[{\"sender\":\"s\",\"messageId\":\"m\"},{\"x\":\"do-not-repeat-me\"}]}");
 
-    assertSecretNotRepeated(
-        Refusals.requireInvalid(
-            admin.post("/domains/" + fixture.domain() + "/envelopes", body), "items[1].x"));
+    assertSecretNotRepeated(Refusals.requireInvalid(reply, "items[1].x"));
   }
 
   @Test
@@ -194,9 +194,7 @@ class JsonBodyIT {
   }
 
   @Test
-  void missingRequestBodyIsRefused() {
-    Refusals.require(admin.send("POST", submits, null), 400, "VALIDATION_FAILED");
-    Refusals.require(
-        admin.send("PUT", "/domains/" + fixture.domain(), null), 400, "VALIDATION_FAILED");
+  void missingRequestBodyLacksTheRequiredFields() {
+    Refusals.requireInvalid(admin.send("POST", submits, null), "messageId");
   }
 }

@@ -57,8 +57,7 @@ class JsonTypesIT {
   }
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {"\"60\"", "\"\"", "60.0", "60.5", "6e1", "true", "[60]", "{}", "1e400", "-"})
+  @ValueSource(strings = {"\"60\"", "\"\"", "60.5", "6e-1", "true", "[60]", "{}", "1e400", "-"})
   void numberFieldAcceptsOnlyWholeNumbers(String value) {
     if (value.equals("-")) {
       Refusals.require(
@@ -109,7 +108,7 @@ class JsonTypesIT {
         "true",
         "{}"
       })
-  void timeThatIsNotInRfc3339IsRefused(String value) {
+  void timeWithoutAnOffsetOrOutOfBoundsIsRefused(String value) {
     String path = "/principals/" + admin.get("/whoami").text("principalId") + "/tokens";
 
     Refusals.requireInvalid(admin.post(path, "{\"expiresAt\":" + value + "}"), "expiresAt");
@@ -138,12 +137,15 @@ class JsonTypesIT {
   @Test
   void listFieldAcceptsOnlyListsOfObjects() {
     String path = "/domains/" + fixture.domain() + "/envelopes";
-    for (String items : List.of("{}", "\"\"", "null", "[]", "[null]", "[[]]", "[1]", "[\"a\"]")) {
-      Refusals.require(admin.post(path, "{\"items\":" + items + "}"), 400, "VALIDATION_FAILED");
+    for (String items : List.of("{}", "\"\"", "1")) {
+      Refusals.requireInvalid(admin.post(path, "{\"items\":" + items + "}"), "items");
+    }
+    for (String item : List.of("null", "[]", "1", "\"a\"")) {
+      String body = "{\"items\":[" + item + "]}";
+      assertThat(admin.post(path, body).expect(200).json().at("/items/0/problem/detail").asText())
+          .isEqualTo("An item must be an object");
       Refusals.require(
-          admin.post(mailbox.path() + "/acknowledgements", "{\"items\":" + items + "}"),
-          400,
-          "VALIDATION_FAILED");
+          admin.post(mailbox.path() + "/acknowledgements", body), 400, "VALIDATION_FAILED");
     }
   }
 

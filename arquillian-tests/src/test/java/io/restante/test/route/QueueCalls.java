@@ -1,6 +1,7 @@
 package io.restante.test.route;
 
 import io.restante.test.fixture.TestDomain;
+import io.restante.test.harness.Reply;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.request.Rows;
 import java.util.List;
@@ -71,6 +72,11 @@ public final class QueueCalls {
     String act = route.template().substring(route.template().lastIndexOf('/') + 1);
     if (act.equals("forward")) {
       return Map.of("queue", forwarded(fixture).name());
+    }
+    if (act.equals("{job}")) {
+      RestQueue queue = RestQueue.in(fixture, Map.of());
+      Reply job = fixture.admin().post(queue.path() + "/dead-letters/redrive", Map.of("max", 1));
+      return Map.of("queue", queue.name(), "job", job.expect(202).text("jobId"));
     }
     if (!route.template().contains("{message}")) {
       return Map.of("queue", RestQueue.in(fixture, Map.of()).name());

@@ -3,6 +3,7 @@ package io.restante.test.route;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.RestClient;
+import io.restante.test.inbox.InboxRows;
 import io.restante.test.mailbox.RestMailbox;
 import java.util.HashMap;
 import java.util.Map;
@@ -35,6 +36,11 @@ public final class WriteParameters {
     }
     if (route.template().contains("{collection}")) {
       parameters.put("collection", RecordCalls.collectionFor(route, fixture).name());
+    }
+    if (route.template().endsWith("{scope}/messages/{messageId}")) {
+      String scope = TestDomain.unique("scope");
+      new InboxRows(fixture.domain(), scope).dead("mail", 1);
+      parameters.put("scope", scope);
     }
     if (ScheduleCalls.covers(route)) {
       parameters.putAll(ScheduleCalls.create(fixture));

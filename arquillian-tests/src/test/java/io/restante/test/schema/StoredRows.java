@@ -45,7 +45,7 @@ final class StoredRows {
     RestTopic topic = RestTopic.withLatest(fixture, "k");
     RestGroup group = RestGroup.of(topic, Map.of("maxAttempts", 1, "ordering", "STRICT_PER_KEY"));
     group.publishWithKeys("e1", "e2");
-    group.settle("nack", group.lease(1).get(0)).expect(200);
+    group.result("nack", group.lease(1).get(0), Map.of("detail", "text"));
     group.receive(Map.of("requestId", "r1")).expect(200);
     topicId = Rows.count("SELECT id FROM topic WHERE domain_id = ?", domainId);
     RestCollection.in(fixture, Map.of()).write("k", 1).expect(201);
@@ -125,7 +125,7 @@ final class StoredRows {
       case "node" -> "name = '" + domain + "'";
       case "outbox" -> "subject_type = 'queue' AND subject_id = " + queueId;
       case "queue_message" -> "state = 2 AND queue_id = " + queueId;
-      case "topic_delivery", "topic_busy_key", "topic_receipt" ->
+      case "topic_delivery", "topic_failure", "topic_busy_key", "topic_receipt" ->
           "group_id = (SELECT id FROM topic_group WHERE topic_id = %d)".formatted(topicId);
       default -> {
         if (table.startsWith("topic_")) {

@@ -29,6 +29,7 @@ class TimersIT {
     "count outbox events, 8/10",
     "apply due transitions of messages, *",
     "delete old receipts, 4/10",
+    "count the backlogs of queues, 7/10",
     "delete finished redrives, 4/10",
     "redrive dead letters, *",
     "forward messages, *",

@@ -146,9 +146,8 @@ record PublishBatchIT(TestDomain domain, RestTopic topic) {
   }
 
   @Test
-  void batchHasOneToAHundredEvents() {
+  void batchHasAtMostAHundredEvents() {
     List<Map<String, Object>> items = new ArrayList<>();
-    Refusals.requireInvalid(topic.publishBatch(items), "items");
     for (int i = 1; i <= 101; i++) {
       items.add(topic.item("e" + i, Map.of()));
     }

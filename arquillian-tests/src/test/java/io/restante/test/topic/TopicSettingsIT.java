@@ -115,7 +115,8 @@ record TopicSettingsIT(TestDomain domain) {
   void payloadLimitAboveTheBytesOfTheTopicIsRefused() {
     RestTopic topic = absent();
 
-    Refusals.requireInvalid(topic.put(Map.of("maxBytes", 262_143)), "payloadLimitBytes");
+    Refusals.requireInvalid(
+        topic.put(Map.of("maxBytes", 100, "payloadLimitBytes", 101)), "payloadLimitBytes");
 
     topic.put(Map.of("maxBytes", 100, "payloadLimitBytes", 100)).expect(201);
     Refusals.requireInvalid(topic.put(Map.of("payloadLimitBytes", 101)), "payloadLimitBytes");

@@ -49,7 +49,7 @@ class FinalNackIT {
     List<String> present = List.of(queue.take().token());
 
     assertThat(nack(queue, stale, FINAL)).isEqualTo("STALE_LEASE");
-    for (String how : List.of("ack", "release")) {
+    for (String how : List.of("renew", "release")) {
       assertThat(queue.settle(how, present, Map.of("final", true)).text())
           .contains("VALIDATION_FAILED");
     }

@@ -159,12 +159,13 @@ class JpaQueueCountStore implements CountedResources<QueueTotals> {
           first_timer = (SELECT MIN(t.due_at) FROM queue_timer t WHERE t.queue_id = :id),
           first_retained = 1,
           retained_since = (SELECT MIN(x.enqueued_at) FROM queue_message x WHERE x.queue_id = :id),
-          inconsistent_since = NULL
+          inconsistent_since = NULL, counted_stamp = NULL
         WHERE queue_id = :id
       """;
 
   @PersistenceContext private EntityManager entities;
   @Inject private JpaQueueStore store;
+  @Inject private JpaBacklogStore backlogs;
 
   @Override
   public ResourceKind kind() {
@@ -230,6 +231,7 @@ class JpaQueueCountStore implements CountedResources<QueueTotals> {
         .setParameter("id", id)
         .executeUpdate();
     store.notifyConsumers(id);
+    backlogs.count(id);
   }
 
   @Override

@@ -8,7 +8,9 @@ import io.restante.audit.AuditTrail;
 import io.restante.command.CommandTransaction;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
-import io.restante.identifier.Identifiers;
+import io.restante.failure.Failure;
+import io.restante.failure.FailureDetails;
+import io.restante.identifier.Ids;
 import io.restante.queue.JpaQueueStore;
 import io.restante.queue.LockedQueue;
 import io.restante.queue.MessageState;
@@ -32,7 +34,9 @@ import jakarta.inject.Inject;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
 /**
@@ -48,6 +52,7 @@ public class MessageAdministration {
   @Inject private JpaMessageStore messages;
   @Inject private JpaMessageListStore lists;
   @Inject private JpaPlaceStore places;
+  @Inject private FailureDetails.OfQueues failures;
   @Inject private CommandTransaction transaction;
   @Inject private AccessControl access;
   @Inject private AuditTrail audit;
@@ -59,7 +64,9 @@ public class MessageAdministration {
     QueueEntry entry = require(caller, Capability.QUEUE_INSPECT, queue);
     QueueMessage message = find(entry, messageId);
     QueueState state = store.read(entry).orElseThrow(NotFoundException::new);
-    return message.details(obstacle(entry, state, message));
+    return message.details(
+        obstacle(entry, state, message),
+        failures(caller, queue, List.of(message)).get(message.failure()));
   }
 
   /** Requires that the caller may see the messages of a queue. Returns the id of the queue. */
@@ -84,13 +91,15 @@ public class MessageAdministration {
   public MessagePage list(
       Caller caller, QueueAddress queue, MessageState state, long after, int limit) {
     long id = require(caller, Capability.QUEUE_INSPECT, queue).id();
+    Function<List<QueueMessage>, List<MessageDetails>> details =
+        found -> details(caller, queue, found);
     if (state == null) {
-      return page(lists.page(id, after, limit + 1), after, limit, QueueMessage::sequence);
+      return page(lists.page(id, after, limit + 1), details, after, limit, QueueMessage::sequence);
     }
     JpaMessageListStore.Found found = lists.search(id, state, after, limit + 1);
     return found.messages().size() > limit
-        ? page(found.messages(), after, limit, QueueMessage::sequence)
-        : new MessagePage(details(found.messages()), found.end(), !found.complete());
+        ? page(found.messages(), details, after, limit, QueueMessage::sequence)
+        : new MessagePage(details.apply(found.messages()), found.end(), !found.complete());
   }
 
   /** Returns dead letters in the order in which they were parked. */
@@ -99,6 +108,7 @@ public class MessageAdministration {
     long id = require(caller, Capability.DEADLETTER_READ, queue).id();
     return page(
         places.deadLetters(id, after, Long.MAX_VALUE, limit + 1),
+        found -> details(caller, queue, found),
         after,
         limit,
         QueueMessage::place);
@@ -195,7 +205,7 @@ public class MessageAdministration {
       String messageId,
       BiFunction<LockedQueue, QueueMessage, QueueMessage> act) {
     QueueEntry entry = require(caller, needed, queue);
-    Identifiers.require("message", messageId);
+    Ids.require("message", messageId);
     QueueMessage message =
         transaction.runWithCaller(
             new QueueChange<>(entry, locked -> act.apply(locked, locked.require(messageId))));
@@ -214,7 +224,7 @@ public class MessageAdministration {
 
   private QueueMessage find(QueueEntry queue, String messageId) {
     return messages
-        .message(new SentId(queue.id(), Identifiers.require("message", messageId)))
+        .message(new SentId(queue.id(), Ids.require("message", messageId)))
         .orElseThrow(NotFoundException::new);
   }
 
@@ -223,13 +233,13 @@ public class MessageAdministration {
       return LeaseObstacle.find(message, queue.policy(), queue.counters());
     }
     if (message.isExpired(clock.instant())) {
-      return LeaseObstacle.of(LeaseObstacle.Why.OVERDUE);
+      return LeaseObstacle.of(LeaseObstacle.Obstacle.OVERDUE);
     }
     if (queue.inconsistent()) {
-      return LeaseObstacle.of(LeaseObstacle.Why.INCONSISTENT);
+      return LeaseObstacle.of(LeaseObstacle.Obstacle.INCONSISTENT);
     }
     if (queue.paused()) {
-      return LeaseObstacle.of(LeaseObstacle.Why.PAUSED);
+      return LeaseObstacle.of(LeaseObstacle.Obstacle.PAUSED);
     }
     if (queue.policy().ordering() == QueueOrdering.STRICT_PER_KEY) {
       String head =
@@ -245,15 +255,35 @@ public class MessageAdministration {
   }
 
   private static MessagePage page(
-      List<QueueMessage> found, long after, int limit, ToLongFunction<QueueMessage> place) {
+      List<QueueMessage> found,
+      Function<List<QueueMessage>, List<MessageDetails>> details,
+      long after,
+      int limit,
+      ToLongFunction<QueueMessage> place) {
     List<QueueMessage> taken = found.subList(0, Math.min(found.size(), limit));
     return new MessagePage(
-        details(taken),
+        details.apply(taken),
         taken.isEmpty() ? after : place.applyAsLong(taken.get(taken.size() - 1)),
         found.size() > limit);
   }
 
-  private static List<MessageDetails> details(List<QueueMessage> messages) {
-    return messages.stream().map(message -> message.details(null)).toList();
+  private List<MessageDetails> details(
+      Caller caller, QueueAddress queue, List<QueueMessage> found) {
+    Map<Failure, String> texts = failures(caller, queue, found);
+    return found.stream()
+        .map(message -> message.details(null, texts.get(message.failure())))
+        .toList();
+  }
+
+  /** Returns the details of dead letters. They may quote payloads, so only consumers get them. */
+  private Map<Failure, String> failures(
+      Caller caller, QueueAddress queue, List<QueueMessage> found) {
+    return access.allows(caller, Capability.QUEUE_CONSUME, queue.domain(), queue.resource())
+        ? failures.find(
+            found.stream()
+                .filter(message -> message.state().isParked())
+                .map(QueueMessage::failure)
+                .toList())
+        : Map.of();
   }
 }

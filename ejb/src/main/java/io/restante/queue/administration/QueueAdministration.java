@@ -9,6 +9,7 @@ import io.restante.command.CommandTransaction;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
+import io.restante.identifier.Identifiers;
 import io.restante.queue.JpaQueueStore;
 import io.restante.queue.LockedQueue;
 import io.restante.queue.Queue;
@@ -42,6 +43,7 @@ public class QueueAdministration {
   @Inject private JpaMessageListStore messages;
   @Inject private CommandTransaction transaction;
   @Inject private QueueDirectory directory;
+  @Inject private QueueBacklogs backlogs;
   @Inject private DomainService domains;
   @Inject private AccessControl access;
   @Inject private AuditTrail audit;
@@ -74,6 +76,7 @@ public class QueueAdministration {
       audit.record(entry(caller, "queue.change", address));
       return Change.unchanged(queue.state(address, counters));
     }
+    Identifiers.requireNewName("queue", address.queue());
     QueuePolicy wanted = policy.apply(QueuePolicy.DEFAULT);
     Queue queue =
         new Queue(domains.requireId(address.domain()), address.queue(), wanted, clock.instant());
@@ -89,7 +92,9 @@ public class QueueAdministration {
     if (!access.allows(caller, Capability.QUEUE_INSPECT, address.domain(), address.resource())) {
       requireManager(caller, address);
     }
-    return store.find(address).flatMap(store::read).orElseThrow(NotFoundException::new);
+    QueueEntry entry = store.find(address).orElseThrow(NotFoundException::new);
+    QueueState state = store.read(entry).orElseThrow(NotFoundException::new);
+    return state.withOldestSeconds(backlogs.oldestSeconds(entry.id(), state));
   }
 
   /** Pauses a queue: no message is leased any more. Present leases can still be settled. */

@@ -24,6 +24,15 @@ class QueueTasks {
   }
 
   @Produces
+  MaintenanceTask countBacklogs(QueueBacklogs backlogs) {
+    return MaintenanceTask.at(
+            "7/10",
+            "count the backlogs of queues",
+            () -> backlogs.uncounted().forEach(backlogs::count))
+        .alsoInAPause();
+  }
+
+  @Produces
   MaintenanceTask pruneReceipts(QueuePruning pruning) {
     return MaintenanceTask.deleting("4/10", "delete old receipts", pruning::pruneReceipts);
   }

@@ -2,6 +2,7 @@ package io.restante.queue.administration;
 
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Identifiers;
+import io.restante.identifier.Ids;
 import io.restante.queue.message.QueueMessage;
 import java.time.Instant;
 
@@ -24,7 +25,7 @@ public record RedriveFilter(
       Identifiers.require("filter.reason", reason);
     }
     if (orderingKey != null) {
-      Identifiers.require("filter.orderingKey", orderingKey);
+      Ids.require("filter.orderingKey", orderingKey);
     }
     if (firstSeenFrom != null
         && firstSeenBefore != null

@@ -6,6 +6,7 @@ import io.restante.access.Caller;
 import io.restante.access.Capability;
 import io.restante.audit.AuditEntry;
 import io.restante.audit.AuditTrail;
+import io.restante.body.WideInput;
 import io.restante.database.AfterCommit;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
@@ -31,6 +32,7 @@ public class RedriveJobs {
   @Inject private JpaRedriveStore store;
   @Inject private RedriveRunner runner;
   @Inject private AccessControl access;
+  @Inject private WideInput wide;
   @Inject private AuditTrail audit;
   @Inject private Clock clock;
 
@@ -57,6 +59,7 @@ public class RedriveJobs {
   public RedriveProgress begin(Caller caller, QueueAddress queue, RedriveOptions options) {
     QueueEntry entry = require(caller, queue);
     queues.requireConsistent(entry);
+    wide.require(null, options.filter().orderingKey());
     RedriveJob job =
         new RedriveJob(
             UuidCreator.getTimeOrderedEpoch().toString(),

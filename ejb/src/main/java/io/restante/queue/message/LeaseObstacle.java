@@ -11,9 +11,9 @@ import java.time.Instant;
  * @param head the id of the first message with the same ordering key
  * @param limit the field of the policy whose limit is reached, or null
  */
-public record LeaseObstacle(Why why, Instant until, String head, String limit) {
+public record LeaseObstacle(Obstacle why, Instant until, String head, String limit) {
   /** The kinds of reasons. */
-  public enum Why {
+  public enum Obstacle {
     /** The message is delayed, until {@code until}. */
     NOT_BEFORE,
     /** A consumer has leased the message, until {@code until}. */
@@ -37,12 +37,12 @@ public record LeaseObstacle(Why why, Instant until, String head, String limit) {
     FINISHED
   }
 
-  public static LeaseObstacle of(Why why) {
+  public static LeaseObstacle of(Obstacle why) {
     return new LeaseObstacle(why, null, null, null);
   }
 
   public static LeaseObstacle behind(String messageId) {
-    return new LeaseObstacle(Why.BEHIND_HEAD, null, messageId, null);
+    return new LeaseObstacle(Obstacle.BEHIND_HEAD, null, messageId, null);
   }
 
   /**
@@ -52,23 +52,24 @@ public record LeaseObstacle(Why why, Instant until, String head, String limit) {
   public static LeaseObstacle find(
       QueueMessage message, QueuePolicy policy, QueueCounters counters) {
     return switch (message.state()) {
-      case SCHEDULED -> until(Why.NOT_BEFORE, message.status().time());
-      case LEASED -> until(Why.LEASED, message.status().time());
-      case DEAD_LETTERED -> of(Why.PARKED);
-      case PENDING_DEAD_LETTER -> over(Why.PARKED, limitOfDeadLetters(message, policy, counters));
+      case SCHEDULED -> until(Obstacle.NOT_BEFORE, message.status().time());
+      case LEASED -> until(Obstacle.LEASED, message.status().time());
+      case DEAD_LETTERED -> of(Obstacle.PARKED);
+      case PENDING_DEAD_LETTER ->
+          over(Obstacle.PARKED, limitOfDeadLetters(message, policy, counters));
       case READY -> {
         String limit = limitOfLeases(message, policy, counters);
-        yield limit == null ? null : over(Why.OVER_LIMIT, limit);
+        yield limit == null ? null : over(Obstacle.OVER_LIMIT, limit);
       }
-      default -> of(Why.FINISHED);
+      default -> of(Obstacle.FINISHED);
     };
   }
 
-  private static LeaseObstacle until(Why why, Instant instant) {
+  private static LeaseObstacle until(Obstacle why, Instant instant) {
     return new LeaseObstacle(why, instant, null, null);
   }
 
-  private static LeaseObstacle over(Why why, String limit) {
+  private static LeaseObstacle over(Obstacle why, String limit) {
     return new LeaseObstacle(why, null, null, limit);
   }
 

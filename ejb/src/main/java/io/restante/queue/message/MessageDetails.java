@@ -14,6 +14,7 @@ import java.time.Instant;
  * @param finishedAt when the message was acknowledged or cancelled, or has expired
  * @param obstacle why the message cannot be leased. Null if it is the next one, or if the request
  *     does not ask for it
+ * @param detail the free text of the nack that parked the message, or null
  */
 public record MessageDetails(
     String messageId,
@@ -30,8 +31,9 @@ public record MessageDetails(
     String holder,
     String reason,
     Instant finishedAt,
-    LeaseObstacle obstacle) {
-  static MessageDetails of(QueueMessage message, LeaseObstacle obstacle) {
+    LeaseObstacle obstacle,
+    String detail) {
+  static MessageDetails of(QueueMessage message, LeaseObstacle obstacle, String detail) {
     MessageStatus status = message.status();
     MessageState state = status.state();
     return new MessageDetails(
@@ -49,6 +51,7 @@ public record MessageDetails(
         state == MessageState.LEASED ? status.holder() : null,
         status.reason(),
         state.isTerminal() ? status.time() : null,
-        obstacle);
+        obstacle,
+        detail);
   }
 }

@@ -99,6 +99,21 @@ public record MessageStatus(
         forwardFence);
   }
 
+  MessageStatus withTime(Instant when) {
+    return new MessageStatus(
+        state,
+        version,
+        generation,
+        attempts,
+        fence,
+        holder,
+        when,
+        place,
+        keyPlace,
+        reason,
+        forwardFence);
+  }
+
   MessageStatus withPlace(long newPlace) {
     return new MessageStatus(
         state,

@@ -4,6 +4,8 @@ import io.restante.command.Mark;
 import io.restante.database.Row;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
+import io.restante.queue.MessageState;
+import io.restante.queue.QueueBacklog;
 import io.restante.queue.QueueCounters;
 import io.restante.queue.QueuePolicy;
 import jakarta.json.stream.JsonGenerator;
@@ -13,6 +15,7 @@ import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
@@ -43,7 +46,10 @@ public class QueueCounterRow {
           "first_timer",
           "first_retained",
           "retained_since",
-          "inconsistent_since");
+          "inconsistent_since",
+          "ready_messages",
+          "scheduled_messages",
+          "counted_stamp");
 
   @Id
   @Column(name = "queue_id")
@@ -81,6 +87,8 @@ public class QueueCounterRow {
   @Column(updatable = false)
   private long arrivals;
 
+  @Embedded private BacklogCounts backlog = new BacklogCounts();
+
   @Embedded private SearchStarts starts = new SearchStarts();
 
   /** Since when the counters are known to be inconsistent. The consistency check updates it. */
@@ -108,6 +116,10 @@ public class QueueCounterRow {
     arrivals = row.number();
     starts = new SearchStarts(row);
     inconsistentSince = row.instant();
+    backlog = new BacklogCounts(row);
+    if (waitingMessages() == 0) {
+      backlog.clear(stamp);
+    }
   }
 
   public long queueId() {
@@ -123,7 +135,9 @@ public class QueueCounterRow {
    * failover.
    */
   public void newStamp() {
-    stamp = ThreadLocalRandom.current().nextLong();
+    long next = ThreadLocalRandom.current().nextLong();
+    backlog.follow(stamp, next);
+    stamp = next;
   }
 
   /** Keeps everything that sent and settled messages change, so that a command can be undone. */
@@ -143,6 +157,7 @@ public class QueueCounterRow {
     nextSequence = other.nextSequence;
     nextFence = other.nextFence;
     starts.copy(other.starts);
+    backlog.copy(other.backlog);
   }
 
   public boolean isInconsistent() {
@@ -173,6 +188,20 @@ public class QueueCounterRow {
         deadLetterBytes);
   }
 
+  public QueueBacklog backlog() {
+    return waitingMessages() == 0 ? new QueueBacklog(0L, 0L, null) : backlog.at(stamp);
+  }
+
+  /**
+   * Counts the change of a message in the backlog.
+   *
+   * @param before null for a new message
+   */
+  public void count(MessageState before, MessageState after) {
+    backlog.add(before, -1);
+    backlog.add(after, 1);
+  }
+
   public void writeTo(JsonGenerator json) {
     json.writeStartArray()
         .write(queueId)
@@ -187,6 +216,7 @@ public class QueueCounterRow {
         .write(nextFence)
         .write(arrivals);
     starts.writeTo(json);
+    backlog.writeTo(json);
     json.writeEnd();
   }
 
@@ -261,7 +291,9 @@ public class QueueCounterRow {
   public void store(long bytes, QueuePolicy policy) {
     if (!hasRoom(1, bytes, policy)) {
       throw new RestanteException(
-          ErrorCode.RESOURCE_EXHAUSTED, "The queue is full. Repeat the request later.");
+          ErrorCode.RESOURCE_EXHAUSTED,
+          "The queue is full. Repeat the request later.",
+          Duration.ofSeconds(1));
     }
     storedMessages++;
     storedBytes += bytes;

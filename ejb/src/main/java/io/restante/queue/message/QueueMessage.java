@@ -3,6 +3,7 @@ package io.restante.queue.message;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
+import io.restante.failure.Failure;
 import io.restante.queue.MessageState;
 import io.restante.queue.ParkedHead;
 import io.restante.queue.QueuePolicy;
@@ -225,6 +226,16 @@ public record QueueMessage(
         : failed.retryLater(policy, random, now);
   }
 
+  /** Replaces the time of the retry that a nack has just scheduled. */
+  public QueueMessage retryAt(Instant time) {
+    return with(status.withTime(time));
+  }
+
+  /** Returns the last failure of the message, which must be parked. */
+  public Failure failure() {
+    return new Failure(key.queueId(), sequence(), fence());
+  }
+
   /** Ends a failed attempt, and parks the message even if it has attempts left. */
   public QueueMessage nackFinal(
       long fence, String reason, QueuePolicy policy, QueueCounterRow counters, Instant now) {
@@ -321,7 +332,11 @@ public record QueueMessage(
   }
 
   public MessageDetails details(LeaseObstacle obstacle) {
-    return MessageDetails.of(this, obstacle);
+    return details(obstacle, null);
+  }
+
+  public MessageDetails details(LeaseObstacle obstacle, String detail) {
+    return MessageDetails.of(this, obstacle, detail);
   }
 
   private void requireVersion(MessageVersion expected) {

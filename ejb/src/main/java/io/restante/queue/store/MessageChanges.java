@@ -90,6 +90,12 @@ public final class MessageChanges {
     return Optional.ofNullable(present.get(key));
   }
 
+  /** Returns the body of a message, also of a new one. Returns nothing if it was deleted. */
+  public Optional<EncryptedBody> body(QueueMessage message) {
+    return Optional.ofNullable(added.get(message.key()))
+        .or(() -> Optional.ofNullable(messages.bodies(List.of(message.key())).get(message.key())));
+  }
+
   public void add(QueueMessage message, EncryptedBody body) {
     present.put(message.key(), message);
     added.put(message.key(), body);

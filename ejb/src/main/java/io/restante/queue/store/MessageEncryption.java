@@ -5,6 +5,7 @@ import io.restante.body.MessageBody;
 import io.restante.keys.KeyedDigest;
 import io.restante.keys.Keys;
 import io.restante.queue.OutgoingMessage;
+import io.restante.queue.message.QueueMessage;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Optional;
@@ -49,9 +50,35 @@ public class MessageEncryption {
             .withoutTrace()
             .map(MessageBody::bytes)
             .orElse(body);
-    String key = message.orderingKey() == null ? "" : message.orderingKey();
+    return digest(
+        new SentId(queueId, message.messageId()), producer, message.orderingKey(), compared);
+  }
+
+  /**
+   * Returns true if a producer has sent a stored message, and repeats it with a body that is equal
+   * as JSON. Returns false if this node cannot decrypt the stored body.
+   */
+  public boolean isEquivalent(
+      QueueMessage message, EncryptedBody stored, String producer, EncryptedBody repeated) {
+    SentId id = new SentId(message.key().queueId(), message.messageId());
+    return keys.decrypt(stored.bytes(), purpose(id.queueId(), id.messageId()))
+        .map(MessageBody::ofBytes)
+        .filter(
+            body ->
+                digest(
+                        id,
+                        producer,
+                        message.orderingKey(),
+                        body.withoutTrace().orElse(body).bytes())
+                    .recognizes(message.contentHash()))
+        .flatMap(body -> decrypt(id.queueId(), id.messageId(), repeated).filter(body::isEquivalent))
+        .isPresent();
+  }
+
+  private KeyedDigest digest(SentId id, String producer, String orderingKey, byte[] compared) {
+    String key = orderingKey == null ? "" : orderingKey;
     return keys.shortDigest(
-        Keys.purpose("message " + queueId + ' ', message.messageId(), producer, key), compared);
+        Keys.purpose("message " + id.queueId() + ' ', id.messageId(), producer, key), compared);
   }
 
   /**

@@ -7,6 +7,7 @@ import java.time.DayOfWeek;
 import java.time.LocalDate;
 import java.util.BitSet;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -25,14 +26,30 @@ final class CronSyntax {
   // In the 28 years from this day, each date falls on each day of the week.
   private static final LocalDate CYCLE = LocalDate.of(2000, 1, 1);
 
+  private static final Pattern BEFORE_LAST = Pattern.compile("L-([1-9]|[12]\\d|30)");
+
+  private static final Map<String, String> NICKNAMES =
+      Map.of(
+          "@HOURLY", "0 * * * *",
+          "@DAILY", "0 0 * * *",
+          "@MIDNIGHT", "0 0 * * *",
+          "@WEEKLY", "0 0 * * 0",
+          "@MONTHLY", "0 0 1 * *",
+          "@YEARLY", "0 0 1 1 *",
+          "@ANNUALLY", "0 0 1 1 *");
+
   private CronSyntax() {}
 
   static CronSeries parse(String expression) {
-    String[] fields = expression.strip().toUpperCase(Locale.ROOT).split(" +", -1);
+    String text = expression.strip().toUpperCase(Locale.ROOT);
+    String[] fields = NICKNAMES.getOrDefault(text, text).split("\\s+", -1);
     if (fields.length != 5) {
       throw new ValidationFailedException(
-          "cron", "must have five fields: minute, hour, day of month, month and day of week");
+          "cron",
+          "must have five fields: minute, hour, day of month, month and day of week. Or it must be @hourly, @daily, @weekly, @monthly or @yearly");
     }
+    fields[2] = fields[2].equals("?") ? "*" : fields[2];
+    fields[4] = fields[4].equals("?") ? "*" : fields[4];
     BitSet minutes = CronField.MINUTE.parseList(fields[0]);
     BitSet hours = CronField.HOUR.parseList(fields[1]);
     if (!fields[2].equals("*") && !fields[4].equals("*")) {
@@ -56,6 +73,11 @@ final class CronSyntax {
   private static Predicate<LocalDate> daysOfMonth(String field) {
     if (field.equals("L")) {
       return date -> date.getDayOfMonth() == date.lengthOfMonth();
+    }
+    Matcher beforeLast = BEFORE_LAST.matcher(field);
+    if (beforeLast.matches()) {
+      int days = Integer.parseInt(beforeLast.group(1));
+      return date -> date.getDayOfMonth() == date.lengthOfMonth() - days;
     }
     if (field.equals("LW")) {
       return date -> isWorkingDayNearestTo(date.lengthOfMonth(), date);

@@ -8,7 +8,7 @@ import io.restante.schedule.SchedulePlan;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
-import java.time.format.DateTimeParseException;
+import java.time.temporal.ChronoUnit;
 import java.time.zone.ZoneRulesProvider;
 import java.util.Locale;
 import java.util.Optional;
@@ -22,7 +22,15 @@ import java.util.stream.Stream;
  * included. A timetable is immutable. No method visits each occurrence, so callers may hold locks.
  */
 public final class Timetable {
-  private static final Pattern EXPRESSION = Pattern.compile("[ -~]{1,256}");
+  private static final Pattern EXPRESSION = Pattern.compile("[\\t\\r\\n -~]{1,256}");
+
+  /** The forms of cron that builds before migration 018 refuse. JUL-AUG is none of them. */
+  private static final Pattern NEW_CRON = Pattern.compile("(?i)[\\t\\r\\n?@]| L-");
+
+  /** The names in capitals that are no abbreviations: each is a place, or has no summer time. */
+  private static final Set<String> NEW_ZONES =
+      Set.of("GMT", "GMT0", "UCT", "GB", "NZ", "NZ-CHAT", "PRC", "ROK", "W-SU");
+
   private static final Instant LAST = Instant.parse("9999-12-31T23:59:59Z");
   private static final Set<String> ZONES =
       ZoneId.getAvailableZoneIds().stream()
@@ -79,6 +87,11 @@ public final class Timetable {
     return ZoneRulesProvider.getVersions("UTC").lastKey();
   }
 
+  /** Returns true if builds before migration 018 cannot read a valid plan. */
+  public static boolean hasNewForms(SchedulePlan plan) {
+    return NEW_ZONES.contains(plan.timeZone()) || NEW_CRON.matcher(plan.expression()).find();
+  }
+
   /** Returns the first occurrence that is later than this time. */
   public Optional<Instant> after(Instant time) {
     return ifInBounds(series.ceiling(Math.max(from, time.getEpochSecond() + 1)));
@@ -122,21 +135,19 @@ public final class Timetable {
   }
 
   private static Instant parseInstant(String text) {
-    try {
-      Instant at = Instant.parse(text);
-      if (!at.equals(Instant.ofEpochSecond(at.getEpochSecond()))) {
-        throw new ValidationFailedException("at", "must be in whole seconds");
-      }
-      return Times.require("at", at);
-    } catch (DateTimeParseException e) {
-      throw new ValidationFailedException("at", "must be an instant, such as 2027-03-28T01:00:00Z");
+    Instant at = Times.parse("at", text);
+    if (!at.equals(at.truncatedTo(ChronoUnit.SECONDS))) {
+      throw new ValidationFailedException("at", "must be in whole seconds");
     }
+    return at;
   }
 
   // The JDK also knows abbreviations, such as CET, and SystemV zones that IANA has removed.
   private static boolean isZoneName(String id) {
     boolean isAbbreviation = id.equals(id.toUpperCase(Locale.ROOT));
-    return id.equals("UTC") || !(isAbbreviation || id.startsWith("SystemV/"));
+    return id.equals("UTC")
+        || NEW_ZONES.contains(id)
+        || !(isAbbreviation || id.startsWith("SystemV/"));
   }
 
   /**

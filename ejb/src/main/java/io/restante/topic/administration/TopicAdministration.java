@@ -11,6 +11,7 @@ import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Identifiers;
+import io.restante.identifier.Ids;
 import io.restante.job.RetrySignals;
 import io.restante.resource.Change;
 import io.restante.resource.DomainService;
@@ -74,6 +75,7 @@ public class TopicAdministration {
       record(caller, "topic.change", address);
       return Change.unchanged(state(address, topic));
     }
+    Identifiers.requireNewName("topic", address.topic());
     TopicSettings wanted = settings.apply(TopicSettings.DEFAULT);
     Instant now = clock.instant();
     Topic topic = new Topic(domains.requireId(address.domain()), address.topic(), wanted, now);
@@ -201,7 +203,7 @@ public class TopicAdministration {
    */
   public void deleteLatest(Caller caller, TopicAddress address, String key) {
     requireManager(caller, address);
-    Identifiers.require("key", key);
+    Ids.require("key", key);
     Topic topic = requireLocked(address);
     topic.requireLatestPerKey();
     TopicCounters counters = counters(topic);

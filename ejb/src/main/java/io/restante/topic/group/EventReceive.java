@@ -36,6 +36,7 @@ final class EventReceive {
   private int examined;
   private boolean ended;
   private boolean postponed;
+  private Integer neededBytes;
 
   /** Whether a forced purge has removed an event during this receive. */
   private boolean lost;
@@ -45,7 +46,8 @@ final class EventReceive {
     this.group = group;
     this.holder = holder;
     this.request = request;
-    this.lease = group.settings().requireLease(request.lease());
+    this.lease =
+        group.settings().requireLease(request.leaseWithin(group.settings().maxLeaseSeconds()));
   }
 
   /**
@@ -54,13 +56,14 @@ final class EventReceive {
    * @param postponed whether it got nothing because the transaction has no more memory for events.
    *     The caller must repeat the receive
    * @param hasMore whether another receive may find events that this one has not examined
+   * @param neededBytes the size of the first event, if it got nothing because it is too large
    */
-  record Page(List<LeasedEvent> leased, boolean postponed, boolean hasMore) {
+  record Page(List<LeasedEvent> leased, boolean postponed, boolean hasMore, Integer neededBytes) {
 
-    static final Page POSTPONED = new Page(List.of(), true, true);
+    static final Page POSTPONED = new Page(List.of(), true, true, null);
 
     static Page of(List<LeasedEvent> leased) {
-      return new Page(leased, false, false);
+      return new Page(leased, false, false, null);
     }
   }
 
@@ -80,7 +83,10 @@ final class EventReceive {
       return Page.POSTPONED;
     }
     return new Page(
-        leased, false, !ended && (examined >= MOST_EXAMINED || !group.events().knowsAllDue()));
+        leased,
+        false,
+        !ended && (examined >= MOST_EXAMINED || !group.events().knowsAllDue()),
+        leased.isEmpty() ? neededBytes : null);
   }
 
   private boolean wantsNewEvent() {
@@ -150,6 +156,9 @@ final class EventReceive {
   private boolean fits(StoredEvent event) {
     bytes += event.bytes();
     boolean tooLarge = bytes > request.maxBytes();
+    if (event.bytes() > request.maxBytes()) {
+      neededBytes = event.bytes();
+    }
     postponed = !tooLarge && !groups.cache().reserve(event.bytes());
     ended = tooLarge || postponed;
     return !ended;
@@ -193,7 +202,7 @@ final class EventReceive {
     if (lost) {
       ended = true;
     } else {
-      group.park(event, ErrorCode.STORAGE_DAMAGED.name());
+      group.park(event, ErrorCode.STORAGE_DAMAGED.name(), null);
     }
   }
 }

@@ -7,6 +7,7 @@ import io.restante.command.ItemsCommand;
 import io.restante.error.ValidationFailedException;
 import io.restante.idempotency.StoredReplay;
 import io.restante.pipeline.Decision;
+import io.restante.queue.DeliveryPage;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.MessageState;
 import io.restante.queue.Settlement;
@@ -39,8 +40,8 @@ public class GroupCommands {
       Settlement settlement,
       List<Decision<DeliverySettlement>> deliveries,
       Optional<StoredReplay<List<Decision<MessageState>>>> replay) {
-    if (deliveries.isEmpty() || deliveries.size() > MAX_ITEMS) {
-      throw new ValidationFailedException("items", "must have 1 to " + MAX_ITEMS + " elements");
+    if (deliveries.size() > MAX_ITEMS) {
+      throw new ValidationFailedException("items", "must have at most " + MAX_ITEMS + " elements");
     }
     GroupEntry group = requireConsumer(caller, address);
     return new SettleEventsCommand(
@@ -73,22 +74,25 @@ public class GroupCommands {
   }
 
   /** Returns the deliveries of a receive, with their tokens. */
-  List<EventDelivery> deliveries(
+  DeliveryPage<EventDelivery> deliveries(
       ReceiveEventsCommand command, ReceiveEventsCommand.Received received) {
-    return received.page().leased().stream()
-        .map(
-            leased ->
-                new EventDelivery(
-                    leased.event(),
-                    tokens.encrypt(
-                        command.group(),
-                        command.principalId(),
-                        leased.lease(),
-                        received.progress().generation()),
-                    leased.lease().fence(),
-                    leased.lease().attempts(),
-                    leased.lease().dueAt()))
-        .toList();
+    List<EventDelivery> deliveries =
+        received.page().leased().stream()
+            .map(
+                leased ->
+                    new EventDelivery(
+                        leased.event(),
+                        tokens.encrypt(
+                            command.group(),
+                            command.principalId(),
+                            leased.lease(),
+                            received.progress().generation()),
+                        leased.lease().fence(),
+                        leased.lease().attempts(),
+                        leased.lease().dueAt()))
+            .toList();
+    return DeliveryPage.of(
+        deliveries, received.page().neededBytes(), command.request(), received.maxLeaseSeconds());
   }
 
   private SettleEventsCommand.Item item(

@@ -9,6 +9,7 @@ import io.restante.idempotency.Replay;
 import io.restante.notification.Arrivals;
 import io.restante.notification.LongPolls;
 import io.restante.pipeline.Decision;
+import io.restante.queue.DeliveryPage;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.MessageState;
 import io.restante.queue.ReceiveRequest;
@@ -48,7 +49,7 @@ public class GroupService {
    *
    * @param pageToken settles all deliveries at once; null if there are none
    */
-  public record Deliveries(List<EventDelivery> items, String pageToken) {}
+  public record Deliveries(DeliveryPage<EventDelivery> page, String pageToken) {}
 
   /** A receive, which is repeated until it gets events or its time is over. */
   private record Poll(
@@ -109,7 +110,7 @@ public class GroupService {
   }
 
   /** Leases events in the caller's transaction. */
-  public List<EventDelivery> receiveWithCaller(
+  public DeliveryPage<EventDelivery> receiveWithCaller(
       Caller caller, GroupAddress group, ReceiveRequest request) {
     ReceiveEventsCommand command =
         new ReceiveEventsCommand(
@@ -135,7 +136,7 @@ public class GroupService {
     boolean waits = !poll.left().isZero();
     poll.authentication().run();
     if (!poll.client().getAsBoolean()) {
-      return CompletableFuture.completedStage(new Deliveries(List.of(), null));
+      return CompletableFuture.completedStage(new Deliveries(DeliveryPage.of(List.of()), null));
     }
     GroupEntry entry = commands.requireConsumer(poll.caller(), poll.group());
     ReceiveEventsCommand command =

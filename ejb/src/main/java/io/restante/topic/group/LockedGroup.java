@@ -3,6 +3,7 @@ package io.restante.topic.group;
 import io.restante.command.Mark;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
+import io.restante.failure.FailureChanges;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.MessageState;
 import io.restante.queue.RetryJitter;
@@ -30,6 +31,9 @@ public final class LockedGroup {
 
   private static final String EXHAUSTED = "ATTEMPTS_EXHAUSTED";
 
+  /** A lease that expires counts as a nack without arguments. */
+  private static final DeliverySettlement EXPIRY = DeliverySettlement.of("expired");
+
   /** Receives without events store their time only this often, so most of them write nothing. */
   private static final Duration RECEIVE_PRECISION = Duration.ofSeconds(10);
 
@@ -39,6 +43,7 @@ public final class LockedGroup {
   private final Instant now;
   private final KnownEvents events;
   private final KeyOrder order;
+  private final FailureChanges failures;
 
   private Pause pause;
   private Window window;
@@ -49,7 +54,8 @@ public final class LockedGroup {
   private Instant receivedAt;
   private boolean modified;
 
-  LockedGroup(LockedGroupsFactory beans, StoredGroup stored, Instant now) {
+  LockedGroup(LockedGroupsFactory beans, StoredGroup stored, FailureChanges failures, Instant now) {
+    this.failures = failures;
     this.beans = beans;
     this.stored = stored;
     this.settings = stored.group().settings();
@@ -189,9 +195,10 @@ public final class LockedGroup {
         }
         yield MessageState.ACKED;
       }
-      case NACK -> fail(event, how.reason(), how.isFinal());
+      case NACK -> fail(event, how);
       case RENEW -> {
-        Instant until = now.plus(settings.requireLease(how.lease()));
+        Instant until =
+            now.plus(settings.requireLease(how.leaseWithin(settings.maxLeaseSeconds())));
         change(event.renew(until));
         if (until.isBefore(event.dueAt())) {
           notifyConsumers();
@@ -207,12 +214,16 @@ public final class LockedGroup {
   }
 
   /** Ends a failed attempt: schedules the next one, or parks the event after the last one. */
-  private MessageState fail(UnfinishedEvent event, String reason, boolean isFinal) {
-    if (isFinal || event.attempts() >= settings.maxAttempts()) {
-      park(event, reason == null ? EXHAUSTED : reason);
+  private MessageState fail(UnfinishedEvent event, DeliverySettlement how) {
+    if (how.isFinal() || event.attempts() >= settings.maxAttempts()) {
+      park(event, how.reason() == null ? EXHAUSTED : how.reason(), how.detail());
       return MessageState.DEAD_LETTERED;
     }
-    change(event.schedule(now, settings.retry().randomDelay(event.attempts(), beans.random())));
+    Duration delay =
+        how.delay() == null
+            ? settings.retry().randomDelay(event.attempts(), beans.random())
+            : Duration.ofMillis(how.delay().toMillis());
+    change(event.schedule(now, delay));
     // Waiting consumers must know when the event can be leased again.
     notifyConsumers();
     return MessageState.SCHEDULED;
@@ -235,15 +246,20 @@ public final class LockedGroup {
     boolean expired = event.state() == UnfinishedEvent.State.LEASED;
     boolean delayed = settings.retry().jitter() == RetryJitter.FULL;
     if (expired && (delayed || event.attempts() >= settings.maxAttempts())) {
-      fail(event, null, false);
+      fail(event, EXPIRY);
       return false;
     }
     return true;
   }
 
-  /** Makes an event a dead letter. */
-  void park(UnfinishedEvent event, String reason) {
-    events.park(DeadEvent.create(topicId(), event, reason, now));
+  /** Makes an event a dead letter. The detail may be null. */
+  void park(UnfinishedEvent event, String reason, String detail) {
+    DeadEvent dead = DeadEvent.create(topicId(), event, reason, now);
+    events.park(dead);
+    if (event.hasDeadLetter()) {
+      failures.delete(id(), event.position());
+    }
+    failures.store(dead.failure(), detail);
     if (!event.hasDeadLetter()) {
       deadLetters++;
     }
@@ -393,6 +409,7 @@ public final class LockedGroup {
 
   private void forget(long deadLetter) {
     events.forget(deadLetter);
+    failures.delete(id(), deadLetter);
     deadLetters--;
     modified = true;
   }

@@ -5,6 +5,7 @@ import io.restante.command.Participant;
 import io.restante.command.UnitOfWork;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
+import io.restante.failure.FailureChanges;
 import io.restante.resource.ResourceKind;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.group.store.DeadEvent;
@@ -34,6 +35,7 @@ public final class LockedGroups implements Participant {
   private final Map<Long, LockedGroup> groups = new TreeMap<>();
   private final Map<Long, GroupAddress> addresses = new HashMap<>();
   private final EventCache cache;
+  private final FailureChanges failures;
   private final Set<UnfinishedEvent.Key> expectedEvents = new HashSet<>();
   private final Set<EventReceipt.Key> expectedReceipts = new HashSet<>();
   private final Map<EventReceipt.Key, EventReceipt> receipts = new HashMap<>();
@@ -43,6 +45,7 @@ public final class LockedGroups implements Participant {
   LockedGroups(LockedGroupsFactory beans, UnitOfWork work) {
     this.beans = beans;
     this.work = work;
+    this.failures = new FailureChanges(beans.failures());
     this.cache = new EventCache(beans.events(), beans.encryption());
   }
 
@@ -75,7 +78,9 @@ public final class LockedGroups implements Participant {
   @Override
   public void read() {
     locked.forEach(
-        group -> groups.put(group.progress().groupId(), new LockedGroup(beans, group, work.now())));
+        group ->
+            groups.put(
+                group.progress().groupId(), new LockedGroup(beans, group, failures, work.now())));
     present(expectedEvents);
     beans
         .receipts()
@@ -157,6 +162,7 @@ public final class LockedGroups implements Participant {
 
   @Override
   public void mark(Mark mark, Set<Long> ids) {
+    failures.mark(mark);
     groups.forEach(
         (id, group) -> {
           if (ids.contains(id)) {
@@ -181,6 +187,7 @@ public final class LockedGroups implements Participant {
     beans.unfinished().update(changes.changed());
     beans.dead().delete(changes.forgotten());
     beans.dead().store(changes.parked());
+    failures.write();
     changes.forgotten().stream()
         .collect(Collectors.groupingBy(key -> groups.get(key.groupId()).topicId()))
         .forEach(beans.dead()::deleteRemoved);

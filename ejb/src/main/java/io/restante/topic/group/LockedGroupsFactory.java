@@ -2,6 +2,7 @@ package io.restante.topic.group;
 
 import io.restante.command.ParticipantFactory;
 import io.restante.command.UnitOfWork;
+import io.restante.failure.FailureDetails;
 import io.restante.resource.ResourceKind;
 import io.restante.topic.group.store.JpaBusyKeyStore;
 import io.restante.topic.group.store.JpaDeadEventStore;
@@ -25,6 +26,7 @@ class LockedGroupsFactory implements ParticipantFactory {
   @Inject private JpaBusyKeyStore keys;
   @Inject private EventReceipts receipts;
   @Inject private JpaEventStore events;
+  @Inject private FailureDetails.OfGroups failures;
   @Inject private EventEncryption encryption;
 
   @Override
@@ -63,6 +65,10 @@ class LockedGroupsFactory implements ParticipantFactory {
 
   EventEncryption encryption() {
     return encryption;
+  }
+
+  FailureDetails failures() {
+    return failures;
   }
 
   RandomGenerator random() {

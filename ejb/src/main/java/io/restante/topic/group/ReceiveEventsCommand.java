@@ -45,7 +45,11 @@ record ReceiveEventsCommand(
    *     because earlier ones cannot be leased
    */
   record Received(
-      EventReceive.Page page, GroupProgress progress, Instant nextDue, Excluded examined) {}
+      EventReceive.Page page,
+      GroupProgress progress,
+      Instant nextDue,
+      Excluded examined,
+      int maxLeaseSeconds) {}
 
   @Override
   public Phase phase() {
@@ -98,7 +102,8 @@ record ReceiveEventsCommand(
         page,
         progress,
         page.leased().isEmpty() && waits ? groups.nextDue(locked).orElse(null) : null,
-        atEnd ? Excluded.none(progress, locked.settings().filter()) : null);
+        atEnd ? Excluded.none(progress, locked.settings().filter()) : null,
+        locked.settings().maxLeaseSeconds());
   }
 
   /** Returns the deliveries of an earlier receive again. */

@@ -3,20 +3,17 @@ package io.restante.topic.store;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.restante.body.EncryptedBody;
-import io.restante.body.MessageBody;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.keys.KeyedDigest;
 import io.restante.keys.Keys;
-import io.restante.topic.EventDetails;
 import io.restante.topic.OutgoingEvent;
 import io.restante.topic.PublishedEvent;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.nio.ByteBuffer;
-import java.time.Instant;
-import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The encryption of events, and the hashes by which repeated events are recognized. An event is
@@ -24,7 +21,6 @@ import java.util.Optional;
  */
 @ApplicationScoped
 public class EventEncryption {
-  private static final String SEPARATOR = "\n";
 
   private Keys keys;
 
@@ -39,22 +35,43 @@ public class EventEncryption {
   /**
    * An event without its content, and the content as it is stored.
    *
-   * @param bytes the size of payload and headers, as limits count it
+   * @param bytes the size of payload and headers, as limits count it. If the original form is
+   *     larger, it is its size
    */
   public record Encrypted(int bytes, KeyedDigest digest, EncryptedBody body) {}
 
   public Encrypted encrypt(long topicId, OutgoingEvent event) {
-    MessageBody body = new MessageBody(event.payload(), event.headers());
-    byte[] message = body.bytes();
-    byte[] content = content(event.details(), message);
-    byte[] compared =
-        body.withoutTrace().map(rest -> content(event.details(), rest.bytes())).orElse(content);
-    String key = event.key() == null ? "" : event.key();
+    EventContent content = EventContent.of(event);
+    byte[] message = content.message().bytes();
+    byte[] bytes = content.bytes(message);
+    int form = event.originalForm() == null ? 0 : event.originalForm().getBytes(UTF_8).length;
     return new Encrypted(
-        message.length,
+        Math.max(message.length, form),
         keys.shortDigest(
-            Keys.purpose("event " + topicId + ' ', event.eventId(), event.type(), key), compared),
-        EncryptedBody.encrypt(keys, content, purpose(topicId, event.eventId())));
+            Keys.purpose(
+                "event " + topicId + ' ',
+                event.eventId(),
+                event.type(),
+                event.key() == null ? "" : event.key()),
+            content.compared().orElse(bytes)),
+        EncryptedBody.encrypt(keys, bytes, purpose(topicId, event.eventId())));
+  }
+
+  /**
+   * Returns true if two contents of an event are equal as JSON. Returns false if this node cannot
+   * decrypt one of them.
+   */
+  public boolean isEquivalent(StoredEvent event, EncryptedBody stored, EncryptedBody repeated) {
+    List<EventContent> both =
+        Stream.of(stored, repeated)
+            .flatMap(
+                body ->
+                    keys.decrypt(body.bytes(), purpose(event.topicId(), event.eventId())).stream())
+            .map(EventContent::ofBytes)
+            .toList();
+    return both.size() == 2
+        && both.get(0).details().equals(both.get(1).details())
+        && both.get(0).message().isEquivalent(both.get(1).message());
   }
 
   /**
@@ -65,27 +82,26 @@ public class EventEncryption {
    * @throws io.restante.keys.MissingKeyException if this node lacks its key
    */
   public PublishedEvent decrypt(StoredEvent event, EncryptedBody body) {
-    byte[] content =
+    EventContent content =
         Optional.ofNullable(body)
             .flatMap(found -> found.decrypt(keys, purpose(event.topicId(), event.eventId())))
+            .map(EventContent::ofBytes)
             .orElseThrow(
                 () ->
                     new RestanteException(
                         ErrorCode.STORAGE_DAMAGED,
                         "The event at position " + event.position() + " cannot be decrypted."));
-    int details = ByteBuffer.wrap(content).getShort();
-    int start = Short.BYTES + details;
-    MessageBody message = MessageBody.ofBytes(Arrays.copyOfRange(content, start, content.length));
     return new PublishedEvent(
         event.position(),
         event.sequence(),
         event.eventId(),
         event.type(),
         event.key(),
-        message.payload(),
-        message.headers(),
-        details(new String(content, Short.BYTES, details, UTF_8)),
-        event.totals().publishedAt());
+        content.message().payload(),
+        content.message().headers(),
+        content.details(),
+        event.totals().publishedAt(),
+        content.originalForm());
   }
 
   /** Returns the content encrypted with the current key, or nothing if it is damaged. */
@@ -93,39 +109,6 @@ public class EventEncryption {
     String purpose = purpose(topicId, eventId);
     return body.decrypt(keys, purpose)
         .map(content -> EncryptedBody.encrypt(keys, content, purpose));
-  }
-
-  private static byte[] content(EventDetails details, byte[] message) {
-    byte[] first = text(details).getBytes(UTF_8);
-    return ByteBuffer.allocate(Short.BYTES + first.length + message.length)
-        .putShort((short) first.length)
-        .put(first)
-        .put(message)
-        .array();
-  }
-
-  /** Returns the details as text. No identifier contains the separator. */
-  private static String text(EventDetails details) {
-    return details.equals(EventDetails.NONE)
-        ? ""
-        : String.join(
-            SEPARATOR,
-            Integer.toString(details.schemaVersion()),
-            details.occurredAt() == null ? "" : details.occurredAt().toString(),
-            details.correlationId() == null ? "" : details.correlationId(),
-            details.causationId() == null ? "" : details.causationId());
-  }
-
-  private static EventDetails details(String text) {
-    if (text.isEmpty()) {
-      return EventDetails.NONE;
-    }
-    String[] parts = text.split(SEPARATOR, -1);
-    return new EventDetails(
-        Integer.parseInt(parts[0]),
-        parts[1].isEmpty() ? null : Instant.parse(parts[1]),
-        parts[2].isEmpty() ? null : parts[2],
-        parts[3].isEmpty() ? null : parts[3]);
   }
 
   private static String purpose(long topicId, String eventId) {

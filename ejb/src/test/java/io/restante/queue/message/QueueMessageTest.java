@@ -216,7 +216,7 @@ class QueueMessageTest {
     policy = withAttempts(1, 2L);
     assertThat(limit(pending)).isNull();
     assertThat(LeaseObstacle.find(pending.present(), policy, counters.counters()).why())
-        .isEqualTo(LeaseObstacle.Why.PARKED);
+        .isEqualTo(LeaseObstacle.Obstacle.PARKED);
   }
 
   @Test

@@ -5,6 +5,7 @@ import io.restante.access.Grant;
 import io.restante.error.ValidationFailedException;
 import java.util.ArrayList;
 import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /** The new grants of a principal. They replace all earlier ones. */
 public record GrantsRequest(List<Item> grants) {
@@ -33,6 +34,7 @@ public record GrantsRequest(List<Item> grants) {
    * @param domain a domain, or {@code *} for all domains
    * @param resource a resource such as {@code mailboxes/bob}, or a prefix followed by {@code *}
    */
+  @Schema(name = "Grant")
   public record Item(String domain, String capability, String resource) {
     static Item of(Grant grant) {
       return new Item(grant.domain(), grant.capability().text(), grant.resource());

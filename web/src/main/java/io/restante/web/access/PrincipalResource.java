@@ -8,6 +8,7 @@ import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Responses;
 import io.restante.web.idempotency.Writes;
 import io.restante.web.request.Limited;
+import io.restante.web.request.Preconditions;
 import io.restante.web.request.RequestFacts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -24,8 +25,6 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.extensions.Extension;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
@@ -42,13 +41,13 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Consumes(MediaType.APPLICATION_JSON)
 @Tag(name = "Administration")
 public class PrincipalResource {
-  private static final Pattern EPOCH = Pattern.compile("\"(\\d{1,18})\"");
   @Inject private PrincipalService principals;
   @Inject private Writes writes;
 
   @POST
   @Extension(name = OpenApiRefusals.ALSO, value = "CONFLICT")
   @Operation(
+      operationId = "createPrincipal",
       summary = "Create a principal",
       description = "The principal has no grants and no token yet.")
   @APIResponse(
@@ -70,7 +69,7 @@ public class PrincipalResource {
   }
 
   @GET
-  @Operation(summary = "List all principals")
+  @Operation(operationId = "listPrincipals", summary = "List all principals")
   public PrincipalView.Page list(@Context HttpServletRequest http) {
     return new PrincipalView.Page(
         principals.list(RequestFacts.of(http).caller()).stream().map(PrincipalView::of).toList());
@@ -78,7 +77,7 @@ public class PrincipalResource {
 
   @GET
   @Path("{principal}")
-  @Operation(summary = "Show a principal")
+  @Operation(operationId = "getPrincipal", summary = "Show a principal")
   public PrincipalView get(
       @PathParam("principal") String principal, @Context HttpServletRequest http) {
     return PrincipalView.of(
@@ -89,8 +88,10 @@ public class PrincipalResource {
   @Path("{principal}")
   @Extension(name = OpenApiRefusals.ALSO, value = "CONFLICT")
   @Operation(
+      operationId = "disablePrincipal",
       summary = "Disable a principal for good",
       description = "Its tokens become invalid. Its envelopes stay.")
+  @Produces(MediaType.WILDCARD)
   @APIResponse(responseCode = "204", description = "Disabled")
   public Response disable(
       @PathParam("principal") String principal, @Context HttpServletRequest http) {
@@ -105,6 +106,7 @@ public class PrincipalResource {
   @Path("{principal}/subject")
   @Extension(name = OpenApiRefusals.ALSO, value = "CONFLICT")
   @Operation(
+      operationId = "setSubject",
       summary = "Accept tokens of the identity provider for a principal",
       description =
           "A valid token with this subject belongs to the principal. Replaces an earlier subject.")
@@ -130,7 +132,10 @@ public class PrincipalResource {
 
   @DELETE
   @Path("{principal}/subject")
-  @Operation(summary = "Stop accepting tokens of the identity provider for a principal")
+  @Operation(
+      operationId = "removeSubject",
+      summary = "Stop accepting tokens of the identity provider for a principal")
+  @Produces(MediaType.WILDCARD)
   @APIResponse(responseCode = "204", description = "The principal has no subject")
   public Response removeSubject(
       @PathParam("principal") String principal, @Context HttpServletRequest http) {
@@ -143,7 +148,9 @@ public class PrincipalResource {
 
   @GET
   @Path("{principal}/grants")
-  @Operation(summary = "Show the grants and the policy epoch of a principal")
+  @Operation(
+      operationId = "getGrants",
+      summary = "Show the grants and the policy epoch of a principal")
   public PrincipalView.Grants grants(
       @PathParam("principal") String principal, @Context HttpServletRequest http) {
     return PrincipalView.Grants.of(principals.policy(RequestFacts.of(http).caller(), principal));
@@ -153,6 +160,7 @@ public class PrincipalResource {
   @Path("{principal}/grants")
   @Extension(name = OpenApiRefusals.ALSO, value = "REVISION_CONFLICT CONFLICT")
   @Operation(
+      operationId = "replaceGrants",
       summary = "Replace the grants of a principal",
       description =
           "If the policy epoch is not the one in `If-Match`, the request fails with"
@@ -184,6 +192,7 @@ public class PrincipalResource {
   @GET
   @Path("{principal}/tokens")
   @Operation(
+      operationId = "listTokens",
       summary = "List the tokens of a principal",
       description = "Shows ids, labels and times, never the tokens.")
   public PrincipalView.Tokens tokens(
@@ -197,6 +206,7 @@ public class PrincipalResource {
   @POST
   @Path("{principal}/tokens")
   @Operation(
+      operationId = "issueToken",
       summary = "Issue a token for a principal",
       description = "No later response shows the token.")
   @APIResponse(
@@ -223,8 +233,10 @@ public class PrincipalResource {
   @DELETE
   @Path("{principal}/tokens/{token}")
   @Operation(
+      operationId = "revokeToken",
       summary = "Revoke a token",
       description = "The token becomes invalid on every node within two seconds.")
+  @Produces(MediaType.WILDCARD)
   @APIResponse(responseCode = "204", description = "Revoked")
   public Response revokeToken(
       @PathParam("principal") String principal,
@@ -238,12 +250,11 @@ public class PrincipalResource {
   }
 
   private static long epoch(String ifMatch) {
-    Matcher matcher = EPOCH.matcher(ifMatch == null ? "" : ifMatch);
-    if (!matcher.matches()) {
-      throw new ValidationFailedException(
-          "If-Match", "must be the policy epoch in quotes, such as \"1\"");
-    }
-    return Long.parseLong(matcher.group(1));
+    return Preconditions.number(ifMatch)
+        .orElseThrow(
+            () ->
+                new ValidationFailedException(
+                    "If-Match", "must be the policy epoch in quotes, such as \"1\""));
   }
 
   private record Replacement(long epoch, GrantsRequest grants) {}

@@ -7,8 +7,10 @@ import io.restante.access.PrincipalState;
 import io.restante.access.TokenState;
 import java.time.Instant;
 import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /** A principal. */
+@Schema(name = "Principal")
 public record PrincipalView(
     String principalId,
     String name,
@@ -29,6 +31,7 @@ public record PrincipalView(
   }
 
   /** All principals. */
+  @Schema(name = "PrincipalList")
   public record Page(List<PrincipalView> principals) {}
 
   /** The grants of a principal, with the policy epoch that a change must name. */
@@ -45,6 +48,7 @@ public record PrincipalView(
    *
    * @param version the version of Restante
    */
+  @Schema(name = "Caller")
   public record Self(
       String principalId,
       String name,
@@ -65,6 +69,7 @@ public record PrincipalView(
   }
 
   /** A new token. No later response shows it. */
+  @Schema(name = "IssuedToken")
   public record NewToken(String tokenId, String token) {
     static NewToken of(IssuedToken issued) {
       return new NewToken(issued.tokenId(), issued.token());
@@ -77,6 +82,7 @@ public record PrincipalView(
   }
 
   /** The description of a token, without the token itself. */
+  @Schema(name = "TokenInfo")
   public record Token(
       String tokenId, String label, Instant createdAt, Instant expiresAt, Instant revokedAt) {
     static Token of(TokenState state) {
@@ -86,5 +92,6 @@ public record PrincipalView(
   }
 
   /** The tokens of a principal. */
+  @Schema(name = "TokenList")
   public record Tokens(List<Token> tokens) {}
 }

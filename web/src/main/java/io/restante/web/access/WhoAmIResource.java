@@ -25,7 +25,7 @@ public class WhoAmIResource {
   @Inject private ThisNode node;
 
   @GET
-  @Operation(summary = "Show the principal and the grants of the caller")
+  @Operation(operationId = "whoAmI", summary = "Show the principal and the grants of the caller")
   public PrincipalView.Self get(@Context HttpServletRequest http) {
     Caller caller = RequestFacts.of(http).caller();
     return PrincipalView.Self.of(principals.policy(caller, caller.principalId()), node.version());

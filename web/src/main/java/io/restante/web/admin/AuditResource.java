@@ -5,11 +5,11 @@ import io.restante.access.Caller;
 import io.restante.audit.AuditPage;
 import io.restante.audit.AuditQuery;
 import io.restante.audit.AuditReader;
-import io.restante.error.ValidationFailedException;
 import io.restante.ratelimit.RateLimit;
 import io.restante.resource.Cursors;
 import io.restante.web.request.Limited;
 import io.restante.web.request.QueryNumbers;
+import io.restante.web.request.QueryValues;
 import io.restante.web.request.RequestFacts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -20,8 +20,6 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
-import java.time.Instant;
-import java.time.format.DateTimeParseException;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
@@ -41,6 +39,7 @@ public class AuditResource {
 
   @GET
   @Operation(
+      operationId = "listAuditRecords",
       summary = "List the records of the audit, newest first",
       description =
           "A filter must match the whole value. A cursor is also valid with other filters.")
@@ -69,7 +68,13 @@ public class AuditResource {
     access.requireAdministrator(caller, "audit.read");
     AuditQuery query =
         new AuditQuery(
-            principal, action, domain, resource, outcome, time("from", from), time("to", to));
+            principal,
+            action,
+            domain,
+            resource,
+            outcome,
+            QueryValues.time("from", from),
+            QueryValues.time("to", to));
     long before = cursor == null ? AuditReader.NEWEST : cursors.decrypt(RESOURCE, cursor, caller);
     AuditPage page =
         audit.page(query, before, (int) QueryNumbers.parse("limit", limit, 50, 1, 100));
@@ -77,13 +82,5 @@ public class AuditResource {
         page.entries().stream().map(AuditView.Item::of).toList(),
         cursors.encrypt(RESOURCE, page.position()),
         page.hasMore());
-  }
-
-  private static Instant time(String field, String text) {
-    try {
-      return text == null ? null : Instant.parse(text);
-    } catch (DateTimeParseException e) {
-      throw new ValidationFailedException(field, "must be a time such as 2026-01-31T12:00:00Z");
-    }
   }
 }

@@ -4,8 +4,10 @@ import io.restante.audit.AuditEntry;
 import io.restante.audit.RecordedEntry;
 import java.time.Instant;
 import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /** A page of the audit, newest records first. */
+@Schema(name = "AuditPage")
 public record AuditView(List<Item> records, String nextCursor, boolean hasMore) {
   /**
    * The record of one action.
@@ -14,6 +16,7 @@ public record AuditView(List<Item> records, String nextCursor, boolean hasMore) 
    * @param detail more facts about the action, such as the number of removed rows; absent if there
    *     are none
    */
+  @Schema(name = "AuditRecord")
   public record Item(
       Instant at,
       String principalId,

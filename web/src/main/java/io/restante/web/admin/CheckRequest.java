@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /**
  * The resources to check.
@@ -104,6 +105,7 @@ public record CheckRequest(
    *
    * @param group repairs this group of the topic instead of the topic
    */
+  @Schema(name = "RepairRequest")
   public record Repair(
       String domain, String mailbox, String queue, String topic, String group, String collection) {
     public Repair {

@@ -61,6 +61,7 @@ public class CheckResource {
   @POST
   @Extension(name = OpenApiRefusals.ALSO, value = "CURSOR_INVALID CURSOR_EXPIRED")
   @Operation(
+      operationId = "checkCounters",
       summary = "Check the counters of resources",
       description =
           "Compares the counters of at most 100 resources of one kind with their rows."
@@ -68,11 +69,8 @@ public class CheckResource {
               + " repaired.")
   @APIResponse(
       responseCode = "200",
-      description = "The result for mailboxes, for queues, or for the other kinds",
-      content =
-          @Content(
-              schema =
-                  @Schema(anyOf = {CheckView.class, QueueCheckView.class, TotalsCheckView.class})))
+      description = "The resources that need a repair",
+      content = @Content(schema = @Schema(implementation = CheckResult.class)))
   public Response check(CheckRequest request, @Context HttpServletRequest http) {
     return switch (request.kind()) {
       case MAILBOX -> check(http, request, mailboxes, CheckView::of);
@@ -88,6 +86,7 @@ public class CheckResource {
   @Path("repair")
   @Extension(name = OpenApiRefusals.ALSO, value = "NOT_FOUND")
   @Operation(
+      operationId = "repairCounters",
       summary = "Repair the counters of a resource",
       description =
           "Sets the counters to the totals of the stored rows. Then the resource accepts writes"
@@ -99,7 +98,7 @@ public class CheckResource {
           @Content(
               schema =
                   @Schema(
-                      anyOf = {
+                      oneOf = {
                         CheckView.Repaired.class,
                         QueueCheckView.Repaired.class,
                         TotalsCheckView.Repaired.class

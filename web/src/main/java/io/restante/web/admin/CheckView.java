@@ -41,6 +41,7 @@ public record CheckView(
    *     none
    * @param misplaced pending envelopes that no reader finds until the repair
    */
+  @Schema(name = "InconsistentMailbox")
   public record Inconsistent(
       String domain,
       String mailbox,
@@ -79,6 +80,7 @@ public record CheckView(
   }
 
   /** The counters of a mailbox. */
+  @Schema(name = "MailboxTotals")
   public record Counters(
       long pendingCount, long pendingBytes, long quarantinedCount, long nextSequence) {
     static Counters of(MailboxTotals figures) {
@@ -88,6 +90,7 @@ public record CheckView(
   }
 
   /** The counters of a mailbox before and after a repair. */
+  @Schema(name = "RepairedMailbox")
   public record Repaired(String domain, String mailbox, Counters before, Counters after) {
     static Repaired of(Repair<MailboxTotals> repair) {
       return new Repaired(

@@ -34,7 +34,9 @@ public class DispatchResource {
   @Inject private Writes writes;
 
   @GET
-  @Operation(summary = "Show the dispatch state, and the work that a resume would start")
+  @Operation(
+      operationId = "getDispatch",
+      summary = "Show the dispatch state, and the work that a resume would start")
   public DispatchStatus show(@Context HttpServletRequest http) {
     return installation.status(RequestFacts.of(http).caller());
   }
@@ -42,10 +44,12 @@ public class DispatchResource {
   @POST
   @Path("pause")
   @Operation(
+      operationId = "pauseDispatch",
       summary = "Pause the whole installation",
       description =
           "Within two seconds, all nodes refuse receives, and start no background work that sends"
               + " or deletes. `UNAVAILABLE` while a node runs an earlier build.")
+  @Produces(MediaType.WILDCARD)
   @APIResponse(responseCode = "204", description = "The state is `PAUSED`, or still `RESTORED`")
   public Response pause(@Context HttpServletRequest http) {
     RequestFacts facts = RequestFacts.of(http);
@@ -59,8 +63,10 @@ public class DispatchResource {
   @Path("resume")
   @Extension(name = OpenApiRefusals.ALSO, value = "CONFLICT")
   @Operation(
+      operationId = "resumeDispatch",
       summary = "Resume the whole installation",
       description = "Paused resources stay paused. `CONFLICT` in the state `RESTORED`.")
+  @Produces(MediaType.WILDCARD)
   @APIResponse(responseCode = "204", description = "The state is `RUNNING`")
   public Response resume(@Context HttpServletRequest http) {
     RequestFacts facts = RequestFacts.of(http);

@@ -15,6 +15,7 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
 /** The route that shows the keys of encrypted rows. */
@@ -27,10 +28,12 @@ public class EncryptionResource {
   @Inject private EncryptionKeys encryption;
 
   /** The keys of this node in the order of its key file, followed by keys that only rows have. */
+  @Schema(name = "EncryptionKeyList")
   public record Keys(List<KeyState> keys) {}
 
   @GET
   @Operation(
+      operationId = "listEncryptionKeys",
       summary = "Show the encryption keys and the tables that use them",
       description =
           "`role` is what this node does with a key. The response has the ids of keys, never a"

@@ -36,6 +36,7 @@ public class OutboxResource {
 
   @GET
   @Operation(
+      operationId = "getOutbox",
       summary = "Count the outbox events by type and state",
       description = "Also shows the 100 newest events that failed too often (`DEAD`).")
   public OutboxView show(@Context HttpServletRequest http) {
@@ -45,7 +46,10 @@ public class OutboxResource {
   @POST
   @Path("{event}/retry")
   @Extension(name = OpenApiRefusals.ALSO, value = "CONFLICT")
-  @Operation(summary = "Retry an outbox event that failed too often")
+  @Operation(
+      operationId = "retryOutboxEvent",
+      summary = "Retry an outbox event that failed too often")
+  @Produces(MediaType.WILDCARD)
   @APIResponse(responseCode = "204", description = "The event is pending again")
   public Response retry(@PathParam("event") String event, @Context HttpServletRequest http) {
     RequestFacts facts = RequestFacts.of(http);

@@ -4,6 +4,7 @@ import io.restante.outbox.EventType;
 import io.restante.outbox.OutboxState;
 import java.time.Instant;
 import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /**
  * The state of the outbox.
@@ -11,6 +12,7 @@ import java.util.List;
  * @param counts one item for each type and state that has events
  * @param dead the newest events that failed too often, at most 100
  */
+@Schema(name = "Outbox")
 public record OutboxView(List<Count> counts, List<Dead> dead) {
   static OutboxView of(OutboxState state) {
     return new OutboxView(
@@ -19,6 +21,7 @@ public record OutboxView(List<Count> counts, List<Dead> dead) {
   }
 
   /** The number of events of a type in a state, and the time at which the oldest was created. */
+  @Schema(name = "OutboxCount")
   public record Count(EventType type, String state, long count, Instant oldestCreatedAt) {
     static Count of(OutboxState.Count count) {
       return new Count(count.type(), count.state(), count.count(), count.oldestCreatedAt());
@@ -26,6 +29,7 @@ public record OutboxView(List<Count> counts, List<Dead> dead) {
   }
 
   /** An event that failed too often and is not retried. */
+  @Schema(name = "DeadOutboxEvent")
   public record Dead(
       long id, EventType type, int attempts, String lastError, Instant createdAt, Instant diedAt) {
     static Dead of(OutboxState.Dead dead) {

@@ -37,6 +37,7 @@ public class PruneResource {
 
   @POST
   @Operation(
+      operationId = "pruneTombstones",
       summary = "Prune the tombstones of a given age or older",
       description =
           "Never removes a pending envelope. If a sender submits a pruned message id again, it is"

@@ -46,14 +46,17 @@ public class RestoredResource {
    * @param skip how far to raise each sequence. The default is 1,000,000
    * @param resume whether the dispatch state becomes RUNNING. The default is false
    */
+  @Schema(name = "RestoreRequest")
   public record Restored(Long skip, Boolean resume) {}
 
   /** The numbers of resources whose sequences were raised. */
+  @Schema(name = "RestoreResult")
   public record Raised(
       int mailboxes, int queues, int topics, int collections, int sagas, long skip) {}
 
   @POST
   @Operation(
+      operationId = "confirmRestore",
       summary = "Prepare all resources for use after a restore or a failover",
       description =
           "Raises all sequences, so that none is used twice. Delivery tokens of earlier receives"

@@ -52,6 +52,7 @@ public class RetentionChangeResource {
   @Consumes(MediaType.APPLICATION_JSON)
   @Extension(name = OpenApiRefusals.ALSO, value = "NOT_FOUND")
   @Operation(
+      operationId = "previewRetentionChange",
       summary = "Preview a shorter lifetime for stored envelopes",
       description =
           "Changes no envelope. To apply the change, confirm it with the token of the response"
@@ -82,6 +83,7 @@ public class RetentionChangeResource {
   @Consumes(MediaType.APPLICATION_JSON)
   @Extension(name = OpenApiRefusals.ALSO, value = "TOKEN_INVALID TOKEN_EXPIRED")
   @Operation(
+      operationId = "applyRetentionChange",
       summary = "Apply a retention change after its preview",
       description =
           "The change runs in the background. If its node stops, another node continues. Safe to"
@@ -108,14 +110,18 @@ public class RetentionChangeResource {
 
   @GET
   @Path("{change}")
-  @Operation(summary = "Show a retention change and its progress")
+  @Operation(
+      operationId = "getRetentionChange",
+      summary = "Show a retention change and its progress")
   public RetentionChangeView get(
       @PathParam("change") String change, @Context HttpServletRequest http) {
     return RetentionChangeView.of(changes.get(RequestFacts.of(http).caller(), change));
   }
 
   @GET
-  @Operation(summary = "List the retention changes, newest first")
+  @Operation(
+      operationId = "listRetentionChanges",
+      summary = "List the retention changes, newest first")
   public RetentionChangeView.Page list(
       @Parameter(description = "`nextCursor` of the previous page") @QueryParam("cursor")
           String cursor,

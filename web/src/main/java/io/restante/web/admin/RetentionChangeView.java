@@ -21,6 +21,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
  *     numbers of the preview. Absent until the change is done
  * @param mailboxesLeft the number of mailboxes that remain; absent before the change has started
  */
+@Schema(name = "RetentionChange")
 public record RetentionChangeView(
     String id,
     Stage state,
@@ -42,12 +43,15 @@ public record RetentionChangeView(
    * Envelopes of the preview that the change did not find: of those to remove, and of those that
    * should expire earlier.
    */
+  @Schema(name = "GoneEnvelopes")
   public record Gone(Affected remove, Affected shorten) {}
 
   /** The confirmation of a preview. */
+  @Schema(name = "RetentionConfirmation")
   public record Confirmation(String confirmationToken) {}
 
   /** A page of retention changes, newest first. */
+  @Schema(name = "RetentionChangePage")
   public record Page(List<RetentionChangeView> changes, String nextCursor, boolean hasMore) {}
 
   static RetentionChangeView of(RetentionChangeService.Previewed previewed) {

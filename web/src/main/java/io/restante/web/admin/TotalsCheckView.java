@@ -33,7 +33,7 @@ public record TotalsCheckView(
   /** The counters of one of the kinds, for the OpenAPI document. */
   @Schema(
       name = "ResourceTotals",
-      anyOf = {TopicTotals.class, GroupTotals.class, CollectionTotals.class})
+      oneOf = {TopicTotals.class, GroupTotals.class, CollectionTotals.class})
   public interface Totals {}
 
   /** The name of a resource, in the field of its kind. */

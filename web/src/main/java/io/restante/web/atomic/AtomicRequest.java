@@ -32,6 +32,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
  *
  * @param keepRefusals also stores a refusal for lack of room. Needs an Idempotency-Key
  */
+@Schema(name = "CommandRequest")
 public record AtomicRequest(
     List<Ack> acks,
     List<RecordMember> records,
@@ -55,6 +56,7 @@ public record AtomicRequest(
   }
 
   /** A delivery to acknowledge: of a queue, or of a topic's group. */
+  @Schema(name = "AckMember")
   public record Ack(String queue, String topic, String group, String token) {
     private AtomicMembers.Ack toAck(String domain, byte[] requestHash) {
       if ((queue == null) == (topic == null && group == null)) {
@@ -100,14 +102,14 @@ public record AtomicRequest(
   /**
    * Returns the members.
    *
-   * @throws ValidationFailedException if there are none or too many, or if one is named twice
+   * @throws ValidationFailedException if there are too many, or if one is named twice
    */
   AtomicMembers toMembers(String domain) {
     Identifiers.require("domain", domain);
     int members = acks.size() + records.size() + sagas.size() + submits();
-    if (members > MAX_MEMBERS || (members == 0 && inbox == null)) {
+    if (members > MAX_MEMBERS) {
       throw new ValidationFailedException(
-          "The command", "must have 1 to " + MAX_MEMBERS + " members in all its lists");
+          "The command", "must have at most " + MAX_MEMBERS + " members in all its lists");
     }
     requireDistinctMembers();
     byte[] hash = acks.isEmpty() ? null : Json.fingerprint(this);

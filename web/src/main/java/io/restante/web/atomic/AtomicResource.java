@@ -54,6 +54,7 @@ public class AtomicResource {
           "CONFLICT MESSAGE_ID_CONFLICT STALE_LEASE LEASE_EXPIRED RESOURCE_EXHAUSTED MAILBOX_FULL"
               + " REVISION_CONFLICT TOKEN_INVALID DISPATCH_PAUSED STORAGE_DAMAGED")
   @Operation(
+      operationId = "runCommand",
       summary = "Acknowledge, store and send, all or nothing",
       description =
           "Up to 100 members: deliveries to acknowledge, records, sagas, events, messages and envelopes."

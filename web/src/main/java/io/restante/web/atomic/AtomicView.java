@@ -20,6 +20,7 @@ import java.io.ByteArrayInputStream;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Function;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /**
  * The results of the members, in the order of the request. A list without members is absent.
@@ -27,6 +28,7 @@ import java.util.function.Function;
  * @param alreadyProcessed true if an earlier command has done the work. Then {@code committedAt} is
  *     the time of that command
  */
+@Schema(name = "CommandResult")
 public record AtomicView(
     Instant committedAt,
     boolean alreadyProcessed,
@@ -90,6 +92,7 @@ public record AtomicView(
    *
    * @param member its place in the request, such as {@code messages[0]} or {@code inbox}
    */
+  @Schema(name = "RefusedMember")
   public record Member(String member, ErrorCode code, String detail) {
     private static Member of(AtomicResult.Refusal refusal) {
       return new Member(refusal.member(), refusal.reason().code(), refusal.reason().getMessage());

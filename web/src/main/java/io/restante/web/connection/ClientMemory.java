@@ -48,6 +48,11 @@ final class ClientMemory {
     return new Counted(ByteBuffer.allocate(size));
   }
 
+  /** Counts bytes that are in no buffer of this class. A negative number frees them. */
+  void count(long bytes) {
+    used.addAndGet(bytes);
+  }
+
   /** Returns true if the limit is exceeded, although transfers were closed. */
   boolean isExhausted() {
     return used.get() > limit;

@@ -6,8 +6,11 @@ import io.undertow.server.HttpServerExchange;
 import io.undertow.servlet.ServletExtension;
 import io.undertow.servlet.api.DeploymentInfo;
 import io.undertow.servlet.handlers.ServletRequestContext;
+import io.undertow.util.AttachmentKey;
 import jakarta.servlet.ServletContext;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 
 /**
@@ -19,6 +22,9 @@ public final class SlowClients implements ServletExtension {
   /** Slow clients can use an eighth of the heap. */
   private static final int SHARE = 8;
 
+  private static final AttachmentKey<ClientMemory> MEMORY =
+      AttachmentKey.create(ClientMemory.class);
+
   @Override
   public void handleDeployment(DeploymentInfo deployment, ServletContext context) {
     ClientMemory memory = new ClientMemory(Runtime.getRuntime().maxMemory() / SHARE);
@@ -26,6 +32,7 @@ public final class SlowClients implements ServletExtension {
         next ->
             new ArrivingRequests(
                 exchange -> {
+                  exchange.putAttachment(MEMORY, memory);
                   DepartingResponse.prepare(exchange, memory);
                   next.handleRequest(exchange);
                 },
@@ -56,8 +63,40 @@ public final class SlowClients implements ServletExtension {
       throw new RestanteException(reason, "No path accepts a request body of this size.");
     }
     if (reason != null) {
-      throw new RestanteException(
-          reason, "This node is receiving too much data at once. Send the request again later.");
+      throw overloaded();
     }
+  }
+
+  /**
+   * Returns a way to count bytes that the current request holds until it is answered. It throws
+   * OVERLOADED if the memory for clients is used up.
+   *
+   * @param answered runs when the request is answered
+   */
+  public static IntConsumer reserveUntilAnswered(Runnable answered) {
+    HttpServerExchange exchange = ServletRequestContext.requireCurrent().getExchange();
+    ClientMemory memory = exchange.getAttachment(MEMORY);
+    AtomicLong reserved = new AtomicLong();
+    exchange.addExchangeCompleteListener(
+        (same, next) -> {
+          memory.count(-reserved.getAndSet(Long.MIN_VALUE));
+          answered.run();
+          next.proceed();
+        });
+    return bytes -> {
+      // A negative number says that the connection has ended, and nothing would free the bytes.
+      if (reserved.addAndGet(bytes) >= 0) {
+        memory.count(bytes);
+      }
+      if (memory.isExhausted()) {
+        throw overloaded();
+      }
+    };
+  }
+
+  private static RestanteException overloaded() {
+    return new RestanteException(
+        ErrorCode.OVERLOADED,
+        "This node is receiving too much data at once. Send the request again later.");
   }
 }

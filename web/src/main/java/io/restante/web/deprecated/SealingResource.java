@@ -30,6 +30,7 @@ public class SealingResource {
 
   @GET
   @Operation(
+      operationId = "getSealing",
       summary = "Use GET /admin/encryption",
       description = "Reads all envelopes, messages and stored answers, for up to a minute each.",
       deprecated = true)

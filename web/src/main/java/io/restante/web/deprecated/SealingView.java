@@ -12,6 +12,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
  *
  * @param left the envelopes, webhooks and messages that still have an earlier key
  */
+@Schema(name = "Sealing")
 public record SealingView(
     long primaryKey, List<Key> keys, long clearEnvelopes, long clearQuarantined, long left) {
 

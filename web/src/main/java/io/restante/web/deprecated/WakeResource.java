@@ -40,7 +40,7 @@ public class WakeResource {
 
   @PUT
   @Extension(name = OpenApiRefusals.ALSO, value = "CALLBACK_REFUSED")
-  @Operation(summary = "Use PUT …/webhook", deprecated = true)
+  @Operation(operationId = "putWake", summary = "Use PUT …/webhook", deprecated = true)
   @APIResponse(
       responseCode = "200",
       description = "Replaced",
@@ -68,7 +68,7 @@ public class WakeResource {
 
   @GET
   @Extension(name = OpenApiRefusals.ALSO, value = "STORAGE_DAMAGED")
-  @Operation(summary = "Use GET …/webhook", deprecated = true)
+  @Operation(operationId = "getWake", summary = "Use GET …/webhook", deprecated = true)
   public WebhookView get(
       @PathParam("domain") String domain,
       @PathParam("mailbox") String mailbox,
@@ -77,7 +77,8 @@ public class WakeResource {
   }
 
   @DELETE
-  @Operation(summary = "Use DELETE …/webhook", deprecated = true)
+  @Operation(operationId = "deleteWake", summary = "Use DELETE …/webhook", deprecated = true)
+  @Produces(MediaType.WILDCARD)
   @APIResponse(responseCode = "204", description = "Removed")
   public Response remove(
       @PathParam("domain") String domain,

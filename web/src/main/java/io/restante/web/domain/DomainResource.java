@@ -40,7 +40,10 @@ public class DomainResource {
 
   @PUT
   @Path("{domain}")
-  @Operation(summary = "Create a domain", description = "If the domain exists, nothing changes.")
+  @Operation(
+      operationId = "putDomain",
+      summary = "Create a domain",
+      description = "If the domain exists, nothing changes.")
   @APIResponse(
       responseCode = "200",
       description = "The domain existed already",
@@ -63,7 +66,7 @@ public class DomainResource {
   }
 
   @GET
-  @Operation(summary = "List all domains")
+  @Operation(operationId = "listDomains", summary = "List all domains")
   public DomainView.Page list(@Context HttpServletRequest http) {
     return new DomainView.Page(
         domains.list(RequestFacts.of(http).caller()).stream().map(DomainView::of).toList());

@@ -3,13 +3,16 @@ package io.restante.web.domain;
 import io.restante.resource.DomainState;
 import java.time.Instant;
 import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /** A domain. */
+@Schema(name = "Domain")
 public record DomainView(String domain, Instant createdAt) {
   static DomainView of(DomainState state) {
     return new DomainView(state.name(), state.createdAt());
   }
 
   /** All domains. */
+  @Schema(name = "DomainList")
   public record Page(List<DomainView> domains) {}
 }

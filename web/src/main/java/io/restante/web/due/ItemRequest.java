@@ -15,6 +15,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
  * An item to send later: a message ({@code queue}), an envelope ({@code mailbox}) or an event
  * ({@code topic}). It has the fields of its batch route, without ids and points in time.
  */
+@Schema(name = "ItemToSend")
 public record ItemRequest(
     String queue,
     String mailbox,

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 import org.eclipse.microprofile.openapi.OASFactory;
-import org.eclipse.microprofile.openapi.OASFilter;
 import org.eclipse.microprofile.openapi.models.OpenAPI;
 import org.eclipse.microprofile.openapi.models.Operation;
 import org.eclipse.microprofile.openapi.models.PathItem.HttpMethod;
@@ -22,12 +21,11 @@ import org.eclipse.microprofile.openapi.models.parameters.Parameter;
 import org.eclipse.microprofile.openapi.models.responses.APIResponse;
 
 /**
- * The filter that adds the possible error codes to each route of the OpenAPI document. Most codes
- * follow from the path, the method and the parameters. A route declares further codes with the
- * extension {@link #ALSO}. The filter also adds the header Idempotency-Key to the routes that
- * accept it.
+ * Adds the possible error codes to each route of the OpenAPI document. Most codes follow from the
+ * path, the method and the parameters. A route declares further codes with the extension {@link
+ * #ALSO}. This class also adds the header Idempotency-Key to the routes that accept it.
  */
-public class OpenApiRefusals implements OASFilter {
+public final class OpenApiRefusals {
   /** The extension by which a route declares further codes, separated by spaces. */
   public static final String ALSO = "x-refusals";
 
@@ -41,8 +39,9 @@ public class OpenApiRefusals implements OASFilter {
   private static final Set<HttpMethod> WRITES =
       EnumSet.of(HttpMethod.POST, HttpMethod.PUT, HttpMethod.DELETE);
 
-  @Override
-  public void filterOpenAPI(OpenAPI document) {
+  private OpenApiRefusals() {}
+
+  public static void addTo(OpenAPI document) {
     Content problem = document.getComponents().getResponses().get(COMPONENT).getContent();
     document
         .getPaths()
@@ -67,7 +66,7 @@ public class OpenApiRefusals implements OASFilter {
             (status, names) ->
                 operation
                     .getResponses()
-                    .addAPIResponse(status.toString(), response(names, problem)));
+                    .addAPIResponse(status.toString(), response(status, names, problem)));
     if (acceptsKey(path, method)) {
       operation.addParameter(idempotencyKey());
     }
@@ -114,6 +113,14 @@ public class OpenApiRefusals implements OASFilter {
     }
     operation.removeExtension(ALSO);
     operation.getResponses().removeExtension(ALSO);
+    operation
+        .getResponses()
+        .getAPIResponses()
+        .values()
+        .forEach(response -> response.removeExtension(ALSO));
+    if (operation.getRequestBody() != null) {
+      operation.getRequestBody().removeExtension(ALSO);
+    }
     return Arrays.stream(also.toString().split(" ")).map(ErrorCode::valueOf).toList();
   }
 
@@ -137,8 +144,16 @@ public class OpenApiRefusals implements OASFilter {
     return operation.getParameters() == null ? List.of() : operation.getParameters();
   }
 
-  private static APIResponse response(String names, Content problem) {
-    return OASFactory.createAPIResponse().description(names).content(problem);
+  private static APIResponse response(int status, String names, Content problem) {
+    APIResponse response = OASFactory.createAPIResponse().description(names).content(problem);
+    if (status == ErrorCode.RATE_LIMITED.status() || status == ErrorCode.UNAVAILABLE.status()) {
+      response.addHeader(
+          "Retry-After",
+          OASFactory.createHeader()
+              .description("The seconds after which a retry is useful, if they are known")
+              .schema(OASFactory.createSchema().addType(SchemaType.INTEGER)));
+    }
+    return response;
   }
 
   private static Parameter idempotencyKey() {

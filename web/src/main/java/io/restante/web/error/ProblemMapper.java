@@ -103,11 +103,11 @@ public class ProblemMapper implements ExceptionMapper<Throwable> {
       case 406 ->
           new RestanteException(
               ErrorCode.NOT_ACCEPTABLE,
-              "The header Accept excludes all media types of this path. Accept application/json.");
+              "The header Accept excludes all media types of this path. Send Accept: application/json, or Accept: text/event-stream for a stream.");
       case 415 ->
           new RestanteException(
               ErrorCode.UNSUPPORTED_MEDIA_TYPE,
-              "The media type of the request body is not supported. Send application/json.");
+              "The media type of the request body is not supported. Send Content-Type: application/json.");
       default ->
           new RestanteException(
               ErrorCode.VALIDATION_FAILED,

@@ -34,7 +34,7 @@ public class HealthResource {
 
   @GET
   @Path("live")
-  @Operation(summary = "Check that the node is running")
+  @Operation(operationId = "getLiveness", summary = "Check that the node is running")
   public HealthView live() {
     return new HealthView(Check.Status.UP, node.version(), List.of());
   }
@@ -42,6 +42,7 @@ public class HealthResource {
   @GET
   @Path("ready")
   @Operation(
+      operationId = "getReadiness",
       summary = "Check that the node can serve requests",
       description = "Responds with 503 if it cannot.")
   @APIResponse(

@@ -2,6 +2,7 @@ package io.restante.web.health;
 
 import io.restante.health.Check;
 import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /**
  * The health of a node.
@@ -9,4 +10,5 @@ import java.util.List;
  * @param status the worst status of all checks
  * @param version the version of Restante
  */
+@Schema(name = "Health")
 public record HealthView(Check.Status status, String version, List<Check> checks) {}

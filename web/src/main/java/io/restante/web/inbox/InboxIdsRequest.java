@@ -9,13 +9,13 @@ import java.util.List;
 /**
  * The dead messages of a scope to retry or delete.
  *
- * @param ids 1 to 100 message ids
+ * @param ids up to 100 message ids
  */
 public record InboxIdsRequest(List<String> ids) {
   List<MessageId> messageIds() {
-    if (ids == null || ids.isEmpty() || ids.size() > InboxDeadLetters.MAX_IDS) {
+    if (ids == null || ids.size() > InboxDeadLetters.MAX_IDS) {
       throw new ValidationFailedException(
-          "ids", "must be 1 to " + InboxDeadLetters.MAX_IDS + " ids");
+          "ids", "must be an array of at most " + InboxDeadLetters.MAX_IDS + " ids");
     }
     List<MessageId> messageIds = new ArrayList<>();
     for (String id : ids) {

@@ -4,6 +4,7 @@ import io.restante.error.ValidationFailedException;
 import io.restante.inbox.InboxPurgeRequest;
 import io.restante.inbox.InboxScope;
 import java.time.Duration;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /**
  * The records of a scope to delete, by age in seconds. If the age of a kind is absent, its records
@@ -15,6 +16,7 @@ import java.time.Duration;
  * @param limit the largest number of records of each kind to delete, 1 to 10000. The default is
  *     1000
  */
+@Schema(name = "InboxPurgeRequest")
 public record InboxPurgeForm(
     Long completedMaxAgeSeconds,
     Long incompleteMaxAgeSeconds,

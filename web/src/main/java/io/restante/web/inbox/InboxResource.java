@@ -3,7 +3,6 @@ package io.restante.web.inbox;
 import io.restante.access.Authorization;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
-import io.restante.error.ValidationFailedException;
 import io.restante.inbox.DeadLetterPage;
 import io.restante.inbox.DeadLetterQuery;
 import io.restante.inbox.InboxOperation;
@@ -18,6 +17,7 @@ import io.restante.web.idempotency.Responses;
 import io.restante.web.idempotency.Writes;
 import io.restante.web.request.Limited;
 import io.restante.web.request.QueryNumbers;
+import io.restante.web.request.QueryValues;
 import io.restante.web.request.RequestFacts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -33,7 +33,6 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.time.Instant;
-import java.time.format.DateTimeParseException;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
@@ -57,6 +56,7 @@ public class InboxResource {
   @GET
   @Path("dead")
   @Operation(
+      operationId = "listDeadInboxMessages",
       summary = "List the dead messages of a scope, by the time at which they died, oldest first")
   public InboxView.Page dead(
       @PathParam("domain") String domain,
@@ -79,7 +79,7 @@ public class InboxResource {
                 cursor == null ? null : position(cursors.decryptText(resource, cursor, caller)),
                 limit(limit, DeadLetterQuery.DEFAULT_LIMIT, DeadLetterQuery.MAX_LIMIT),
                 type,
-                time(before)));
+                QueryValues.time("before", before)));
     return InboxView.Page.of(
         page,
         page.position() == null ? null : cursors.encryptText(resource, text(page.position())));
@@ -88,6 +88,7 @@ public class InboxResource {
   @GET
   @Path("open")
   @Operation(
+      operationId = "listOpenInboxMessages",
       summary = "List the open messages of a scope, by id",
       description =
           "Open messages are neither completed nor dead: their last attempt failed, or their"
@@ -112,7 +113,7 @@ public class InboxResource {
                 wanted,
                 cursor == null ? null : new MessageId(cursors.decryptText(resource, cursor)),
                 limit(limit, OpenMessageQuery.DEFAULT_LIMIT, OpenMessageQuery.MAX_LIMIT),
-                time(before)));
+                QueryValues.time("before", before)));
     return InboxView.Page.of(
         page,
         page.position() == null ? null : cursors.encryptText(resource, page.position().value()));
@@ -121,6 +122,7 @@ public class InboxResource {
   @POST
   @Path("dead/retry")
   @Operation(
+      operationId = "retryInboxMessages",
       summary = "Reset dead messages, as if they had never failed",
       description = "This delivers no message. Replay the messages at the broker afterwards.")
   @APIResponse(
@@ -138,6 +140,7 @@ public class InboxResource {
   @POST
   @Path("dead/purge")
   @Operation(
+      operationId = "purgeDeadInboxMessages",
       summary = "Delete the records of dead messages",
       description = "If such a message is delivered again, it counts as new.")
   @APIResponse(
@@ -154,7 +157,7 @@ public class InboxResource {
 
   @GET
   @Path("messages/{messageId}")
-  @Operation(summary = "Show the record of a message")
+  @Operation(operationId = "getInboxMessage", summary = "Show the record of a message")
   public InboxView get(
       @PathParam("domain") String domain,
       @PathParam("scope") String scope,
@@ -170,6 +173,7 @@ public class InboxResource {
   @POST
   @Path("purge")
   @Operation(
+      operationId = "purgeInbox",
       summary = "Delete old records of a scope",
       description =
           "Deletes up to `limit` records of each kind. If a number in the response is the limit,"
@@ -221,14 +225,6 @@ public class InboxResource {
 
   private static int limit(String text, int otherwise, int max) {
     return (int) QueryNumbers.parse("limit", text, otherwise, 1, max);
-  }
-
-  private static Instant time(String text) {
-    try {
-      return text == null ? null : Instant.parse(text);
-    } catch (DateTimeParseException e) {
-      throw new ValidationFailedException("before", "must be a time such as 2026-01-31T12:00:00Z");
-    }
   }
 
   private interface Act {

@@ -8,6 +8,7 @@ import io.restante.inbox.MessageId;
 import io.restante.inbox.OpenMessagePage;
 import java.time.Instant;
 import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /**
  * The inbox record of a message, without its payload.
@@ -16,6 +17,7 @@ import java.util.List;
  * @param attempts the number of recorded failures
  * @param lastError the classes and messages of the last failure, at most 2 KiB
  */
+@Schema(name = "InboxMessage")
 public record InboxView(
     String messageId,
     String type,
@@ -23,7 +25,7 @@ public record InboxView(
     String conversationId,
     String correlationId,
     String causationId,
-    String state,
+    @Schema(enumeration = {"OPEN", "COMPLETED", "DEAD"}) String state,
     Instant receivedAt,
     Instant updatedAt,
     Instant completedAt,
@@ -56,6 +58,7 @@ public record InboxView(
   }
 
   /** A page of messages. {@code nextCursor} is absent only if the first page is empty. */
+  @Schema(name = "InboxPage")
   public record Page(List<InboxView> messages, String nextCursor, boolean hasMore) {
     static Page of(DeadLetterPage page, String nextCursor) {
       return new Page(
@@ -69,6 +72,7 @@ public record InboxView(
   }
 
   /** The ids of the request that were dead, in ascending order. */
+  @Schema(name = "ChangedInboxMessages")
   public record Changed(List<String> ids) {
     static Changed of(List<MessageId> changed) {
       return new Changed(changed.stream().map(MessageId::value).toList());
@@ -79,6 +83,7 @@ public record InboxView(
    * The number of deleted records of each kind. If a number is the limit, there may be more
    * records.
    */
+  @Schema(name = "InboxPurgeResult")
   public record Purged(int completed, int abandoned, int incomplete, int dead) {
     static Purged of(InboxPurgeReport report) {
       return new Purged(report.completed(), report.abandoned(), report.incomplete(), report.dead());

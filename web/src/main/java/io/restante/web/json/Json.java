@@ -2,41 +2,36 @@ package io.restante.web.json;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.core.StreamWriteFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.cfg.CoercionAction;
 import com.fasterxml.jackson.databind.cfg.CoercionInputShape;
-import com.fasterxml.jackson.databind.exc.InvalidFormatException;
-import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.type.LogicalType;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
-import io.restante.body.JsonText;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
-import io.restante.identifier.UnicodeText;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.OutputStream;
+import java.io.PushbackInputStream;
 import java.io.Reader;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Type;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
-import java.util.stream.Collectors;
+import java.util.Optional;
 
 /**
  * The JSON format of all requests and responses. A request is refused if it has
@@ -46,25 +41,23 @@ import java.util.stream.Collectors;
  *   <li>numbers in strings, or strings in numbers
  *   <li>malformed UTF-8, or text with lone surrogates
  *   <li>content after the end of the document
- *   <li>a payload or value with more than 16 levels
+ *   <li>a payload or value with more than 64 levels
  *   <li>more than 100,000 tokens outside its payloads
  * </ul>
  *
- * <p>The error names the field and never repeats its value.
+ * <p>{@link JsonErrors} words the refusals.
  */
 public final class Json {
-  /** The levels of a payload, and those of the request around it. */
-  private static final int MAX_DEPTH = JsonText.MAX_DEPTH + 8;
+  /** Up to this depth, the parser can skip a payload that is too deep, and read the next item. */
+  private static final int MAX_DEPTH = 1_000;
 
   private static final int MAX_TEXT = 8 << 20;
 
-  /** The characters in names of fields that errors do not repeat. */
-  private static final String UNREADABLE = "[^ -~]";
+  private static final byte[] BYTE_ORDER_MARK = {(byte) 0xef, (byte) 0xbb, (byte) 0xbf};
 
   private static final ObjectMapper MAPPER =
       JsonMapper.builder(
               JsonFactory.builder()
-                  .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
                   .disable(JsonFactory.Feature.CHARSET_DETECTION)
                   // If names collide, the parser continues without its table of names.
                   // Otherwise valid payloads could fail the batch of a forward.
@@ -78,10 +71,8 @@ public final class Json {
                           .maxStringLength(MAX_TEXT)
                           .build())
                   .build())
-          .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
           .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
           .enable(DeserializationFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
-          .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
           .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
           .withCoercionConfig(
               LogicalType.Textual,
@@ -98,6 +89,7 @@ public final class Json {
           .addModule(new JavaTimeModule())
           .addModule(new MillisecondInstants())
           .addModule(new WellFormedText())
+          .addModule(new WholeNumbers())
           .build();
 
   private static final ObjectWriter SORTED =
@@ -112,25 +104,70 @@ public final class Json {
    * @throws RestanteException if the stream throws it, for example because the body is too large
    */
   public static Object read(InputStream stream, Type type) {
-    try (JsonParser json = new BoundedParser(MAPPER.createParser(utf8Reader(stream)))) {
-      Object value = MAPPER.readValue(json, MAPPER.constructType(type));
-      if (value == null) {
-        throw new ValidationFailedException("The request body", "must be an object");
+    return parse(stream, type)
+        .orElseThrow(() -> new ValidationFailedException(JsonErrors.BODY, "must not be empty"));
+  }
+
+  /** Reads as {@link #read} does, but skips a byte order mark, and reads no text as {@code {}}. */
+  static Object readBody(InputStream stream, Type type) {
+    return parse(withoutMark(stream), type)
+        .orElseGet(() -> read(new ByteArrayInputStream(new byte[] {'{', '}'}), type));
+  }
+
+  /**
+   * Returns the stream after its byte order mark, if it has one.
+   *
+   * @throws ValidationFailedException if its first bytes show that it is not UTF-8
+   */
+  public static InputStream withoutMark(InputStream stream) {
+    try {
+      PushbackInputStream rest = new PushbackInputStream(stream, BYTE_ORDER_MARK.length);
+      byte[] first = rest.readNBytes(BYTE_ORDER_MARK.length);
+      if (first.length > 1) {
+        requireNoOtherFormat(first[0] & 0xff, first[1] & 0xff);
       }
-      return value;
-    } catch (UnrecognizedPropertyException e) {
-      throw new ValidationFailedException(path(e), "is not a known field");
-    } catch (InvalidFormatException e) {
-      throw new ValidationFailedException(path(e), rule(e));
-    } catch (JsonMappingException e) {
-      throw refusal(e);
-    } catch (CharacterCodingException e) {
-      throw notUtf8();
-    } catch (JsonProcessingException e) {
-      throw new ValidationFailedException("The request body", "is not well-formed JSON" + place(e));
-    } catch (IOException e) {
-      throw new ValidationFailedException("The request body", "could not be read completely");
+      if (!Arrays.equals(first, BYTE_ORDER_MARK)) {
+        rest.unread(first);
+      }
+      return rest;
+    } catch (IOException broken) {
+      throw new ValidationFailedException(JsonErrors.BODY, "could not be read completely");
     }
+  }
+
+  private static void requireNoOtherFormat(int first, int second) {
+    if (first == 0x1f && second == 0x8b) {
+      throw new ValidationFailedException(
+          JsonErrors.BODY, "is compressed. Send the header Content-Encoding: gzip");
+    }
+    if (first == 0 || second == 0 || (first >= 0xfe && second >= 0xfe)) {
+      throw new ValidationFailedException(
+          JsonErrors.BODY, "must be UTF-8, but is UTF-16 or UTF-32. Convert it");
+    }
+  }
+
+  /** Returns the value, or nothing if the stream has only white space. */
+  private static Optional<Object> parse(InputStream stream, Type type) {
+    try (BoundedParser json = new BoundedParser(MAPPER.createParser(utf8Reader(stream)))) {
+      try {
+        return json.nextToken() == null ? Optional.empty() : Optional.of(value(json, type));
+      } catch (IOException failure) {
+        throw JsonErrors.of(failure, json);
+      }
+    } catch (IOException broken) {
+      throw new ValidationFailedException(JsonErrors.BODY, "could not be read completely");
+    }
+  }
+
+  private static Object value(BoundedParser json, Type type) throws IOException {
+    Object value = MAPPER.readValue(json, MAPPER.constructType(type));
+    if (value == null) {
+      throw new BrokenRule(json, "must be an object");
+    }
+    if (json.nextToken() != null) {
+      throw new BrokenRule(json, "must be one JSON document, without text after its end");
+    }
+    return value;
   }
 
   /** Writes the value to the stream, without building the whole text in memory. */
@@ -175,53 +212,5 @@ public final class Json {
    */
   private static Reader utf8Reader(InputStream stream) {
     return new InputStreamReader(stream, StandardCharsets.UTF_8.newDecoder());
-  }
-
-  private static RestanteException refusal(JsonMappingException e) {
-    if (e.getCause() instanceof RestanteException refusal) {
-      return refusal;
-    }
-    return e.getCause() instanceof CharacterCodingException
-        ? notUtf8()
-        : new ValidationFailedException(path(e), "has the wrong type or is malformed");
-  }
-
-  private static RestanteException notUtf8() {
-    return new ValidationFailedException("The request body", "must be well-formed UTF-8");
-  }
-
-  private static String path(JsonMappingException e) {
-    String path =
-        e.getPath().stream()
-            .map(
-                step ->
-                    step.getFieldName() == null
-                        ? "[" + step.getIndex() + "]"
-                        : "." + step.getFieldName())
-            .collect(Collectors.joining());
-    if (path.isEmpty()) {
-      return "The request body";
-    }
-    String readable = (path.startsWith(".") ? path.substring(1) : path).replaceAll(UNREADABLE, "?");
-    return readable.length() <= 100 ? readable : readable.substring(0, 100) + "…";
-  }
-
-  private static String rule(InvalidFormatException e) {
-    if (e instanceof WellFormedText.LoneSurrogateException) {
-      return UnicodeText.RULE;
-    }
-    return e.getTargetType().isEnum()
-        ? "must be one of " + Arrays.toString(e.getTargetType().getEnumConstants())
-        : "is malformed";
-  }
-
-  private static String place(JsonProcessingException e) {
-    return e.getLocation() == null
-        ? ""
-        : " (line "
-            + e.getLocation().getLineNr()
-            + ", column "
-            + e.getLocation().getColumnNr()
-            + ")";
   }
 }

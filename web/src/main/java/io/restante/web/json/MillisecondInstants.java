@@ -8,21 +8,20 @@ import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.deser.std.StdScalarDeserializer;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.std.StdSerializer;
+import io.restante.error.ValidationFailedException;
+import io.restante.identifier.Times;
 import java.io.IOException;
-import java.time.DateTimeException;
 import java.time.Instant;
-import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 
 /**
- * The JSON format of times. They are written in UTC, always with milliseconds. Only RFC 3339 times
- * are read, never numbers, and they are truncated to milliseconds.
+ * The JSON format of times. They are written in UTC, always with milliseconds. They are read as
+ * {@link Times#parse} does, never from numbers, and are truncated to milliseconds.
  */
 final class MillisecondInstants extends SimpleModule {
   private static final long serialVersionUID = 1L;
-  private static final int MAX_YEAR = 9999;
   private static final DateTimeFormatter FORMAT =
       DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS'Z'").withZone(ZoneOffset.UTC);
 
@@ -54,20 +53,12 @@ final class MillisecondInstants extends SimpleModule {
 
     @Override
     public Instant deserialize(JsonParser json, DeserializationContext context) throws IOException {
-      if (!json.hasToken(JsonToken.VALUE_STRING)) {
-        return (Instant) context.handleUnexpectedToken(Instant.class, json);
-      }
       try {
-        OffsetDateTime time =
-            OffsetDateTime.parse(json.getText()).withOffsetSameInstant(ZoneOffset.UTC);
-        if (time.getYear() >= 0 && time.getYear() <= MAX_YEAR) {
-          return time.toInstant().truncatedTo(ChronoUnit.MILLIS);
-        }
-      } catch (DateTimeException notTime) {
-        // refused below, without repeating the value
+        String text = json.hasToken(JsonToken.VALUE_STRING) ? json.getText() : "";
+        return Times.parse("A time", text).truncatedTo(ChronoUnit.MILLIS);
+      } catch (ValidationFailedException malformed) {
+        throw new BrokenRule(json, malformed.rule());
       }
-      return (Instant)
-          context.handleWeirdStringValue(Instant.class, json.getText(), "not an RFC 3339 time");
     }
   }
 }

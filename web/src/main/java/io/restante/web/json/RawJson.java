@@ -1,5 +1,6 @@
 package io.restante.web.json;
 
+import com.fasterxml.jackson.core.JsonGenerationException;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
@@ -51,7 +52,10 @@ public record RawJson(String text) {
     public RawJson deserialize(JsonParser json, DeserializationContext context) throws IOException {
       StringWriter text = new StringWriter();
       try (JsonGenerator copy = json.getCodec().getFactory().createGenerator(text)) {
-        copyValue(BoundedParser.unbounded(json), copy);
+        copy.enable(JsonGenerator.Feature.STRICT_DUPLICATE_DETECTION);
+        ((BoundedParser) json).readPayload(unchecked -> copyValue(unchecked, copy));
+      } catch (JsonGenerationException repeated) {
+        throw new BrokenRule(json, "must not have a name twice in one object");
       }
       return new RawJson(WellFormedText.require(json, text.toString()));
     }
@@ -69,7 +73,6 @@ public record RawJson(String text) {
     }
 
     private static void copyValue(JsonParser json, JsonGenerator copy) throws IOException {
-      String field = Objects.requireNonNullElse(json.currentName(), "The request body");
       int depth = 0;
       for (JsonToken token = json.currentToken(); ; token = json.nextToken()) {
         if (token.isNumeric()) {
@@ -78,7 +81,9 @@ public record RawJson(String text) {
           copy.copyCurrentEvent(json);
         }
         depth += token.isStructStart() ? 1 : token.isStructEnd() ? -1 : 0;
-        JsonText.requireDepth(field, depth);
+        if (depth > JsonText.MAX_DEPTH) {
+          throw new BrokenRule(json, "must have at most " + JsonText.MAX_DEPTH + " levels");
+        }
         if (depth == 0) {
           return;
         }

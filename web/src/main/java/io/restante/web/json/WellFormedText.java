@@ -4,7 +4,6 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.KeyDeserializer;
 import com.fasterxml.jackson.databind.deser.std.StringDeserializer;
-import com.fasterxml.jackson.databind.exc.InvalidFormatException;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import io.restante.identifier.UnicodeText;
 import java.io.IOException;
@@ -21,19 +20,11 @@ final class WellFormedText extends SimpleModule {
     addKeyDeserializer(String.class, new Name());
   }
 
-  static String require(JsonParser json, String text) throws LoneSurrogateException {
+  static String require(JsonParser json, String text) throws BrokenRule {
     if (text != null && !UnicodeText.isWellFormed(text)) {
-      throw new LoneSurrogateException(json);
+      throw new BrokenRule(json, UnicodeText.RULE);
     }
     return text;
-  }
-
-  static final class LoneSurrogateException extends InvalidFormatException {
-    private static final long serialVersionUID = 1L;
-
-    private LoneSurrogateException(JsonParser json) {
-      super(json, UnicodeText.RULE, null, String.class);
-    }
   }
 
   private static final class Value extends StringDeserializer {

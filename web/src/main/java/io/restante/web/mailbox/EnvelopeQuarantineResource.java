@@ -41,6 +41,7 @@ public class EnvelopeQuarantineResource {
   @POST
   @Extension(name = OpenApiRefusals.ALSO, value = "CONFLICT")
   @Operation(
+      operationId = "quarantineEnvelope",
       summary = "Quarantine an envelope whose body cannot be decrypted",
       description =
           "Then receivers of the mailbox can continue. Nothing is deleted. If the body can be"

@@ -43,6 +43,7 @@ public class EnvelopeResource {
   @GET
   @Extension(name = OpenApiRefusals.ALSO, value = "STORAGE_DAMAGED")
   @Operation(
+      operationId = "pullEnvelopes",
       summary = "Pull a page of pending envelopes, oldest first",
       description =
           "Continue with `cursor` or `after`, not both. If there is no envelope, the request waits"
@@ -88,7 +89,10 @@ public class EnvelopeResource {
 
   @GET
   @Path("count")
-  @Operation(summary = "Count the pending envelopes", description = "Reads no bodies.")
+  @Operation(
+      operationId = "countEnvelopes",
+      summary = "Count the pending envelopes",
+      description = "Reads no bodies.")
   public EnvelopeView.Count count(
       @PathParam("domain") String domain,
       @PathParam("mailbox") String mailbox,

@@ -6,8 +6,11 @@ import io.restante.mailbox.EnvelopePage;
 import io.restante.mailbox.PendingEnvelope;
 import java.time.Instant;
 import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /** An envelope with its body, for a receiver. */
+@Schema(name = "Envelope")
 public record EnvelopeView(
     String sender,
     String messageId,
@@ -17,7 +20,7 @@ public record EnvelopeView(
     Instant expiresAt,
     int protocolVersion,
     String contentType,
-    byte[] body) {
+    @Schema(type = SchemaType.STRING, implementation = String.class, format = "byte") byte[] body) {
   static EnvelopeView of(PendingEnvelope envelope) {
     return new EnvelopeView(
         envelope.sender(),
@@ -35,11 +38,12 @@ public record EnvelopeView(
    * A page of envelopes. {@code nextCursor} is present on the last page, too, to continue when more
    * envelopes have arrived.
    */
+  @Schema(name = "EnvelopePage")
   public record Page(
       List<EnvelopeView> envelopes,
       String nextCursor,
       boolean hasMore,
-      @JsonInclude(JsonInclude.Include.ALWAYS) Long nextAfterSequence) {
+      @JsonInclude(JsonInclude.Include.ALWAYS) @Schema(nullable = true) Long nextAfterSequence) {
     static Page of(EnvelopePage page, String nextCursor) {
       return new Page(
           page.envelopes().stream().map(EnvelopeView::of).toList(),
@@ -50,6 +54,7 @@ public record EnvelopeView(
   }
 
   /** The envelopes of a drain. */
+  @Schema(name = "DrainedEnvelopes")
   public record Drained(List<EnvelopeView> envelopes) {
     static Drained of(List<PendingEnvelope> envelopes) {
       return new Drained(envelopes.stream().map(EnvelopeView::of).toList());
@@ -57,5 +62,6 @@ public record EnvelopeView(
   }
 
   /** The number of pending envelopes. */
+  @Schema(name = "EnvelopeCount")
   public record Count(long count) {}
 }

@@ -52,6 +52,7 @@ public class FinalizeResource {
   @Path("acknowledgements")
   @Consumes(MediaType.APPLICATION_JSON)
   @Operation(
+      operationId = "acknowledgeEnvelopes",
       summary = "Acknowledge up to 100 envelopes",
       description =
           "Each envelope has its own result. If one does not exist, the others are still"
@@ -83,6 +84,7 @@ public class FinalizeResource {
   @Consumes(MediaType.APPLICATION_JSON)
   @Extension(name = OpenApiRefusals.ALSO, value = "STORAGE_DAMAGED")
   @Operation(
+      operationId = "discardEnvelope",
       summary = "Discard an envelope that will never be processed",
       description =
           "This cannot be undone. The sender learns neither the discard nor its reason. Safe to"
@@ -113,6 +115,7 @@ public class FinalizeResource {
   @Path("drain")
   @Extension(name = OpenApiRefusals.ALSO, value = "STORAGE_DAMAGED")
   @Operation(
+      operationId = "drainMailbox",
       summary = "Receive and acknowledge the oldest envelopes at once",
       description =
           "Each envelope is in one response only. If the response is lost, so are its envelopes."

@@ -27,6 +27,7 @@ public class MailboxListResource {
 
   @GET
   @Operation(
+      operationId = "listMailboxes",
       summary = "List the mailboxes that the caller may read, with their counters",
       description = "`sort` is `name`, `pendingCount`, `fullPercent` or `quarantinedCount`.")
   public MailboxView.Page list(

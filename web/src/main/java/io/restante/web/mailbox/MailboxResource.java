@@ -47,6 +47,7 @@ public class MailboxResource {
   @PUT
   @Extension(name = OpenApiRefusals.ALSO, value = "CONFLICT")
   @Operation(
+      operationId = "putMailbox",
       summary = "Create or change a mailbox",
       description = "An absent field keeps its value, or gets the default in a new mailbox.")
   @APIResponse(
@@ -72,7 +73,7 @@ public class MailboxResource {
   }
 
   @GET
-  @Operation(summary = "Show a mailbox and its counters")
+  @Operation(operationId = "getMailbox", summary = "Show a mailbox and its counters")
   public MailboxView get(
       @PathParam("domain") String domain,
       @PathParam("mailbox") String mailbox,
@@ -84,10 +85,12 @@ public class MailboxResource {
   @DELETE
   @Extension(name = OpenApiRefusals.ALSO, value = "CONFLICT")
   @Operation(
+      operationId = "deleteMailbox",
       summary = "Delete a mailbox",
       description =
           "If the mailbox has envelopes, the request fails with `CONFLICT`, unless `force` is"
               + " true.")
+  @Produces(MediaType.WILDCARD)
   @APIResponse(responseCode = "204", description = "Deleted")
   public Response delete(
       @PathParam("domain") String domain,

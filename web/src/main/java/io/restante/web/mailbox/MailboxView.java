@@ -16,6 +16,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
  * @param fullPercent only in lists: the used percentage of the quota that is used more
  * @param webhook only in lists: the result of the last call; absent if there is no webhook
  */
+@Schema(name = "Mailbox")
 public record MailboxView(
     String domain,
     String mailbox,
@@ -63,6 +64,7 @@ public record MailboxView(
   }
 
   /** A page of the mailboxes of a domain. */
+  @Schema(name = "MailboxPage")
   public record Page(List<MailboxView> mailboxes, long total, boolean hasMore, String nextCursor) {
     static Page of(ResourcePage<ListedMailbox> page) {
       return new Page(

@@ -45,6 +45,7 @@ public class QuarantineResource {
 
   @GET
   @Operation(
+      operationId = "listQuarantinedEnvelopes",
       summary = "List the quarantined envelopes of a mailbox, oldest first, without their bodies")
   public QuarantineView.Page list(
       @PathParam("domain") String domain,
@@ -68,11 +69,13 @@ public class QuarantineResource {
   @Path("{sequence}/release")
   @Extension(name = OpenApiRefusals.ALSO, value = "STORAGE_DAMAGED")
   @Operation(
+      operationId = "releaseQuarantinedEnvelope",
       summary = "Return a quarantined envelope to its mailbox",
       description =
           "If the body still cannot be decrypted, the request fails with `STORAGE_DAMAGED`. The"
               + " envelope keeps its sequence. A receiver that has already pulled later envelopes"
               + " must start again without a cursor to get it.")
+  @Produces(MediaType.WILDCARD)
   @APIResponse(responseCode = "204", description = "The envelope is pending again")
   public Response release(
       @PathParam("domain") String domain,
@@ -85,8 +88,10 @@ public class QuarantineResource {
   @DELETE
   @Path("{sequence}")
   @Operation(
+      operationId = "deleteQuarantinedEnvelope",
       summary = "Delete a quarantined envelope",
       description = "Its sender can submit the same message id again, as a new envelope.")
+  @Produces(MediaType.WILDCARD)
   @APIResponse(responseCode = "204", description = "Deleted")
   public Response drop(
       @PathParam("domain") String domain,

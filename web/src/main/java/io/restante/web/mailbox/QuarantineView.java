@@ -13,6 +13,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
  * @param encryptionKey the id of the key by which the body was encrypted; absent if it is not
  *     encrypted
  */
+@Schema(name = "QuarantinedEnvelope")
 public record QuarantineView(
     long sequence,
     String sender,
@@ -40,6 +41,7 @@ public record QuarantineView(
   }
 
   /** A page of quarantined envelopes. {@code nextCursor} is present on the last page, too. */
+  @Schema(name = "QuarantinePage")
   public record Page(List<QuarantineView> envelopes, String nextCursor, boolean hasMore) {
     static Page of(QuarantinePage page, String nextCursor) {
       return new Page(

@@ -52,6 +52,7 @@ public class SubmitBatchResource {
   @BodyLimit(BATCH_LIMIT)
   @Limited(RateLimit.SUBMIT)
   @Operation(
+      operationId = "submitEnvelopes",
       summary = "Submit up to 100 envelopes",
       description =
           "Each item names its mailbox, and is accepted or refused by itself. The response has the"

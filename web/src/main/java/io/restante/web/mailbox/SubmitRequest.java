@@ -4,6 +4,7 @@ import io.restante.error.ValidationFailedException;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.Submission;
 import java.util.Base64;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /**
  * An envelope to submit.
@@ -13,6 +14,7 @@ import java.util.Base64;
  * @param acknowledgeTo a mailbox of the same domain from which the sender receives. The
  *     acknowledgement is delivered there
  */
+@Schema(name = "SubmitItem")
 public record SubmitRequest(
     String mailbox,
     String messageId,

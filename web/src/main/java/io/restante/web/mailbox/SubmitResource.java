@@ -55,6 +55,7 @@ public class SubmitResource {
       name = OpenApiRefusals.ALSO,
       value = "ENVELOPE_TOO_LARGE MESSAGE_ID_CONFLICT MAILBOX_FULL UNSUPPORTED_CAPABILITY")
   @Operation(
+      operationId = "submitEnvelope",
       summary = "Submit an envelope",
       description =
           "The sender and `messageId` identify the envelope. If the same envelope was stored"

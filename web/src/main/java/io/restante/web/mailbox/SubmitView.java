@@ -5,8 +5,10 @@ import io.restante.pipeline.Decision;
 import io.restante.web.error.Problem;
 import java.time.Instant;
 import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /** The receipt for an envelope. */
+@Schema(name = "SubmitReceipt")
 public record SubmitView(
     String messageId,
     Instant acceptedAt,
@@ -32,6 +34,7 @@ public record SubmitView(
   }
 
   /** The result for one envelope of a batch: its receipt, or the problem. */
+  @Schema(name = "SubmitResult")
   public record Item(
       int status,
       String messageId,
@@ -60,5 +63,6 @@ public record SubmitView(
   }
 
   /** The results of a batch, in the order of the request. */
+  @Schema(name = "SubmitResults")
   public record Batch(List<Item> items) {}
 }

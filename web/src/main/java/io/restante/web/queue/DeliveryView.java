@@ -3,6 +3,7 @@ package io.restante.web.queue;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.restante.error.RestanteException;
 import io.restante.queue.Delivery;
+import io.restante.queue.DeliveryPage;
 import io.restante.web.error.Problem;
 import io.restante.web.json.RawJson;
 import java.time.Instant;
@@ -17,6 +18,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
  * @param token the token that settles this delivery
  * @param fence a number that is higher than in every earlier delivery of the queue
  */
+@Schema(name = "Delivery")
 public record DeliveryView(
     String messageId,
     @Schema(implementation = Object.class) RawJson payload,
@@ -49,13 +51,21 @@ public record DeliveryView(
    *
    * @param acks the results of the acknowledgements, in the order of the request. Absent if the
    *     request had none
+   * @param neededBytes the size of the next message, if it is larger than {@code maxBytes}
+   * @param leaseSeconds the length of the leases, if the default was shortened
    */
-  public record Received(List<SettleView.Item> acks, List<DeliveryView> deliveries) {}
+  @Schema(name = "ReceivedMessages")
+  public record Received(
+      List<SettleView.Item> acks,
+      List<DeliveryView> deliveries,
+      Integer neededBytes,
+      Integer leaseSeconds) {}
 
   /** The problem document of a refused receive, with the results of its acknowledgements. */
   record Refused(List<SettleView.Item> acks, @JsonUnwrapped Problem problem) {}
 
   /** The outcome of a lane. */
+  @Schema(name = "LaneOutcome")
   public enum Outcome {
     /** The receive is committed. The lane may have no deliveries. */
     COMMITTED,
@@ -68,21 +78,27 @@ public record DeliveryView(
   }
 
   /** The result for one queue. */
+  @Schema(name = "LaneResult")
   public record Lane(
-      String queue, Outcome outcome, List<DeliveryView> deliveries, Problem problem) {
-    static Lane committed(String queue, List<Delivery> deliveries) {
-      return new Lane(queue, Outcome.COMMITTED, of(deliveries), null);
+      String queue,
+      Outcome outcome,
+      List<DeliveryView> deliveries,
+      Integer neededBytes,
+      Problem problem) {
+    static Lane committed(String queue, DeliveryPage<Delivery> page) {
+      return new Lane(queue, Outcome.COMMITTED, of(page.deliveries()), page.neededBytes(), null);
     }
 
     static Lane failed(String queue, Outcome outcome, RestanteException why, String requestId) {
-      return new Lane(queue, outcome, null, Problem.of(why, requestId));
+      return new Lane(queue, outcome, null, null, Problem.of(why, requestId));
     }
 
     static Lane notAttempted(String queue) {
-      return new Lane(queue, Outcome.NOT_ATTEMPTED, null, null);
+      return new Lane(queue, Outcome.NOT_ATTEMPTED, null, null, null);
     }
   }
 
   /** The results for all queues, in the order of the request. */
+  @Schema(name = "LaneResults")
   public record Lanes(List<Lane> lanes) {}
 }

@@ -1,20 +1,27 @@
 package io.restante.web.queue;
 
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import io.restante.command.ItemOrder;
 import io.restante.identifier.Identifiers;
+import io.restante.identifier.Ids;
 import io.restante.pipeline.Decision;
 import io.restante.queue.OutgoingMessage;
 import io.restante.queue.QueueAddress;
+import io.restante.web.json.BatchItems;
 import io.restante.web.request.Items;
 import java.util.Arrays;
 import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /**
- * The messages to send, 1 to 100. Each is stored or refused by itself.
+ * The messages to send, up to 100. Each is stored or refused by itself.
  *
  * @param ordered if true, a refused item also refuses all later items of its queue
  */
-public record EnqueueBatchRequest(List<EnqueueRequest> items, Boolean ordered) {
+@Schema(name = "SendBatchRequest")
+public record EnqueueBatchRequest(
+    @JsonDeserialize(using = BatchItems.Deserializer.class) List<EnqueueRequest> items,
+    Boolean ordered) {
   /**
    * Returns the message of each item, or the reason why it is refused. If a message is refused,
    * later ones with its ordering key are refused, too.
@@ -34,6 +41,6 @@ public record EnqueueBatchRequest(List<EnqueueRequest> items, Boolean ordered) {
   /** Returns the message id of an item, or null if it is malformed. */
   String messageId(int item) {
     String messageId = items.get(item).messageId();
-    return Identifiers.isValid(messageId) ? messageId : null;
+    return Ids.isValid(messageId) ? messageId : null;
   }
 }

@@ -52,6 +52,7 @@ public class EnqueueBatchResource {
   @BodyLimit(BATCH_LIMIT)
   @Limited(RateLimit.SUBMIT)
   @Operation(
+      operationId = "sendMessages",
       summary = "Send up to 100 messages",
       description =
           "Each item names its queue, and is stored or refused by itself. The response has the"

@@ -16,6 +16,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
  * @param payload any JSON value
  * @param origin only for forwards
  */
+@Schema(name = "SendItem")
 public record EnqueueRequest(
     String queue,
     String messageId,

@@ -53,6 +53,7 @@ public class EnqueueResource {
   @Limited(RateLimit.SUBMIT)
   @Extension(name = OpenApiRefusals.ALSO, value = "CONFLICT RESOURCE_EXHAUSTED")
   @Operation(
+      operationId = "sendMessage",
       summary = "Send a message",
       description =
           "If the queue already has the same message, the status is 200 instead of 201. Safe to"

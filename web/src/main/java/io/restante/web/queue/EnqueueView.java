@@ -6,8 +6,10 @@ import io.restante.queue.MessageState;
 import io.restante.web.error.Problem;
 import java.time.Instant;
 import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /** The receipt for a message. */
+@Schema(name = "SendReceipt")
 public record EnqueueView(
     String messageId, MessageState state, Instant enqueuedAt, boolean duplicate) {
   private static final int STORED = 201;
@@ -23,6 +25,7 @@ public record EnqueueView(
   }
 
   /** The result for one message of a batch: its receipt, or the problem. */
+  @Schema(name = "SendResult")
   public record Item(
       int status,
       String messageId,
@@ -47,5 +50,6 @@ public record EnqueueView(
   }
 
   /** The results of a batch, in the order of the request. */
+  @Schema(name = "SendResults")
   public record Batch(List<Item> items) {}
 }

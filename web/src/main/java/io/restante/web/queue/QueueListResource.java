@@ -27,6 +27,7 @@ public class QueueListResource {
 
   @GET
   @Operation(
+      operationId = "listQueues",
       summary = "List the queues that the caller may read, with their counters",
       description =
           "`sort` is `name`, `storedMessages`, `inFlightMessages` or `deadLetterMessages`.")

@@ -4,6 +4,8 @@ import io.restante.queue.ParkedHead;
 import io.restante.queue.QueueOrdering;
 import io.restante.queue.QueuePolicy;
 import io.restante.queue.RetryJitter;
+import io.restante.queue.RetryPolicy;
+import io.restante.web.request.Defaults;
 
 /**
  * The policy of a queue to create or change. An absent field keeps its value, or gets the default
@@ -26,6 +28,8 @@ public record QueueRequest(
     ParkedHead parkedHead,
     Integer payloadLimitBytes) {
   QueuePolicy applyTo(QueuePolicy present) {
+    RetryPolicy retry =
+        Defaults.retry(present.retry(), retryBaseMillis, retryMaxMillis, retryFactor, retryJitter);
     return new QueuePolicy(
         or(maxAttempts, present.maxAttempts()),
         or(maxStoredMessages, present.maxStoredMessages()),
@@ -33,15 +37,26 @@ public record QueueRequest(
         or(maxInFlightMessages, present.maxInFlightMessages()),
         or(maxInFlightBytes, present.maxInFlightBytes()),
         or(maxLeaseSeconds, present.maxLeaseSeconds()),
-        or(retryBaseMillis, present.retryBaseMillis()),
-        or(retryMaxMillis, present.retryMaxMillis()),
-        or(retryFactor, present.retryFactor()),
-        or(retryJitter, present.retryJitter()),
+        retry.baseMillis(),
+        retry.maxMillis(),
+        retry.factor(),
+        retry.jitter(),
         or(maxDeadLetterMessages, present.maxDeadLetterMessages()),
         or(maxDeadLetterBytes, present.maxDeadLetterBytes()),
         or(ordering, present.ordering()),
         or(parkedHead, present.parkedHead()),
-        or(payloadLimitBytes, present.payloadLimitBytes()));
+        or(payloadLimitBytes, keptPayloadLimit(present)));
+  }
+
+  private int keptPayloadLimit(QueuePolicy present) {
+    long before = Math.min(present.maxStoredBytes(), present.maxInFlightBytes());
+    return (int)
+        Defaults.atMost(
+            present.payloadLimitBytes(),
+            Math.min(QueuePolicy.DEFAULT.payloadLimitBytes(), before),
+            Math.min(
+                or(maxStoredBytes, present.maxStoredBytes()),
+                or(maxInFlightBytes, present.maxInFlightBytes())));
   }
 
   private static <T> T or(T wanted, T present) {

@@ -49,6 +49,7 @@ public class QueueResource {
   @Consumes(MediaType.APPLICATION_JSON)
   @Extension(name = OpenApiRefusals.ALSO, value = "CONFLICT")
   @Operation(
+      operationId = "putQueue",
       summary = "Create or change a queue",
       description = "An absent field keeps its value, or gets the default in a new queue.")
   @APIResponse(
@@ -77,7 +78,7 @@ public class QueueResource {
   }
 
   @GET
-  @Operation(summary = "Show a queue and its counters")
+  @Operation(operationId = "getQueue", summary = "Show a queue and its counters")
   public QueueView get(
       @PathParam("domain") String domain,
       @PathParam("queue") String queue,
@@ -89,9 +90,11 @@ public class QueueResource {
   @DELETE
   @Extension(name = OpenApiRefusals.ALSO, value = "CONFLICT")
   @Operation(
+      operationId = "deleteQueue",
       summary = "Delete a queue",
       description =
           "If the queue has messages, the request fails with `CONFLICT`, unless `force` is true.")
+  @Produces(MediaType.WILDCARD)
   @APIResponse(responseCode = "204", description = "Deleted")
   public Response delete(
       @PathParam("domain") String domain,
@@ -119,6 +122,7 @@ public class QueueResource {
   @POST
   @Path("pause")
   @Operation(
+      operationId = "pauseQueue",
       summary = "Pause a queue",
       description =
           "Consumers receive no messages until the queue is resumed. Producers can still send"
@@ -136,7 +140,10 @@ public class QueueResource {
 
   @POST
   @Path("resume")
-  @Operation(summary = "Resume a paused queue", description = "Safe to repeat.")
+  @Operation(
+      operationId = "resumeQueue",
+      summary = "Resume a paused queue",
+      description = "Safe to repeat.")
   @APIResponse(
       responseCode = "200",
       description = "The resumed queue",

@@ -17,6 +17,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
  * @param inconsistent true if the counters do not match the messages. Then the queue accepts no
  *     writes until it is repaired
  */
+@Schema(name = "Queue")
 public record QueueView(
     String domain,
     String queue,
@@ -43,6 +44,9 @@ public record QueueView(
     long inFlightBytes,
     long deadLetterMessages,
     long deadLetterBytes,
+    Long readyMessages,
+    Long scheduledMessages,
+    Long oldestSeconds,
     Instant createdAt) {
   static QueueView of(QueueState state) {
     QueuePolicy policy = state.policy();
@@ -73,6 +77,9 @@ public record QueueView(
         counters.inFlightBytes(),
         counters.deadLetterMessages(),
         counters.deadLetterBytes(),
+        state.backlog().readyMessages(),
+        state.backlog().scheduledMessages(),
+        state.backlog().oldestSeconds(),
         state.createdAt());
   }
 
@@ -82,6 +89,7 @@ public record QueueView(
   }
 
   /** A page of the queues of a domain. */
+  @Schema(name = "QueuePage")
   public record Page(List<QueueView> queues, long total, boolean hasMore, String nextCursor) {
     static Page of(ResourcePage<QueueState> page) {
       return new Page(

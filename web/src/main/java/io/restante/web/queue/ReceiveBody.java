@@ -4,12 +4,14 @@ import io.restante.error.ValidationFailedException;
 import io.restante.queue.ReceiveRequest;
 import java.time.Duration;
 import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /**
  * The request of a consumer for messages of one queue. All fields are optional.
  *
- * @param ack the tokens of earlier deliveries to acknowledge first, 1 to 100
+ * @param ack the tokens of earlier deliveries to acknowledge first, up to 100
  */
+@Schema(name = "ReceiveRequest")
 public record ReceiveBody(
     List<String> ack,
     String requestId,
@@ -22,8 +24,8 @@ public record ReceiveBody(
 
   /** Returns the tokens of the deliveries to acknowledge. Empty if there are none. */
   List<String> tokens() {
-    if (ack != null && (ack.isEmpty() || ack.size() > MOST_ACKS)) {
-      throw new ValidationFailedException("ack", "must have 1 to " + MOST_ACKS + " tokens");
+    if (ack != null && ack.size() > MOST_ACKS) {
+      throw new ValidationFailedException("ack", "must have at most " + MOST_ACKS + " tokens");
     }
     return ack == null ? List.of() : ack;
   }
@@ -47,6 +49,6 @@ public record ReceiveBody(
         requestId,
         maxMessages == null ? 1 : maxMessages,
         maxBytes == null ? ReceiveRequest.DEFAULT_BYTES : maxBytes,
-        leaseSeconds == null ? ReceiveRequest.DEFAULT_LEASE : Duration.ofSeconds(leaseSeconds));
+        leaseSeconds == null ? null : Duration.ofSeconds(leaseSeconds));
   }
 }

@@ -1,7 +1,7 @@
 package io.restante.web.queue;
 
 import io.restante.error.ValidationFailedException;
-import io.restante.identifier.Identifiers;
+import io.restante.identifier.Ids;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.ReceiveRequest;
 import java.util.ArrayList;
@@ -9,19 +9,21 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /** The request of a consumer for messages of up to eight queues. Each lane is for one queue. */
 public record ReceiveLanesRequest(String requestId, List<Lane> lanes) {
   private static final int MOST_LANES = 8;
 
   /** The request for messages of one queue. */
+  @Schema(name = "LaneRequest")
   public record Lane(
       String queue, String requestId, Integer maxMessages, Integer maxBytes, Integer leaseSeconds) {
     private Asked asked(String domain) {
       return new Asked(
           new QueueAddress(domain, queue),
           ReceiveBody.request(
-              Identifiers.require("requestId", requestId), maxMessages, maxBytes, leaseSeconds));
+              Ids.require("requestId", requestId), maxMessages, maxBytes, leaseSeconds));
     }
   }
 
@@ -35,12 +37,11 @@ public record ReceiveLanesRequest(String requestId, List<Lane> lanes) {
    *     request id, or if all lanes together ask for too much
    */
   List<Asked> toAsked(String domain) {
-    Identifiers.require("requestId", requestId);
-    if (lanes == null
-        || lanes.isEmpty()
-        || lanes.size() > MOST_LANES
-        || lanes.stream().anyMatch(Objects::isNull)) {
-      throw new ValidationFailedException("lanes", "must be 1 to " + MOST_LANES + " objects");
+    Ids.require("requestId", requestId);
+    if (lanes == null || lanes.size() > MOST_LANES || lanes.stream().anyMatch(Objects::isNull)) {
+
+      throw new ValidationFailedException(
+          "lanes", "must be an array of at most " + MOST_LANES + " objects");
     }
     List<Asked> asked = new ArrayList<>();
     Set<QueueAddress> queues = new HashSet<>();

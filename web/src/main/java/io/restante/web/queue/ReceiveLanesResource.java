@@ -4,6 +4,7 @@ import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
 import io.restante.queue.Delivery;
+import io.restante.queue.DeliveryPage;
 import io.restante.queue.QueueService;
 import io.restante.ratelimit.RateLimit;
 import io.restante.web.error.ProblemMapper;
@@ -43,6 +44,7 @@ public class ReceiveLanesResource {
   @POST
   @Limited(RateLimit.READ)
   @Operation(
+      operationId = "receiveFromQueues",
       summary = "Receive messages of up to eight queues",
       description =
           "The response has the outcome of each lane, in the order of the request. Each lane needs"
@@ -112,7 +114,8 @@ public class ReceiveLanesResource {
    * Receives one lane. An immediate failure becomes a failed stage, so that it is an outcome like
    * any other.
    */
-  private CompletionStage<List<Delivery>> receive(Lanes lanes, ReceiveLanesRequest.Asked lane) {
+  private CompletionStage<DeliveryPage<Delivery>> receive(
+      Lanes lanes, ReceiveLanesRequest.Asked lane) {
     try {
       return queues.receive(
           lanes.facts().caller(),
@@ -132,7 +135,7 @@ public class ReceiveLanesResource {
   private static DeliveryView.Lane outcome(
       RequestFacts facts,
       ReceiveLanesRequest.Asked lane,
-      List<Delivery> deliveries,
+      DeliveryPage<Delivery> deliveries,
       Throwable failure) {
     String queue = lane.queue().queue();
     if (failure == null) {

@@ -1,6 +1,7 @@
 package io.restante.web.queue;
 
 import io.restante.queue.Delivery;
+import io.restante.queue.DeliveryPage;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.QueueService;
 import io.restante.queue.ReceiveRequest;
@@ -55,6 +56,7 @@ public class ReceiveResource {
       name = OpenApiRefusals.ALSO,
       value = "DISPATCH_PAUSED CONFLICT STALE_LEASE LEASE_EXPIRED STORAGE_DAMAGED")
   @Operation(
+      operationId = "receiveMessages",
       summary = "Receive messages",
       description =
           "Leases the next messages to the caller. If the queue has none, the request waits up to"
@@ -78,7 +80,7 @@ public class ReceiveResource {
     if (tokens.isEmpty()) {
       return queues
           .receive(facts.caller(), address, request, wait, client(wait, http))
-          .thenApply(deliveries -> received(null, deliveries));
+          .thenApply(deliveries -> received(body.ack() == null ? null : List.of(), deliveries));
     }
     // Both commands enter the lane of the queue one after the other, so they share a transaction.
     CompletionStage<List<SettleView.Item>> acks =
@@ -100,8 +102,11 @@ public class ReceiveResource {
         .thenCompose(Function.identity());
   }
 
-  private static Response received(List<SettleView.Item> acks, List<Delivery> deliveries) {
-    return Response.ok(new DeliveryView.Received(acks, DeliveryView.of(deliveries))).build();
+  private static Response received(List<SettleView.Item> acks, DeliveryPage<Delivery> page) {
+    return Response.ok(
+            new DeliveryView.Received(
+                acks, DeliveryView.of(page.deliveries()), page.neededBytes(), page.leaseSeconds()))
+        .build();
   }
 
   private static Response refused(

@@ -1,54 +1,80 @@
 package io.restante.web.queue;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
+import com.fasterxml.jackson.databind.deser.std.StringDeserializer;
 import io.restante.error.ValidationFailedException;
 import io.restante.pipeline.Decision;
 import io.restante.queue.DeliverySettlement;
-import io.restante.queue.ReceiveRequest;
 import io.restante.queue.Settlement;
+import io.restante.web.json.BatchItems;
 import io.restante.web.request.Items;
 import java.time.Duration;
 import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
-/** The deliveries to settle, 1 to 100. Each is settled or refused by itself. */
-public record SettleRequest(List<Item> items) {
+/** The deliveries to settle, up to 100. Each is settled or refused by itself. */
+public record SettleRequest(
+    @JsonDeserialize(using = BatchItems.Deserializer.class) List<Item> items) {
+
   /**
-   * A delivery to settle.
+   * A delivery to settle. It may have the other fields of a delivery, so that a consumer can send
+   * back what it has received. A settlement ignores the fields of other settlements, unless they
+   * ask for an effect that it lacks.
    *
-   * @param leaseSeconds only for a renewal: how long the lease lasts from now
-   * @param reason only for a nack: why the attempt failed
-   * @param isFinal only for a nack: true parks the message at once
+   * @param leaseSeconds for a renewal: how long the lease lasts from now
+   * @param reason for a nack: why the attempt failed
+   * @param isFinal for a nack: true parks the message at once
+   * @param delaySeconds for a nack: the time until the next attempt
+   * @param detail for a nack: a free text. Half of a surrogate pair is no error here, because a
+   *     consumer may have cut the text
    */
+  @JsonIgnoreProperties({
+    "messageId", "payload", "headers", "orderingKey", "fence", "attempt", "leaseUntil",
+        "generation",
+    "position", "sequence", "eventId", "type", "key", "schemaVersion", "occurredAt",
+        "correlationId",
+    "causationId", "publishedAt"
+  })
+  @Schema(name = "SettleItem")
   public record Item(
-      String token, Integer leaseSeconds, String reason, @JsonProperty("final") Boolean isFinal) {
+      String token,
+      Integer leaseSeconds,
+      @JsonDeserialize(using = StringDeserializer.class) String reason,
+      @JsonProperty("final") Boolean isFinal,
+      Integer delaySeconds,
+      @JsonDeserialize(using = StringDeserializer.class) String detail) {
+
     public DeliverySettlement toDelivery(Settlement settlement) {
-      if (leaseSeconds != null && settlement != Settlement.RENEW) {
+      boolean parks = Boolean.TRUE.equals(isFinal);
+      boolean delays = delaySeconds != null && delaySeconds != 0;
+      if ((parks || delays)
+          && (settlement == Settlement.RENEW || settlement == Settlement.RELEASE)) {
         throw new ValidationFailedException(
-            "leaseSeconds", "must be absent unless a lease is renewed");
+            parks ? "final" : "delaySeconds",
+            "has an effect only in a nack. Send a nack, or leave it out");
       }
-      if (reason != null && settlement != Settlement.NACK) {
-        throw new ValidationFailedException("reason", "must be absent unless an attempt failed");
-      }
-      if (isFinal != null && settlement != Settlement.NACK) {
-        throw new ValidationFailedException("final", "must be absent unless an attempt failed");
-      }
-      return new DeliverySettlement(
-          token,
-          leaseSeconds == null ? ReceiveRequest.DEFAULT_LEASE : Duration.ofSeconds(leaseSeconds),
-          reason,
-          Boolean.TRUE.equals(isFinal));
+      return switch (settlement) {
+        case ACK, RELEASE -> DeliverySettlement.of(token);
+        case RENEW -> new DeliverySettlement(token, seconds(leaseSeconds), null);
+        case NACK ->
+            new DeliverySettlement(token, null, reason, parks, seconds(delaySeconds), detail);
+      };
+    }
+
+    private static Duration seconds(Integer number) {
+      return number == null ? null : Duration.ofSeconds(number);
     }
   }
 
   /** Returns a request that acknowledges deliveries. */
   static SettleRequest ofTokens(List<String> tokens) {
     return new SettleRequest(
-        tokens.stream().map(token -> new Item(token, null, null, null)).toList());
+        tokens.stream().map(token -> new Item(token, null, null, null, null, null)).toList());
   }
 
   List<Decision<DeliverySettlement>> toDeliveries(Settlement settlement) {
-    return Items.require(items).stream()
-        .map(item -> Decision.from(() -> item.toDelivery(settlement)))
-        .toList();
+    return Items.convert(Items.require(items), item -> item.toDelivery(settlement));
   }
 }

@@ -40,6 +40,7 @@ public class SettleResource {
   @Path("ack")
   @BodyLimit(LIMIT)
   @Operation(
+      operationId = "acknowledgeMessages",
       summary = "Acknowledge up to 100 deliveries",
       description = "Their messages are finished.")
   @APIResponse(
@@ -58,6 +59,7 @@ public class SettleResource {
   @Path("nack")
   @BodyLimit(LIMIT)
   @Operation(
+      operationId = "nackMessages",
       summary = "Report up to 100 deliveries as failed",
       description =
           "Their messages are delivered again after a delay. A message without attempts left"
@@ -78,6 +80,7 @@ public class SettleResource {
   @Path("renew")
   @BodyLimit(LIMIT)
   @Operation(
+      operationId = "renewMessages",
       summary = "Renew the leases of up to 100 deliveries",
       description = "Each lease lasts `leaseSeconds` from now on.")
   @APIResponse(
@@ -96,6 +99,7 @@ public class SettleResource {
   @Path("release")
   @BodyLimit(LIMIT)
   @Operation(
+      operationId = "releaseMessages",
       summary = "Release up to 100 deliveries without processing them",
       description =
           "Their messages return to their places in the queue. The attempt does not count.")

@@ -4,8 +4,10 @@ import io.restante.error.RestanteException;
 import io.restante.pipeline.Decision;
 import io.restante.queue.MessageState;
 import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /** The result for each delivery, in the order of the request. */
+@Schema(name = "SettleResults")
 public record SettleView(List<Item> items) {
   static SettleView of(List<Decision<MessageState>> decisions) {
     return new SettleView(decisions.stream().map(Item::of).toList());
@@ -17,6 +19,7 @@ public record SettleView(List<Item> items) {
    * @param result the new state of the message, or an error code
    * @param detail the reason for an error
    */
+  @Schema(name = "SettleResult")
   public record Item(String result, String detail) {
     public static Item of(Decision<MessageState> decision) {
       return decision.refusal() == null

@@ -49,6 +49,7 @@ public class CollectionResource {
 
   @GET
   @Operation(
+      operationId = "listCollections",
       summary = "List the collections that the caller may manage, with their counters",
       description = "`sort` is `name`, `recordCount` or `recordBytes`.")
   public CollectionView.Page list(
@@ -65,6 +66,7 @@ public class CollectionResource {
   @Path("{collection}")
   @Consumes(MediaType.APPLICATION_JSON)
   @Operation(
+      operationId = "putCollection",
       summary = "Create or change a collection",
       description = "An absent field keeps its value, or gets the default in a new collection.")
   @APIResponse(
@@ -95,7 +97,7 @@ public class CollectionResource {
 
   @GET
   @Path("{collection}")
-  @Operation(summary = "Show a collection and its counters")
+  @Operation(operationId = "getCollection", summary = "Show a collection and its counters")
   public CollectionView get(
       @PathParam("domain") String domain,
       @PathParam("collection") String collection,
@@ -109,8 +111,10 @@ public class CollectionResource {
   @Path("{collection}")
   @Extension(name = OpenApiRefusals.ALSO, value = "CONFLICT")
   @Operation(
+      operationId = "deleteCollection",
       summary = "Delete a collection",
       description = "If it has records, the request fails with `CONFLICT`, unless `force` is true.")
+  @Produces(MediaType.WILDCARD)
   @APIResponse(responseCode = "204", description = "Deleted")
   public Response delete(
       @PathParam("domain") String domain,

@@ -5,11 +5,13 @@ import io.restante.record.store.CollectionSettings;
 import io.restante.resource.ResourcePage;
 import java.time.Instant;
 import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /**
  * A collection with its settings and counters. The counters include expired records until they are
  * deleted.
  */
+@Schema(name = "Collection")
 public record CollectionView(
     String domain,
     String collection,
@@ -37,6 +39,7 @@ public record CollectionView(
   }
 
   /** A page of the list of collections. */
+  @Schema(name = "CollectionPage")
   public record Page(
       List<CollectionView> collections, long total, boolean hasMore, String nextCursor) {
     static Page of(ResourcePage<CollectionView> page) {

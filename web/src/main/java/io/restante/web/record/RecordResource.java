@@ -34,13 +34,16 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
 import org.eclipse.microprofile.openapi.annotations.extensions.Extension;
+import org.eclipse.microprofile.openapi.annotations.headers.Header;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
@@ -68,7 +71,9 @@ public class RecordResource {
       @Schema(implementation = Object.class) RawJson value, Long ttlSeconds) {}
 
   @GET
-  @Operation(summary = "List records without their values, in the order of their keys")
+  @Operation(
+      operationId = "listRecords",
+      summary = "List records without their values, in the order of their keys")
   public RecordView.Page list(
       @PathParam("domain") String domain,
       @PathParam("collection") String collection,
@@ -90,10 +95,15 @@ public class RecordResource {
   @GET
   @Path("{key}")
   @Extension(name = OpenApiRefusals.ALSO, value = "STORAGE_DAMAGED")
-  @Operation(summary = "Read a record")
+  @Operation(operationId = "getRecord", summary = "Read a record")
   @APIResponse(
       responseCode = "200",
       description = "The record. The header `ETag` has its revision",
+      headers =
+          @Header(
+              name = HttpHeaders.ETAG,
+              description = "The revision, for `If-Match`",
+              schema = @Schema(type = SchemaType.STRING)),
       content = @Content(schema = @Schema(implementation = RecordView.class)))
   public Response get(
       @PathParam("domain") String domain,
@@ -118,6 +128,7 @@ public class RecordResource {
   @Consumes(MediaType.APPLICATION_JSON)
   @Extension(name = OpenApiRefusals.ALSO, value = "REVISION_CONFLICT RESOURCE_EXHAUSTED")
   @Operation(
+      operationId = "putRecord",
       summary = "Create or replace a record",
       description = "Without `If-Match` or `If-None-Match`, the last write wins.")
   @APIResponse(
@@ -147,7 +158,8 @@ public class RecordResource {
   @DELETE
   @Path("{key}")
   @Extension(name = OpenApiRefusals.ALSO, value = "REVISION_CONFLICT")
-  @Operation(summary = "Delete a record")
+  @Operation(operationId = "deleteRecord", summary = "Delete a record")
+  @Produces(MediaType.WILDCARD)
   @APIResponse(responseCode = "204", description = "Deleted, or there was no such record")
   public CompletionStage<Response> delete(
       @PathParam("domain") String domain,

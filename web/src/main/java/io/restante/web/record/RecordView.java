@@ -14,6 +14,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
  *
  * @param value absent in lists
  */
+@Schema(name = "StoredRecord")
 public record RecordView(
     String key,
     long revision,
@@ -34,6 +35,7 @@ public record RecordView(
   }
 
   /** A page of records, in the order of their keys. */
+  @Schema(name = "RecordPage")
   public record Page(List<RecordView> records, boolean hasMore, String nextCursor) {
     static Page of(RecordService.Page page) {
       return new Page(
@@ -48,6 +50,7 @@ public record RecordView(
    *
    * @param revision absent if the record was deleted or only checked
    */
+  @Schema(name = "WrittenRecord")
   public record Written(Long revision) {
     public static Written of(Change<Long> change) {
       return new Written(change.state());

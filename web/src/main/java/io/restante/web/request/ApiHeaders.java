@@ -1,9 +1,14 @@
 package io.restante.web.request;
 
+import io.undertow.server.HttpServerExchange;
 import io.undertow.servlet.ServletExtension;
 import io.undertow.servlet.api.DeploymentInfo;
+import io.undertow.util.HeaderMap;
 import io.undertow.util.Headers;
+import io.undertow.util.HttpString;
+import io.undertow.util.Methods;
 import jakarta.servlet.ServletContext;
+import jakarta.ws.rs.core.MediaType;
 
 /**
  * The extension that changes the headers of every request and response. It runs before any other
@@ -18,11 +23,33 @@ public class ApiHeaders implements ServletExtension {
         next ->
             exchange -> {
               exchange.getRequestHeaders().remove(Headers.COOKIE);
+              takeSegmentsWhole(exchange);
+              if (exchange.getRequestMethod().equals(Methods.GET)) {
+                exchange.addResponseCommitListener(ApiHeaders::describeStream);
+              }
               exchange
                   .getResponseHeaders()
                   .put(Headers.CACHE_CONTROL, "no-store")
                   .put(Headers.X_CONTENT_TYPE_OPTIONS, "nosniff");
               next.handleRequest(exchange);
             });
+  }
+
+  /** JAX-RS would drop a semicolon and the rest of its segment, and find another resource. */
+  private static void takeSegmentsWhole(HttpServerExchange exchange) {
+    String uri = exchange.getRequestURI();
+    if (uri.indexOf(';') >= 0) {
+      exchange.setRequestURI(uri.replace(";", "%3B"), exchange.isHostIncludedInRequestURI());
+    }
+  }
+
+  /** Without these headers, Python reads a stream as Latin-1, and nginx holds its events back. */
+  private static void describeStream(HttpServerExchange exchange) {
+    HeaderMap headers = exchange.getResponseHeaders();
+    String type = headers.getFirst(Headers.CONTENT_TYPE);
+    if (type != null && type.startsWith(MediaType.SERVER_SENT_EVENTS)) {
+      headers.put(Headers.CONTENT_TYPE, MediaType.SERVER_SENT_EVENTS + ";charset=utf-8");
+      headers.put(HttpString.tryFromString("X-Accel-Buffering"), "no");
+    }
   }
 }

@@ -18,7 +18,7 @@ import java.io.InputStream;
 /**
  * The filter that refuses request bodies that are larger than their route allows. If the header
  * Content-Length is too large, the body is not read. Otherwise the request fails when it reaches
- * the limit.
+ * the limit. The limit also applies to a body after it was unpacked.
  */
 @Provider
 @Priority(Priorities.USER)
@@ -35,7 +35,12 @@ public class BodyLimitFilter implements ContainerRequestFilter {
       throw tooLarge(limit);
     }
     if (request.getEntityStream() != null) {
-      request.setEntityStream(new LimitedStream(request.getEntityStream(), limit));
+      InputStream body = new LimitedStream(request.getEntityStream(), limit);
+      String encoding = request.getHeaderString(HttpHeaders.CONTENT_ENCODING);
+      request.setEntityStream(
+          encoding == null || EmptyBodyFilter.isEmpty(request)
+              ? body
+              : new LimitedStream(UnpackedBody.of(body, encoding), limit));
     }
   }
 

@@ -4,6 +4,7 @@ import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
 import io.restante.pipeline.Decision;
+import io.restante.web.json.BatchItems;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -13,21 +14,20 @@ import java.util.function.Function;
 
 /** The items of a batch. */
 public final class Items {
-  public static final int MAX = 100;
+  public static final int MAX = BatchItems.MOST;
 
   private Items() {}
 
   /**
    * Returns the items.
    *
-   * @throws ValidationFailedException if there are none, or more than 100
+   * @throws ValidationFailedException if the list is absent, or has more than 100
    */
   public static <T> List<T> require(List<T> items) {
-    if (items == null
-        || items.isEmpty()
-        || items.size() > MAX
-        || items.stream().anyMatch(Objects::isNull)) {
-      throw new ValidationFailedException("items", "must be 1 to " + MAX + " objects");
+    if (items == null || items.size() > MAX || items.stream().anyMatch(Objects::isNull)) {
+
+      throw new ValidationFailedException(
+          "items", "must be an array of at most " + MAX + " objects");
     }
     return items;
   }
@@ -42,9 +42,11 @@ public final class Items {
       List<I> items, Function<I, Object> key, Function<I, T> conversion) {
     Set<Object> refused = new HashSet<>();
     List<Decision<T>> decisions = new ArrayList<>();
-    for (I item : items) {
-      Object keyOfItem = key.apply(item);
-      Decision<T> decision = Decision.from(() -> conversion.apply(item));
+    for (int i = 0; i < items.size(); i++) {
+      int index = i;
+      Object keyOfItem = key.apply(items.get(i));
+      Decision<T> decision =
+          Decision.from(() -> conversion.apply(BatchItems.require(items, index)));
       if (decision.refusal() == null && keyOfItem != null && refused.contains(keyOfItem)) {
         decision =
             Decision.refused(
@@ -58,5 +60,10 @@ public final class Items {
       decisions.add(decision);
     }
     return decisions;
+  }
+
+  /** Converts items that do not depend on each other. */
+  public static <I, T> List<Decision<T>> convert(List<I> items, Function<I, T> conversion) {
+    return convert(items, item -> null, conversion);
   }
 }

@@ -5,6 +5,7 @@ import io.restante.resource.ListedState;
 import io.restante.resource.ResourceQuery;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.QueryParam;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 
 /** The query parameters of lists of mailboxes or queues. */
@@ -14,7 +15,9 @@ public class ListParameters {
   @DefaultValue("")
   private String prefix;
 
-  @Parameter(description = "`RUNNING`, `PAUSED` or `INCONSISTENT`. Default: all states")
+  @Parameter(
+      description = "`RUNNING`, `PAUSED` or `INCONSISTENT`. Default: all states",
+      schema = @Schema(implementation = ListedState.class))
   @QueryParam("state")
   private String state;
 

@@ -2,13 +2,15 @@ package io.restante.web.request;
 
 import io.restante.error.ValidationFailedException;
 import jakarta.ws.rs.HeaderParam;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 
 /** The headers that make a write depend on a revision. */
 public class Preconditions {
-  private static final Pattern REVISION = Pattern.compile("\"([1-9][0-9]{0,17})\"");
+  /** A proxy that compresses makes a tag weak or adds a suffix. A shell removes the quotes. */
+  private static final Pattern TAG = Pattern.compile("(?:W/)?(\"?)(\\d{1,18})(?:-(?:gzip|br))?\\1");
 
   @Parameter(description = "The expected revision, in quotes")
   @HeaderParam("If-Match")
@@ -32,11 +34,19 @@ public class Preconditions {
     if (ifMatch == null) {
       return null;
     }
-    Matcher revision = REVISION.matcher(ifMatch);
-    if (!revision.matches()) {
-      throw new ValidationFailedException(
-          "If-Match", "must be a revision in quotes, such as \"1\"");
-    }
-    return Long.valueOf(revision.group(1));
+    return number(ifMatch)
+        .filter(revision -> revision > 0)
+        .orElseThrow(
+            () ->
+                new ValidationFailedException(
+                    "If-Match", "must be a revision in quotes, such as \"1\""));
+  }
+
+  /** Returns the number in the value of If-Match, or nothing if it is absent or malformed. */
+  public static Optional<Long> number(String ifMatch) {
+    return Optional.ofNullable(ifMatch)
+        .map(TAG::matcher)
+        .filter(Matcher::matches)
+        .map(tag -> Long.valueOf(tag.group(2)));
   }
 }

@@ -1,9 +1,13 @@
 package io.restante.web.request;
 
 import io.restante.error.ValidationFailedException;
+import java.util.regex.Pattern;
 
 /** Whole numbers in query and path parameters, read as strictly as those in bodies. */
 public final class QueryNumbers {
+  /** The end of a number such as {@code 30.0}. */
+  private static final Pattern WHOLE = Pattern.compile("\\.0+$");
+
   private QueryNumbers() {}
 
   /**
@@ -17,7 +21,7 @@ public final class QueryNumbers {
       return otherwise;
     }
     try {
-      long number = Long.parseLong(text);
+      long number = Long.parseLong(WHOLE.matcher(text).replaceFirst(""));
       if (number >= min && number <= max) {
         return number;
       }

@@ -3,11 +3,14 @@ package io.restante.web.request;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Times;
 import java.time.Instant;
-import java.time.format.DateTimeParseException;
 import java.util.Arrays;
+import java.util.regex.Pattern;
 
 /** Values of query parameters. An absent constant or time is null. */
 public final class QueryValues {
+  private static final Pattern LOST_PLUS =
+      Pattern.compile("(:\\d\\d(?:[.,]\\d+)?) (\\d\\d(?::?\\d\\d)?)$");
+
   private QueryValues() {}
 
   public static <E extends Enum<E>> E constant(String name, String text, Class<E> type) {
@@ -19,19 +22,18 @@ public final class QueryValues {
     }
   }
 
+  /** Also reads a plus sign of the offset that was not percent-encoded, and has become a space. */
   public static Instant time(String name, String text) {
-    try {
-      return text == null ? null : Times.require(name, Instant.parse(text));
-    } catch (DateTimeParseException malformed) {
-      throw new ValidationFailedException(name, "must be a time such as 2027-03-01T10:00:00Z");
-    }
+    return text == null ? null : Times.parse(name, LOST_PLUS.matcher(text).replaceFirst("$1+$2"));
   }
 
-  /** Refuses other words than {@code true} and {@code false}, which JAX-RS would read as false. */
-  public static boolean flag(String name, String text) {
-    if (!"true".equals(text) && !"false".equals(text)) {
+  /**
+   * Refuses values that JAX-RS would read as false, although they do not say so. Earlier releases
+   * read {@code 1} as false, so it cannot mean true.
+   */
+  static void requireFlag(String name, String text) {
+    if (!text.equalsIgnoreCase("true") && !text.equalsIgnoreCase("false") && !text.equals("0")) {
       throw new ValidationFailedException(name, "must be true or false");
     }
-    return Boolean.parseBoolean(text);
   }
 }

@@ -16,17 +16,21 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
  * @param steps up to 16 steps to add
  * @param deadline replaces the earlier deadline. If it is absent, the saga has none
  */
+@Schema(name = "SagaRequest")
 public record SagaBody(
     @Schema(implementation = Object.class) RawJson data,
     List<StepRequest> steps,
     DeadlineRequest deadline) {
   /** A step, and the item that reverses it. */
+  @Schema(name = "SagaStepRequest")
   public record StepRequest(String step, ItemRequest undo) {}
 
   /** A deadline that sends an item, cancels the saga, or does both. */
+  @Schema(name = "SagaDeadlineRequest")
   public record DeadlineRequest(Instant at, ItemRequest send, Boolean cancel) {}
 
   /** The end of a saga. If {@code data} is absent, the data stay. */
+  @Schema(name = "SagaEndRequest")
   public record SagaEnd(@Schema(implementation = Object.class) RawJson data) {}
 
   SagaChange toChange() {

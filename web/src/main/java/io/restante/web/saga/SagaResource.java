@@ -20,7 +20,6 @@ import io.restante.web.idempotency.Idempotency;
 import io.restante.web.idempotency.Responses;
 import io.restante.web.request.BodyLimit;
 import io.restante.web.request.Preconditions;
-import io.restante.web.request.QueryValues;
 import io.restante.web.request.RequestFacts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -66,28 +65,28 @@ public class SagaResource {
   @Inject private Clock clock;
 
   @GET
-  @Operation(summary = "List the sagas that the caller may manage, without their content")
+  @Operation(
+      operationId = "listSagas",
+      summary = "List the sagas that the caller may manage, without their content")
   public SagaView.Page list(
       @PathParam("domain") String domain,
       @BeanParam StateListParameters parameters,
       @Parameter(description = "Only running sagas whose deadline has passed")
           @QueryParam("overdue")
           @DefaultValue("false")
-          String overdue,
+          boolean overdue,
       @Context HttpServletRequest http) {
     return SagaView.Page.of(
         lists.page(
             RequestFacts.of(http).caller(),
-            new SagaList(
-                parameters.state(SagaState.class),
-                QueryValues.flag("overdue", overdue) ? clock.instant() : null),
+            new SagaList(parameters.state(SagaState.class), overdue ? clock.instant() : null),
             parameters.of(domain)));
   }
 
   @GET
   @Path("{saga}")
   @Extension(name = OpenApiRefusals.ALSO, value = "STORAGE_DAMAGED")
-  @Operation(summary = "Show a saga with its data, steps and deadline")
+  @Operation(operationId = "getSaga", summary = "Show a saga with its data, steps and deadline")
   public SagaView get(
       @PathParam("domain") String domain,
       @PathParam("saga") String saga,
@@ -106,6 +105,7 @@ public class SagaResource {
       name = OpenApiRefusals.ALSO,
       value = CONFLICTS + " ENVELOPE_TOO_LARGE UNSUPPORTED_CAPABILITY")
   @Operation(
+      operationId = "putSaga",
       summary = "Begin or change a saga",
       description = "`If-None-Match: *` begins the saga, and `If-Match` changes it.")
   @APIResponse(
@@ -137,7 +137,10 @@ public class SagaResource {
   @BodyLimit(LIMIT)
   @Consumes(MediaType.APPLICATION_JSON)
   @Extension(name = OpenApiRefusals.ALSO, value = CONFLICTS)
-  @Operation(summary = "Complete a saga", description = "Removes its deadline. Needs `If-Match`.")
+  @Operation(
+      operationId = "completeSaga",
+      summary = "Complete a saga",
+      description = "Removes its deadline. Needs `If-Match`.")
   @APIResponse(
       responseCode = "200",
       description = "The saga in its final state",
@@ -164,6 +167,7 @@ public class SagaResource {
               + " RESOURCE_EXHAUSTED MAILBOX_FULL DISPATCH_PAUSED RECOVERY_REQUIRED"
               + " STORAGE_DAMAGED")
   @Operation(
+      operationId = "cancelSaga",
       summary = "Cancel a saga",
       description = "Sends all undo items, the last step first, or none. Needs `If-Match`.")
   @APIResponse(

@@ -15,6 +15,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
  *
  * @param refusal why its deadline has passed without an effect so far
  */
+@Schema(name = "Saga")
 public record SagaView(
     String saga,
     long revision,
@@ -40,9 +41,11 @@ public record SagaView(
   }
 
   /** A deadline. {@code cancel} is true or absent. */
+  @Schema(name = "SagaDeadline")
   public record DeadlineView(Instant at, Boolean cancel) {}
 
   /** A page of the list of sagas. */
+  @Schema(name = "SagaPage")
   public record Page(List<SagaStatus> sagas, long total, boolean hasMore, String nextCursor) {
     static Page of(ResourcePage<SagaStatus> page) {
       return new Page(page.items(), page.total(), page.hasMore(), page.nextCursor());

@@ -51,7 +51,9 @@ public class OccurrenceResource {
 
   @GET
   @Path("{schedule}/next")
-  @Operation(summary = "Show the next occurrences of a schedule's plan")
+  @Operation(
+      operationId = "listNextOccurrences",
+      summary = "Show the next occurrences of a schedule's plan")
   public OccurrenceView.Next next(
       @PathParam("domain") String domain,
       @PathParam("schedule") String schedule,
@@ -70,13 +72,19 @@ public class OccurrenceResource {
 
   @GET
   @Path("{schedule}/occurrences")
-  @Operation(summary = "Show the occurrences that were sent or skipped, the newest first")
+  @Operation(
+      operationId = "listOccurrences",
+      summary = "Show the occurrences that were sent or skipped, the newest first")
   public OccurrenceView.History occurrences(
       @PathParam("domain") String domain,
       @PathParam("schedule") String schedule,
       @Parameter(description = "The earliest `dueAt`") @QueryParam("from") String from,
       @Parameter(description = "The first `dueAt` that is left out") @QueryParam("to") String to,
-      @Parameter(description = "Only this outcome") @QueryParam("outcome") String outcome,
+      @Parameter(
+              description = "Only this outcome",
+              schema = @Schema(implementation = HistoryEntry.Outcome.class))
+          @QueryParam("outcome")
+          String outcome,
       @Parameter(description = "`nextCursor` of the previous page") @QueryParam("cursor")
           String cursor,
       @Parameter(description = "1 to 100. Default: 50") @QueryParam("limit") String limit,
@@ -95,7 +103,9 @@ public class OccurrenceResource {
   @POST
   @Path("{schedule}/run")
   @Extension(name = OpenApiRefusals.ALSO, value = REFUSALS)
-  @Operation(summary = "Send one occurrence now, in addition to the plan")
+  @Operation(
+      operationId = "runSchedule",
+      summary = "Send one occurrence now, in addition to the plan")
   @APIResponse(
       responseCode = "201",
       description = "Sent",
@@ -122,6 +132,7 @@ public class OccurrenceResource {
   @Consumes(MediaType.APPLICATION_JSON)
   @Extension(name = OpenApiRefusals.ALSO, value = REFUSALS)
   @Operation(
+      operationId = "backfillSchedule",
       summary = "Send past occurrences that were not sent",
       description = "Handles up to 10,000 occurrences, the oldest first. Safe to repeat.")
   @APIResponse(

@@ -8,6 +8,7 @@ import io.restante.schedule.ScheduleHistory;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /**
  * An occurrence of a plan. Its times have no milliseconds, as in its id.
@@ -15,6 +16,7 @@ import java.util.List;
  * @param local the time in the zone of the schedule
  * @param moved whether a clock change has moved it
  */
+@Schema(name = "Occurrence")
 public record OccurrenceView(String dueAt, String local, String messageId, boolean moved) {
   static List<OccurrenceView> of(List<Occurrence> occurrences) {
     return occurrences.stream()
@@ -29,12 +31,15 @@ public record OccurrenceView(String dueAt, String local, String messageId, boole
   }
 
   /** Future occurrences. */
+  @Schema(name = "NextOccurrences")
   public record Next(List<OccurrenceView> next) {}
 
   /** The occurrence of a run. */
+  @Schema(name = "ScheduleRun")
   public record Run(Instant dueAt, String messageId) {}
 
   /** The result of a backfill. If it has more, continue with {@code nextFrom} as {@code from}. */
+  @Schema(name = "BackfillResult")
   public record Backfilled(int sent, int skipped, boolean hasMore, Instant nextFrom) {
     static Backfilled of(Backfill.Result result) {
       return new Backfilled(
@@ -43,6 +48,7 @@ public record OccurrenceView(String dueAt, String local, String messageId, boole
   }
 
   /** An occurrence that was sent, or consecutive ones that were skipped. */
+  @Schema(name = "PastOccurrence")
   public record Decided(
       String dueAt,
       String lastDueAt,
@@ -67,6 +73,7 @@ public record OccurrenceView(String dueAt, String local, String messageId, boole
   }
 
   /** A page of the history, the newest entry first. */
+  @Schema(name = "OccurrencePage")
   public record History(List<Decided> occurrences, boolean hasMore, String nextCursor) {
     static History of(ScheduleHistory.Page page) {
       return new History(

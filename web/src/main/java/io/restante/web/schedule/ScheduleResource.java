@@ -18,7 +18,6 @@ import io.restante.web.idempotency.Responses;
 import io.restante.web.idempotency.Writes;
 import io.restante.web.request.BodyLimit;
 import io.restante.web.request.Preconditions;
-import io.restante.web.request.QueryValues;
 import io.restante.web.request.RequestFacts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -61,10 +60,13 @@ public class ScheduleResource {
   @Inject private Clock clock;
 
   /** The reason of a pause, at most 256 characters. It is stored unencrypted. */
+  @Schema(name = "SchedulePauseRequest")
   public record PauseRequest(String note) {}
 
   @GET
-  @Operation(summary = "List the schedules that the caller may manage")
+  @Operation(
+      operationId = "listSchedules",
+      summary = "List the schedules that the caller may manage")
   public ScheduleView.Page list(
       @PathParam("domain") String domain,
       @BeanParam StateListParameters parameters,
@@ -84,6 +86,7 @@ public class ScheduleResource {
       name = OpenApiRefusals.ALSO,
       value = "REVISION_CONFLICT ENVELOPE_TOO_LARGE UNSUPPORTED_CAPABILITY STORAGE_DAMAGED")
   @Operation(
+      operationId = "putSchedule",
       summary = "Create or change a schedule",
       description =
           "An absent field keeps its value. From then on, the schedule sends as the caller.")
@@ -99,14 +102,13 @@ public class ScheduleResource {
       @PathParam("domain") String domain,
       @PathParam("schedule") String schedule,
       @Parameter(description = "Stores nothing") @QueryParam("dryRun") @DefaultValue("false")
-          String dryRun,
+          boolean dryRun,
       @BeanParam Preconditions preconditions,
       ScheduleRequest request,
       @Context HttpServletRequest http) {
     RequestFacts facts = RequestFacts.of(http);
     ScheduleAddress address = new ScheduleAddress(domain, schedule);
-    Put put =
-        new Put(request.toChange(preconditions.ifRevision()), QueryValues.flag("dryRun", dryRun));
+    Put put = new Put(request.toChange(preconditions.ifRevision()), dryRun);
     return writes.run(
         facts,
         put,
@@ -120,7 +122,7 @@ public class ScheduleResource {
 
   @GET
   @Path("{schedule}")
-  @Operation(summary = "Show a schedule")
+  @Operation(operationId = "getSchedule", summary = "Show a schedule")
   public ScheduleView get(
       @PathParam("domain") String domain,
       @PathParam("schedule") String schedule,
@@ -133,7 +135,8 @@ public class ScheduleResource {
 
   @DELETE
   @Path("{schedule}")
-  @Operation(summary = "Delete a schedule and its history")
+  @Operation(operationId = "deleteSchedule", summary = "Delete a schedule and its history")
+  @Produces(MediaType.WILDCARD)
   @APIResponse(responseCode = "204", description = "Deleted")
   public Response delete(
       @PathParam("domain") String domain,
@@ -149,6 +152,7 @@ public class ScheduleResource {
   @Path("{schedule}/pause")
   @Consumes(MediaType.APPLICATION_JSON)
   @Operation(
+      operationId = "pauseSchedule",
       summary = "Pause a schedule",
       description = "Occurrences that become due in the pause are skipped. Safe to repeat.")
   @APIResponse(
@@ -174,7 +178,10 @@ public class ScheduleResource {
 
   @POST
   @Path("{schedule}/resume")
-  @Operation(summary = "Resume a paused schedule", description = "Safe to repeat.")
+  @Operation(
+      operationId = "resumeSchedule",
+      summary = "Resume a paused schedule",
+      description = "Safe to repeat.")
   @APIResponse(
       responseCode = "200",
       description = "The resumed schedule",

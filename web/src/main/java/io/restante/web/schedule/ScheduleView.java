@@ -9,6 +9,7 @@ import io.restante.schedule.ScheduleState;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /**
  * A schedule.
@@ -16,6 +17,7 @@ import java.util.Map;
  * @param send only the target of the item
  * @param next the next five occurrences
  */
+@Schema(name = "Schedule")
 public record ScheduleView(
     String schedule,
     long revision,
@@ -66,6 +68,7 @@ public record ScheduleView(
   }
 
   /** A page of the list of schedules. */
+  @Schema(name = "SchedulePage")
   public record Page(List<ScheduleView> schedules, long total, boolean hasMore, String nextCursor) {
     static Page of(ResourcePage<ScheduleView> page) {
       return new Page(page.items(), page.total(), page.hasMore(), page.nextCursor());

@@ -3,12 +3,11 @@ package io.restante.web.topic;
 import io.restante.error.ValidationFailedException;
 import io.restante.topic.EventQuery;
 import io.restante.web.request.QueryNumbers;
+import io.restante.web.request.QueryValues;
 import jakarta.ws.rs.QueryParam;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.format.DateTimeParseException;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
@@ -61,7 +60,7 @@ public class EventParameters {
     }
     return new EventQuery(
         cursor == null ? number("after", after) : Long.valueOf(position.applyAsLong(cursor)),
-        time(),
+        QueryValues.time("from", from),
         type,
         key,
         (int) QueryNumbers.parse("limit", limit, EventQuery.DEFAULT_LIMIT, 1, EventQuery.MAX_LIMIT),
@@ -90,13 +89,5 @@ public class EventParameters {
 
   static Long number(String name, String text) {
     return text == null ? null : Long.valueOf(QueryNumbers.parse(name, text, 0, 0, Long.MAX_VALUE));
-  }
-
-  private Instant time() {
-    try {
-      return from == null ? null : Instant.parse(from);
-    } catch (DateTimeParseException e) {
-      throw new ValidationFailedException("from", "must be a time such as 2026-11-30T12:00:00Z");
-    }
   }
 }

@@ -50,6 +50,7 @@ public class EventResource {
       name = OpenApiRefusals.ALSO,
       value = "HISTORY_UNAVAILABLE REVISION_CONFLICT STORAGE_DAMAGED OVERLOADED")
   @Operation(
+      operationId = "readEvents",
       summary = "Read a page of events, oldest first",
       description =
           "Begins with the first retained event, or where `after`, `from` or `cursor` says. If"
@@ -110,7 +111,7 @@ public class EventResource {
   @GET
   @Path("{position}")
   @Extension(name = OpenApiRefusals.ALSO, value = "HISTORY_UNAVAILABLE STORAGE_DAMAGED")
-  @Operation(summary = "Read one event")
+  @Operation(operationId = "getEvent", summary = "Read one event")
   public EventView event(
       @PathParam("domain") String domain,
       @PathParam("topic") String topic,

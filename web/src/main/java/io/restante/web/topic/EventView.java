@@ -15,6 +15,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
  * @param position rises in the order in which the events of the topic were published
  * @param sequence rises in the order in which events of all topics were published
  */
+@Schema(name = "TopicEvent")
 public record EventView(
     long position,
     long sequence,
@@ -49,6 +50,7 @@ public record EventView(
    * A page of events. {@code nextCursor} is present on the last page, too, to continue when more
    * events were published.
    */
+  @Schema(name = "EventPage")
   public record Page(
       List<EventView> events,
       long firstPosition,

@@ -56,6 +56,7 @@ public class LatestResource {
       name = OpenApiRefusals.ALSO,
       value = "UNSUPPORTED_CAPABILITY HISTORY_UNAVAILABLE STORAGE_DAMAGED OVERLOADED")
   @Operation(
+      operationId = "readLatestEvents",
       summary = "Read the last removed event of each key",
       description =
           "Needs a topic with `latestPerKey`. All pages, followed by the events of the topic"
@@ -92,8 +93,10 @@ public class LatestResource {
   @Path("{key}")
   @Extension(name = OpenApiRefusals.ALSO, value = "UNSUPPORTED_CAPABILITY")
   @Operation(
+      operationId = "deleteLatestEvent",
       summary = "Delete the last removed event of a key",
       description = "Events of the key that are still in the topic stay there.")
+  @Produces(MediaType.WILDCARD)
   @APIResponse(responseCode = "204", description = "Deleted")
   public Response delete(
       @PathParam("domain") String domain,

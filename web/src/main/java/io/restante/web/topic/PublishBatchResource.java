@@ -35,6 +35,7 @@ public class PublishBatchResource {
   @BodyLimit(BatchPublisher.BODY_LIMIT)
   @Limited(RateLimit.SUBMIT)
   @Operation(
+      operationId = "publishEvents",
       summary = "Publish up to 100 events",
       description =
           "Each item names its topic, and is stored or refused by itself. The response has the"

@@ -1,12 +1,15 @@
 package io.restante.web.topic;
 
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import io.restante.command.ItemOrder;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Identifiers;
+import io.restante.identifier.Ids;
 import io.restante.pipeline.Decision;
 import io.restante.topic.EventDetails;
 import io.restante.topic.OutgoingEvent;
 import io.restante.topic.TopicAddress;
+import io.restante.web.json.BatchItems;
 import io.restante.web.json.RawJson;
 import io.restante.web.request.Items;
 import java.time.Instant;
@@ -24,6 +27,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
  *     is none. If it is another one, the event is refused
  * @param expectedGeneration the generation of the topic. If it is another one, the event is refused
  */
+@Schema(name = "PublishItem")
 public record PublishRequest(
     String topic,
     String eventId,
@@ -58,11 +62,14 @@ public record PublishRequest(
   }
 
   /**
-   * The events to publish, 1 to 100. Each is stored or refused by itself.
+   * The events to publish, up to 100. Each is stored or refused by itself.
    *
    * @param ordered if true, a refused item also refuses all later items of its topic
    */
-  public record Batch(List<PublishRequest> items, Boolean ordered) {
+  @Schema(name = "PublishBatchRequest")
+  public record Batch(
+      @JsonDeserialize(using = BatchItems.Deserializer.class) List<PublishRequest> items,
+      Boolean ordered) {
     /**
      * Returns the event of each item, or the reason why it is refused. If an event is refused,
      * later ones with its key are refused, too.
@@ -82,7 +89,7 @@ public record PublishRequest(
     /** Returns the event id of an item, or null if it is malformed. */
     String eventId(int item) {
       String eventId = items.get(item).eventId();
-      return Identifiers.isValid(eventId) ? eventId : null;
+      return Ids.isValid(eventId) ? eventId : null;
     }
   }
 }

@@ -72,6 +72,7 @@ public class PublishResource {
       name = OpenApiRefusals.ALSO,
       value = "DISPATCH_PAUSED MESSAGE_ID_CONFLICT REVISION_CONFLICT RESOURCE_EXHAUSTED")
   @Operation(
+      operationId = "publishEvent",
       summary = "Publish an event",
       description =
           "If the topic already has the same event, the status is 200 instead of 201. Safe to"
@@ -95,7 +96,7 @@ public class PublishResource {
   @APIResponse(
       responseCode = "200",
       description = "Published by an earlier request, or the results of a batch of CloudEvents",
-      content = @Content(schema = @Schema(anyOf = {PublishView.class, PublishView.Batch.class})))
+      content = @Content(schema = @Schema(oneOf = {PublishView.class, PublishView.Batch.class})))
   public CompletionStage<Response> publish(
       @PathParam("domain") String domain,
       @PathParam("topic") String topic,

@@ -5,8 +5,10 @@ import io.restante.topic.PublishReceipt;
 import io.restante.web.error.Problem;
 import java.time.Instant;
 import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /** The receipt for an event. */
+@Schema(name = "PublishReceipt")
 public record PublishView(String eventId, long position, Instant publishedAt, boolean duplicate) {
   private static final int PUBLISHED = 201;
   private static final int DUPLICATE = 200;
@@ -21,6 +23,7 @@ public record PublishView(String eventId, long position, Instant publishedAt, bo
   }
 
   /** The result for one event of a batch: its receipt, or the problem. */
+  @Schema(name = "PublishResult")
   public record Item(
       int status,
       String eventId,
@@ -45,5 +48,6 @@ public record PublishView(String eventId, long position, Instant publishedAt, bo
   }
 
   /** The results of a batch, in the order of the request. */
+  @Schema(name = "PublishResults")
   public record Batch(List<Item> items) {}
 }

@@ -27,6 +27,7 @@ public class TopicListResource {
 
   @GET
   @Operation(
+      operationId = "listTopics",
       summary = "List the topics that the caller may read, with their counters",
       description = "`sort` is `name`, `storedEvents` or `storedBytes`.")
   public TopicView.Page list(

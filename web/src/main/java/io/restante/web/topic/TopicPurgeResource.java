@@ -45,6 +45,7 @@ public class TopicPurgeResource {
    * @param upToNeeded stops before the first event that a group needs. Otherwise the request fails
    * @param force removes events that a group needs, too
    */
+  @Schema(name = "TopicPurgeRequest")
   public record PurgeRequest(
       Long through, Long expectedGeneration, Boolean upToNeeded, Boolean force) {
     private Purge toPurge() {
@@ -59,6 +60,7 @@ public class TopicPurgeResource {
   @POST
   @Extension(name = OpenApiRefusals.ALSO, value = "REVISION_CONFLICT RESOURCE_EXHAUSTED")
   @Operation(
+      operationId = "purgeTopic",
       summary = "Remove the oldest events of a topic",
       description =
           "Removes all events up to and including the position `through`. Needs the grants"

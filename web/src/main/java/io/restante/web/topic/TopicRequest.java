@@ -2,6 +2,7 @@ package io.restante.web.topic;
 
 import io.restante.topic.TopicSettings;
 import io.restante.topic.WhenFull;
+import io.restante.web.request.Defaults;
 import java.util.List;
 
 /**
@@ -19,10 +20,14 @@ public record TopicRequest(
     Boolean latestPerKey,
     List<String> filterHeaders) {
   TopicSettings applyTo(TopicSettings present) {
+    long bytes = maxBytes == null ? present.maxBytes() : maxBytes;
+    long usualLimit = Math.min(TopicSettings.DEFAULT.payloadLimitBytes(), present.maxBytes());
     return new TopicSettings(
         maxEvents == null ? present.maxEvents() : maxEvents,
-        maxBytes == null ? present.maxBytes() : maxBytes,
-        payloadLimitBytes == null ? present.payloadLimitBytes() : payloadLimitBytes,
+        bytes,
+        payloadLimitBytes == null
+            ? (int) Defaults.atMost(present.payloadLimitBytes(), usualLimit, bytes)
+            : payloadLimitBytes,
         whenFull == null ? present.whenFull() : whenFull,
         retainSeconds == null ? present.retainSeconds() : retainSeconds,
         pinSeconds == null ? present.pinSeconds() : pinSeconds,

@@ -49,6 +49,7 @@ public class TopicResource {
   @Extension(name = OpenApiRefusals.ALSO, value = "CONFLICT")
   @Consumes(MediaType.APPLICATION_JSON)
   @Operation(
+      operationId = "putTopic",
       summary = "Create or change a topic",
       description = "An absent field keeps its value, or gets the default in a new topic.")
   @APIResponse(
@@ -77,7 +78,7 @@ public class TopicResource {
   }
 
   @GET
-  @Operation(summary = "Show a topic and its counters")
+  @Operation(operationId = "getTopic", summary = "Show a topic and its counters")
   public TopicView get(
       @PathParam("domain") String domain,
       @PathParam("topic") String topic,
@@ -89,9 +90,11 @@ public class TopicResource {
   @DELETE
   @Extension(name = OpenApiRefusals.ALSO, value = "CONFLICT")
   @Operation(
+      operationId = "deleteTopic",
       summary = "Delete a topic",
       description =
           "If the topic has events, the request fails with `CONFLICT`, unless `force` is true.")
+  @Produces(MediaType.WILDCARD)
   @APIResponse(responseCode = "204", description = "Deleted")
   public Response delete(
       @PathParam("domain") String domain,
@@ -119,6 +122,7 @@ public class TopicResource {
   @POST
   @Path("pause")
   @Operation(
+      operationId = "pauseTopic",
       summary = "Pause a topic",
       description =
           "While the topic is paused, it accepts no events. Its events can be read. Safe to repeat.")
@@ -135,7 +139,10 @@ public class TopicResource {
 
   @POST
   @Path("resume")
-  @Operation(summary = "Resume a paused topic", description = "Safe to repeat.")
+  @Operation(
+      operationId = "resumeTopic",
+      summary = "Resume a paused topic",
+      description = "Safe to repeat.")
   @APIResponse(
       responseCode = "200",
       description = "The resumed topic",

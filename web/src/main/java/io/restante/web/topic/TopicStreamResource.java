@@ -78,6 +78,7 @@ public class TopicStreamResource {
       name = OpenApiRefusals.ALSO,
       value = "HISTORY_UNAVAILABLE RESOURCE_EXHAUSTED STORAGE_DAMAGED OVERLOADED")
   @Operation(
+      operationId = "streamEvents",
       summary = "Stream the events of a topic, oldest first",
       description =
           "Server-sent events. `id` is the position, and `data` is the event. Comments are"
@@ -120,10 +121,16 @@ public class TopicStreamResource {
     return events;
   }
 
-  /** Returns the event as one line. A payload from the session bean may have line breaks. */
+  /**
+   * Returns the event as one line. A payload from the session bean may have line breaks. Python
+   * also ends a line at three characters that JSON allows in strings.
+   */
   private static String line(PublishedEvent event) {
     return new String(Json.write(EventView.of(event)), StandardCharsets.UTF_8)
         .replace('\r', ' ')
-        .replace('\n', ' ');
+        .replace('\n', ' ')
+        .replace("\u0085", "\\u0085")
+        .replace("\u2028", "\\u2028")
+        .replace("\u2029", "\\u2029");
   }
 }

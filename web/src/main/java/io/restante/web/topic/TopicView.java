@@ -7,6 +7,7 @@ import io.restante.topic.TopicState;
 import io.restante.topic.WhenFull;
 import java.time.Instant;
 import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /**
  * The settings and counters of a topic.
@@ -16,6 +17,7 @@ import java.util.List;
  * @param lastPosition the position of the last event. It is less than {@code firstPosition} if the
  *     topic has no events
  */
+@Schema(name = "Topic")
 public record TopicView(
     String domain,
     String topic,
@@ -69,6 +71,7 @@ public record TopicView(
   }
 
   /** A page of the topics of a domain. */
+  @Schema(name = "TopicPage")
   public record Page(List<TopicView> topics, long total, boolean hasMore, String nextCursor) {
     static Page of(ResourcePage<TopicState> page) {
       return new Page(

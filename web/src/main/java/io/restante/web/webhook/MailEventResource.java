@@ -41,6 +41,7 @@ public class MailEventResource {
   @Produces(MediaType.SERVER_SENT_EVENTS)
   @Extension(name = OpenApiRefusals.ALSO, value = "RESOURCE_EXHAUSTED")
   @Operation(
+      operationId = "streamMailNotifications",
       summary = "Stream an event whenever a mailbox may have new envelopes",
       description =
           "Server-sent events. An event `mail` has no content: pull when it arrives, and after"

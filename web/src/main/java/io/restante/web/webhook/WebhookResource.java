@@ -45,6 +45,7 @@ public class WebhookResource {
   @PUT
   @Extension(name = OpenApiRefusals.ALSO, value = "WEBHOOK_REFUSED")
   @Operation(
+      operationId = "putWebhook",
       summary = "Register the webhook of a mailbox",
       description =
           "Replaces an earlier webhook. If the mailbox may have new envelopes, Restante sends"
@@ -76,7 +77,9 @@ public class WebhookResource {
 
   @GET
   @Extension(name = OpenApiRefusals.ALSO, value = "STORAGE_DAMAGED")
-  @Operation(summary = "Show the webhook of a mailbox and the results of its last calls")
+  @Operation(
+      operationId = "getWebhook",
+      summary = "Show the webhook of a mailbox and the results of its last calls")
   public WebhookView get(
       @PathParam("domain") String domain,
       @PathParam("mailbox") String mailbox,
@@ -86,7 +89,8 @@ public class WebhookResource {
   }
 
   @DELETE
-  @Operation(summary = "Remove the webhook of a mailbox")
+  @Operation(operationId = "deleteWebhook", summary = "Remove the webhook of a mailbox")
+  @Produces(MediaType.WILDCARD)
   @APIResponse(responseCode = "204", description = "Removed")
   public Response remove(
       @PathParam("domain") String domain,

@@ -3,8 +3,10 @@ package io.restante.web.webhook;
 import io.restante.webhook.WebhookService.RegisteredWebhook;
 import io.restante.webhook.WebhookState;
 import java.time.Instant;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /** A registered webhook and the results of its calls, without its secret. */
+@Schema(name = "WebhookInfo")
 public record WebhookView(
     String url,
     Instant createdAt,
@@ -27,6 +29,7 @@ public record WebhookView(
    *
    * @param secret the key that signs the calls. Only this response shows it
    */
+  @Schema(name = "RegisteredWebhook")
   public record Registered(String url, String secret, Instant createdAt) {
     static Registered of(RegisteredWebhook webhook) {
       return new Registered(webhook.url(), webhook.secret(), webhook.createdAt());

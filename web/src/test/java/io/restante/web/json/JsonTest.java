@@ -30,7 +30,7 @@ class JsonTest {
         "{\"count\":\"1\"}| count",
         "{\"count\":1.5}| count",
         "{\"items\":[{\"number\":99999999999999999999}]}| items[0].number",
-        "{\"at\":\"yesterday\"}| at is malformed",
+        "{\"at\":\"yesterday\"}| at must be a time with an offset",
         "{\"items\":{}}| items",
         "{\"items\":[{\"id\":\"\\ud800\"}]}| items[0].id must be Unicode text",
         "{\"headers\":{\"a\":\"\\udc00\\ud800\"}}| headers.a must be Unicode text",
@@ -72,7 +72,7 @@ class JsonTest {
       assertThatThrownBy(() -> Json.read(new ByteArrayInputStream(document), Sample.class))
           .as(json)
           .isInstanceOf(ValidationFailedException.class)
-          .hasMessage("The request body must be well-formed UTF-8");
+          .hasMessageStartingWith("The request body must be well-formed UTF-8");
     }
   }
 

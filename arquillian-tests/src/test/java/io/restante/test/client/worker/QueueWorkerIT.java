@@ -8,6 +8,7 @@ import io.restante.client.request.ItemResult;
 import io.restante.client.worker.DeadLetterException;
 import io.restante.client.worker.ReceivedMessage;
 import io.restante.client.worker.ReleaseException;
+import io.restante.client.worker.RetryLaterException;
 import io.restante.client.worker.Worker;
 import io.restante.client.worker.WorkerBuilder;
 import io.restante.client.worker.WorkerState;
@@ -51,6 +52,37 @@ class QueueWorkerIT extends WorkerCase {
     blocking.proceed();
 
     awaitState(queue, "m", "ACKED");
+  }
+
+  @Test
+  void aHandlerChoosesTheDelayAndTheDetailOfItsNack() {
+    queue.put(Map.of("maxAttempts", 2)).expect(200);
+
+    worker
+        .nackDetail(Throwable::getMessage)
+        .handler(
+            message -> {
+              throw new RetryLaterException(Duration.ZERO, new IOException("Connection refused"));
+            })
+        .start();
+
+    awaitFailure("DEAD_LETTERED", "IOException");
+    assertThat(queue.inspect("m").text("detail")).isEqualTo("Connection refused");
+  }
+
+  @Test
+  @Tag("slow")
+  void theDefaultLeaseAdaptsToTheQueueAndIsRenewedInTime() {
+    queue.put(Map.of("maxLeaseSeconds", 4)).expect(200);
+    worker.handler(blocking).start();
+
+    ReceivedMessage message = blocking.awaitCalls(1);
+    eventually(() -> assertThat(events.requests("/renew")).isGreaterThanOrEqualTo(3));
+
+    assertThat(message.isLeased()).isTrue();
+    blocking.proceed();
+    awaitState(queue, "m", "ACKED");
+    assertThat(queue.inspect("m").text("attempts")).isEqualTo("1");
   }
 
   @Test

@@ -90,7 +90,7 @@ record CloudEventsIT(TestDomain domain, RestTopic topic) {
             "type",
             "a/b",
             "time",
-            "2026-11-30T12:00Z",
+            "2026-11-30T12:00:00",
             "partitionkey",
             "a b",
             "subject",

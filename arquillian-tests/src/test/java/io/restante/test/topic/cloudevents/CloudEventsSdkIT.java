@@ -82,8 +82,8 @@ record CloudEventsSdkIT(RestTopic topic) {
     send(writer -> writer.writeBinary(event)).expect(200);
 
     CloudEvent read = read().get(0);
-    assertThat(read.getExtension("count")).isEqualTo("3");
-    assertThat(read.getDataContentType()).isEqualTo("application/json");
+    assertThat(read.getExtension("count")).isEqualTo(3);
+    assertThat(read.getDataContentType()).isNull();
   }
 
   @Test

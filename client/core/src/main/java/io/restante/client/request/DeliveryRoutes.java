@@ -2,6 +2,7 @@ package io.restante.client.request;
 
 import io.restante.client.http.Request;
 import io.restante.client.json.JsonObject;
+import io.restante.queue.DeliveryPage;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.MessageState;
 import io.restante.queue.QueueAddress;
@@ -11,6 +12,7 @@ import io.restante.topic.GroupAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Function;
 
 /** The requests that receive and settle. Queues and consumer groups have the same ones. */
 public final class DeliveryRoutes {
@@ -39,7 +41,7 @@ public final class DeliveryRoutes {
             JsonObject.of("requestId", request.requestId())
                 .with(limitField, request.maxMessages())
                 .with("maxBytes", request.maxBytes())
-                .with("leaseSeconds", request.lease().toSeconds())
+                .with("leaseSeconds", leaseSeconds(request))
                 .with("waitSeconds", wait.toSeconds())
                 .with("ack", acks.isEmpty() ? null : acks));
   }
@@ -55,11 +57,33 @@ public final class DeliveryRoutes {
     return answer.objects("items", ItemResult::ofSettlement);
   }
 
+  /** Reads the answer to a receive. */
+  static <D> DeliveryPage<D> page(JsonObject answer, Function<JsonObject, D> delivery) {
+    return new DeliveryPage<>(
+        answer.objects("deliveries", delivery),
+        answer.integer("neededBytes"),
+        answer.integer("leaseSeconds"));
+  }
+
+  /** Returns null for the default, so that the server can shorten it. */
+  static Long leaseSeconds(ReceiveRequest request) {
+    return request.defaultLease() ? null : (Long) request.lease().toSeconds();
+  }
+
+  private static Long wholeSeconds(Duration delay) {
+    return delay.plusNanos(999_999_999).toSeconds();
+  }
+
   private static JsonObject item(Settlement settlement, DeliverySettlement delivery) {
     JsonObject item = JsonObject.of("token", delivery.token());
     return switch (settlement) {
       case ACK, RELEASE -> item;
-      case NACK -> item.with("reason", delivery.reason()).with("final", delivery.isFinal());
+      case NACK ->
+          item.with("reason", delivery.reason())
+              .with("final", delivery.isFinal())
+              .with(
+                  "delaySeconds", delivery.delay() == null ? null : wholeSeconds(delivery.delay()))
+              .with("detail", delivery.detail());
       case RENEW ->
           item.with("leaseSeconds", delivery.lease() == null ? null : delivery.lease().toSeconds());
     };

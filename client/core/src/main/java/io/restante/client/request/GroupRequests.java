@@ -4,6 +4,7 @@ import static io.restante.client.request.ResourcePath.path;
 
 import io.restante.client.http.Transport;
 import io.restante.client.json.JsonObject;
+import io.restante.queue.DeliveryPage;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.MessageState;
 import io.restante.queue.ReceiveRequest;
@@ -41,6 +42,14 @@ public final class GroupRequests {
     return transport.send(
         DeliveryRoutes.of(group).receive(request, wait, List.of()),
         answer -> answer.objects("deliveries", ItemJson::eventDelivery));
+  }
+
+  /** Receives as {@link #receive} does. The result also says if the next event is too large. */
+  public DeliveryPage<EventDelivery> receivePage(
+      GroupAddress group, ReceiveRequest request, Duration wait) {
+    return transport.send(
+        DeliveryRoutes.of(group).receive(request, wait, List.of()),
+        answer -> DeliveryRoutes.page(answer, ItemJson::eventDelivery));
   }
 
   public CompletableFuture<List<EventDelivery>> receiveAsync(

@@ -44,7 +44,7 @@ record LaneReceive(Map<QueueAddress, ReceiveRequest> lanes, String key) {
         .with("requestId", Objects.requireNonNullElse(request.requestId(), derived))
         .with("maxMessages", request.maxMessages())
         .with("maxBytes", request.maxBytes())
-        .with("leaseSeconds", request.lease().toSeconds());
+        .with("leaseSeconds", DeliveryRoutes.leaseSeconds(request));
   }
 
   private ItemResult<List<Delivery>> result(JsonObject lane) {

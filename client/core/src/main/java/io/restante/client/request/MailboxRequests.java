@@ -49,12 +49,16 @@ public final class MailboxRequests {
 
   /** Sends up to 100 envelopes of one domain. Each is stored or refused by itself. */
   public List<ItemResult<SubmitReceipt>> submit(List<Submission> envelopes) {
-    return transport.send(batch(envelopes), ItemResult.ofBatch(ItemJson::submitReceipt));
+    return envelopes.isEmpty()
+        ? List.of()
+        : transport.send(batch(envelopes), ItemResult.ofBatch(ItemJson::submitReceipt));
   }
 
   public CompletableFuture<List<ItemResult<SubmitReceipt>>> submitAsync(
       List<Submission> envelopes) {
-    return transport.sendAsync(batch(envelopes), ItemResult.ofBatch(ItemJson::submitReceipt));
+    return envelopes.isEmpty()
+        ? CompletableFuture.completedFuture(List.of())
+        : transport.sendAsync(batch(envelopes), ItemResult.ofBatch(ItemJson::submitReceipt));
   }
 
   /**

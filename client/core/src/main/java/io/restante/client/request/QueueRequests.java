@@ -6,6 +6,7 @@ import io.restante.client.http.Request;
 import io.restante.client.http.Transport;
 import io.restante.client.json.JsonObject;
 import io.restante.queue.Delivery;
+import io.restante.queue.DeliveryPage;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.EnqueueReceipt;
 import io.restante.queue.MessageState;
@@ -47,12 +48,16 @@ public final class QueueRequests {
 
   /** Sends up to 100 messages of one domain. Each is stored or refused by itself. */
   public List<ItemResult<EnqueueReceipt>> enqueue(List<OutgoingMessage> messages) {
-    return transport.send(batch(messages), ItemResult.ofBatch(ItemJson::enqueueReceipt));
+    return messages.isEmpty()
+        ? List.of()
+        : transport.send(batch(messages), ItemResult.ofBatch(ItemJson::enqueueReceipt));
   }
 
   public CompletableFuture<List<ItemResult<EnqueueReceipt>>> enqueueAsync(
       List<OutgoingMessage> messages) {
-    return transport.sendAsync(batch(messages), ItemResult.ofBatch(ItemJson::enqueueReceipt));
+    return messages.isEmpty()
+        ? CompletableFuture.completedFuture(List.of())
+        : transport.sendAsync(batch(messages), ItemResult.ofBatch(ItemJson::enqueueReceipt));
   }
 
   /**
@@ -63,6 +68,14 @@ public final class QueueRequests {
     return transport.send(
         DeliveryRoutes.of(queue).receive(request, wait, List.of()),
         answer -> answer.objects("deliveries", ItemJson::delivery));
+  }
+
+  /** Receives as {@link #receive} does. The result also says if the next message is too large. */
+  public DeliveryPage<Delivery> receivePage(
+      QueueAddress queue, ReceiveRequest request, Duration wait) {
+    return transport.send(
+        DeliveryRoutes.of(queue).receive(request, wait, List.of()),
+        answer -> DeliveryRoutes.page(answer, ItemJson::delivery));
   }
 
   public CompletableFuture<List<Delivery>> receiveAsync(

@@ -4,6 +4,7 @@ import io.restante.client.json.JsonObject;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.MailboxState;
 import io.restante.queue.QueueAddress;
+import io.restante.queue.QueueBacklog;
 import io.restante.queue.QueueCounters;
 import io.restante.queue.QueueState;
 import io.restante.record.StoredRecord;
@@ -26,7 +27,11 @@ final class StateJson {
         json.flag("paused"),
         json.flag("inconsistent"),
         counters(json),
-        json.instant("createdAt"));
+        json.instant("createdAt"),
+        new QueueBacklog(
+            json.number("readyMessages"),
+            json.number("scheduledMessages"),
+            json.number("oldestSeconds")));
   }
 
   static TopicState topic(JsonObject json) {
@@ -71,7 +76,8 @@ final class StateJson {
         json.number("deadLetters"),
         json.object("lag", StateJson::lag),
         json.object("idle", StateJson::idle),
-        json.instant("createdAt"));
+        json.instant("createdAt"),
+        json.integer("neededBytes"));
   }
 
   static EventStatus eventStatus(JsonObject json) {

@@ -42,12 +42,16 @@ public final class TopicRequests {
 
   /** Sends up to 100 events of one domain. Each is stored or refused by itself. */
   public List<ItemResult<PublishReceipt>> publish(List<OutgoingEvent> events) {
-    return transport.send(batch(events), ItemResult.ofBatch(ItemJson::publishReceipt));
+    return events.isEmpty()
+        ? List.of()
+        : transport.send(batch(events), ItemResult.ofBatch(ItemJson::publishReceipt));
   }
 
   public CompletableFuture<List<ItemResult<PublishReceipt>>> publishAsync(
       List<OutgoingEvent> events) {
-    return transport.sendAsync(batch(events), ItemResult.ofBatch(ItemJson::publishReceipt));
+    return events.isEmpty()
+        ? CompletableFuture.completedFuture(List.of())
+        : transport.sendAsync(batch(events), ItemResult.ofBatch(ItemJson::publishReceipt));
   }
 
   /**

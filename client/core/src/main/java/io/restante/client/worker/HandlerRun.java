@@ -11,10 +11,12 @@ import io.restante.client.monitor.HandlerOutcome;
 import io.restante.client.request.AtomicCommand;
 import io.restante.error.ErrorCode;
 import io.restante.identifier.Identifiers;
+import io.restante.queue.DeliverySettlement;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Runs the handler under one lease, and turns its result into a decision or an atomic command. */
@@ -57,17 +59,24 @@ final class HandlerRun<T> {
         if (effects.isPresent()) {
           commit(effects.get(), run);
         } else {
-          decide(HandlerOutcome.ACKNOWLEDGED, null);
+          decide(HandlerOutcome.ACKNOWLEDGED);
         }
       }
     } catch (ReleaseException release) {
-      decide(HandlerOutcome.RELEASED, null);
+      decide(HandlerOutcome.RELEASED);
     } catch (DeadLetterException deadLetter) {
-      decide(HandlerOutcome.DEAD_LETTERED, deadLetter.reason());
+      decide(
+          HandlerOutcome.DEAD_LETTERED,
+          deadLetter.reason(),
+          null,
+          Objects.requireNonNullElse(deadLetter.getCause(), deadLetter));
+    } catch (RetryLaterException retry) {
+      Throwable failure = Objects.requireNonNullElse(retry.getCause(), retry);
+      decide(HandlerOutcome.FAILED, reasonFor(failure), retry.delay(), failure);
     } catch (Throwable failure) {
       if (lease.isHeld()) {
         context.handlerFailed(failure);
-        decide(HandlerOutcome.FAILED, reasonFor(failure));
+        decide(HandlerOutcome.FAILED, reasonFor(failure), null, failure);
       }
     }
   }
@@ -88,7 +97,7 @@ final class HandlerRun<T> {
         leases.lose(lease);
       } else {
         context.handlerFailed(rejected);
-        decide(HandlerOutcome.FAILED, rejected.codeName());
+        decide(HandlerOutcome.FAILED, rejected.codeName(), null, rejected);
       }
     } finally {
       lease.committing(false);
@@ -111,20 +120,35 @@ final class HandlerRun<T> {
     }
   }
 
-  private void decide(HandlerOutcome outcome, String reason) {
+  private void decide(HandlerOutcome outcome) {
     if (lease.isHeld()) {
-      leases.decide(
-          lease, outcome, reason == null || reason.isEmpty() ? null : asIdentifier(reason));
+      leases.decide(lease, outcome, null);
+    }
+  }
+
+  private void decide(HandlerOutcome outcome, String reason, Duration delay, Throwable failure) {
+    if (lease.isHeld()) {
+      String detail = describe(settings.nackDetail(), failure);
+      boolean parks = outcome == HandlerOutcome.DEAD_LETTERED;
+      leases.settle(
+          lease,
+          outcome,
+          new DeliverySettlement(lease.token(), null, asIdentifier(reason), parks, delay, detail));
     }
   }
 
   private String reasonFor(Throwable failure) {
-    String name = failure.getClass().getSimpleName();
+    return Objects.requireNonNullElse(
+        describe(settings.nackReason(), failure), failure.getClass().getSimpleName());
+  }
+
+  /** Returns the text of an application's function, or null if it fails too. */
+  private String describe(Function<Throwable, String> function, Throwable failure) {
     try {
-      return Objects.requireNonNullElse(settings.nackReason().apply(failure), name);
+      return function.apply(failure);
     } catch (RuntimeException alsoFailed) {
       context.handlerFailed(alsoFailed);
-      return name;
+      return null;
     }
   }
 

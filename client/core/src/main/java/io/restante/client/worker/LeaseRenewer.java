@@ -21,23 +21,24 @@ import java.util.List;
 final class LeaseRenewer {
   private static final System.Logger LOG = System.getLogger(Worker.class.getName());
 
+  /** A receive may shorten the default length at any time, down to a second. */
+  private static final long LONGEST_PAUSE_MILLIS = 250;
+
   private final WorkerContext context;
   private final DeliveryRoutes routes;
-  private final Duration duration;
-  private final Duration third;
   private final Leases leases;
 
   LeaseRenewer(WorkerContext context, WorkerBuilder.Settings<?> settings, Leases leases) {
     this.context = context;
     this.routes = settings.source().routes();
-    this.duration = settings.leaseDuration();
-    this.third = duration.dividedBy(3);
     this.leases = leases;
   }
 
   /** Checks all leases after a pause, which is short enough for 20 attempts to renew. */
   void check() throws InterruptedException {
-    Thread.sleep(Math.min(third.toMillis() / 10, 1_000));
+    Thread.sleep(Math.min(leases.length().toMillis() / 30, LONGEST_PAUSE_MILLIS));
+    Duration duration = leases.length();
+    Duration third = duration.dividedBy(3);
     for (Lease lease : leases.all()) {
       if (lease.endsWithin(Duration.ZERO)) {
         leases.lose(lease);
@@ -68,6 +69,7 @@ final class LeaseRenewer {
 
   /** The answer has no time, so the new leases count from the request. */
   private void renew(List<Lease> batch) {
+    Duration duration = leases.length();
     Deadline end = Deadline.in(duration);
     List<DeliverySettlement> items =
         batch.stream().map(lease -> new DeliverySettlement(lease.token(), duration, null)).toList();

@@ -36,7 +36,7 @@ final class LeaseWorker<T> extends Worker {
   LeaseWorker(WorkerContext context, WorkerBuilder.Settings<T> settings) {
     super(context);
     this.settings = settings;
-    this.leases = new Leases(context, settings.concurrency());
+    this.leases = new Leases(context, settings.concurrency(), settings.leaseDuration());
     this.receiver = new Receiver(context.transport(), settings, leases);
     this.handlers =
         new HandlerThreads(

@@ -10,8 +10,10 @@ import io.restante.queue.DeliverySettlement;
 import io.restante.queue.MessageState;
 import io.restante.queue.ReceiveRequest;
 import io.restante.queue.Settlement;
+import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -29,6 +31,7 @@ final class Leases {
   private final Set<Decision> unsent = new LinkedHashSet<>();
   private int busyHandlers;
   private boolean acksWaitForReceive;
+  private volatile Duration length;
 
   /**
    * The settlement of a lease.
@@ -37,9 +40,22 @@ final class Leases {
    */
   record Decision(Lease lease, Settlement settlement, DeliverySettlement item, boolean repeated) {}
 
-  Leases(WorkerContext context, int concurrency) {
+  /**
+   * @param length the length of leases, or null for the default
+   */
+  Leases(WorkerContext context, int concurrency, Duration length) {
+    this.length = Objects.requireNonNullElse(length, ReceiveRequest.DEFAULT_LEASE);
     this.context = context;
     this.concurrency = concurrency;
+  }
+
+  Duration length() {
+    return length;
+  }
+
+  /** Sets the length that the queue or group has given to the default. */
+  void length(Duration given) {
+    length = given;
   }
 
   /** Waits for a free handler, and returns the number of messages to receive. */
@@ -70,15 +86,17 @@ final class Leases {
    * lost.
    */
   boolean decide(Lease lease, HandlerOutcome outcome, String reason) {
+    return settle(lease, outcome, new DeliverySettlement(lease.token(), null, reason));
+  }
+
+  /** Decides as {@link #decide} does, with all arguments of a nack. */
+  boolean settle(Lease lease, HandlerOutcome outcome, DeliverySettlement item) {
     Settlement settlement =
         switch (outcome) {
           case ACKNOWLEDGED -> Settlement.ACK;
           case RELEASED -> Settlement.RELEASE;
           case FAILED, DEAD_LETTERED, DISCARDED -> Settlement.NACK;
         };
-    DeliverySettlement item =
-        new DeliverySettlement(
-            lease.token(), null, reason, outcome == HandlerOutcome.DEAD_LETTERED);
     synchronized (this) {
       if (!lease.decide()) {
         return false;

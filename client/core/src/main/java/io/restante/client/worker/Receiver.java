@@ -32,10 +32,13 @@ final class Receiver {
 
   private final Transport transport;
   private final DeliveryRoutes routes;
+
+  /** Null for the default. */
   private final Duration leaseDuration;
+
   private final Leases leases;
   private ReceiveRequest unanswered;
-  private Deadline earliestEnd;
+  private long askedNanos;
 
   /** A delivery, with a time until which its lease is certain. */
   record Leased(JsonObject delivery, Deadline end) {
@@ -62,7 +65,7 @@ final class Receiver {
     ReceiveRequest request =
         new ReceiveRequest(
             UUID.randomUUID().toString(), leases.awaitRoom(), MOST_BYTES, leaseDuration);
-    earliestEnd = Deadline.in(leaseDuration);
+    askedNanos = System.nanoTime();
     List<Leases.Decision> acks = leases.take(Settlement.ACK);
     return send(request, acks.isEmpty() ? wait : Duration.ZERO, acks);
   }
@@ -104,21 +107,26 @@ final class Receiver {
   }
 
   private List<Leased> deliveries(Response answer) {
-    Optional<Instant> date = answer.date();
-    List<Leased> deliveries =
-        answer
-            .body()
-            .objects(
-                "deliveries",
-                delivery ->
-                    new Leased(
-                        delivery,
-                        date.map(now -> end(now, delivery.instant("leaseUntil")))
-                            .orElse(earliestEnd)));
-    if (!deliveries.isEmpty()) {
-      unanswered = null;
+    JsonObject body = answer.body();
+    List<JsonObject> deliveries = body.objects("deliveries");
+    if (deliveries.isEmpty()) {
+      return List.of();
     }
-    return deliveries;
+    unanswered = null;
+    if (leaseDuration == null) {
+      Long shortened = body.number("leaseSeconds");
+      leases.length(
+          shortened == null ? ReceiveRequest.DEFAULT_LEASE : Duration.ofSeconds(shortened));
+    }
+    Optional<Instant> date = answer.date();
+    return deliveries.stream()
+        .map(
+            delivery ->
+                new Leased(
+                    delivery,
+                    date.map(now -> end(now, delivery.instant("leaseUntil")))
+                        .orElseGet(this::earliestEnd)))
+        .toList();
   }
 
   /**
@@ -127,7 +135,13 @@ final class Receiver {
    */
   private Deadline end(Instant serverTime, Instant leaseUntil) {
     Duration left = Duration.between(serverTime, leaseUntil).minusSeconds(1);
-    Deadline end = Deadline.in(left.compareTo(leaseDuration) < 0 ? left : leaseDuration);
-    return end.compareTo(earliestEnd) > 0 ? end : earliestEnd;
+    Duration length = leases.length();
+    Deadline end = Deadline.in(left.compareTo(length) < 0 ? left : length);
+    Deadline earliest = earliestEnd();
+    return end.compareTo(earliest) > 0 ? end : earliest;
+  }
+
+  private Deadline earliestEnd() {
+    return Deadline.in(leases.length().minusNanos(System.nanoTime() - askedNanos));
   }
 }

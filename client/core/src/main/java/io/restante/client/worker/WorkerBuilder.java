@@ -5,7 +5,6 @@ import io.restante.client.request.AtomicCommand;
 import io.restante.client.request.DeliveryRoutes;
 import io.restante.client.request.ItemJson;
 import io.restante.queue.QueueAddress;
-import io.restante.queue.ReceiveRequest;
 import io.restante.topic.GroupAddress;
 import java.time.Duration;
 import java.util.Objects;
@@ -26,10 +25,11 @@ public final class WorkerBuilder<T> {
   private final Source<T> source;
   private HandlerRun.Work<T> work;
   private int concurrency = DEFAULT_CONCURRENCY;
-  private Duration leaseDuration = ReceiveRequest.DEFAULT_LEASE;
+  private Duration leaseDuration;
   private Duration handlerTimeout = Duration.ofHours(1);
   private Executor executor;
   private Function<Throwable, String> nackReason = failure -> null;
+  private Function<Throwable, String> nackDetail = failure -> null;
 
   /** The differences between a queue and a group. */
   record Source<T>(
@@ -45,7 +45,8 @@ public final class WorkerBuilder<T> {
       Duration leaseDuration,
       Duration handlerTimeout,
       Executor executor,
-      Function<Throwable, String> nackReason) {}
+      Function<Throwable, String> nackReason,
+      Function<Throwable, String> nackDetail) {}
 
   private WorkerBuilder(WorkerContext context, Source<T> source) {
     this.context = context;
@@ -74,7 +75,8 @@ public final class WorkerBuilder<T> {
 
   /**
    * Sets the handler. If it returns, its message is acknowledged. If it throws, the message is
-   * nacked: see also {@link ReleaseException} and {@link DeadLetterException}.
+   * nacked: see also {@link RetryLaterException}, {@link ReleaseException} and {@link
+   * DeadLetterException}.
    */
   public WorkerBuilder<T> handler(Handler<? super T> handler) {
     Objects.requireNonNull(handler);
@@ -104,7 +106,8 @@ public final class WorkerBuilder<T> {
 
   /**
    * Sets the time after which the messages of a crashed worker are delivered again: whole seconds,
-   * from 2 to the {@code maxLeaseSeconds} of the queue or group. Default: 30 seconds.
+   * from 2 to the {@code maxLeaseSeconds} of the queue or group. Default: 30 seconds, or that limit
+   * if it is lower.
    */
   public WorkerBuilder<T> leaseDuration(Duration duration) {
     if (duration.compareTo(SHORTEST_LEASE) < 0 || duration.toNanosPart() != 0) {
@@ -144,6 +147,15 @@ public final class WorkerBuilder<T> {
     return this;
   }
 
+  /**
+   * Sets the free text that is stored with a dead letter, such as {@code Throwable::getMessage}. By
+   * default there is none. Nodes of the release {@code 4842a87} refuse a nack with a text.
+   */
+  public WorkerBuilder<T> nackDetail(Function<Throwable, String> detail) {
+    nackDetail = Objects.requireNonNull(detail);
+    return this;
+  }
+
   /** Starts a worker, and does not wait for the server. */
   public Worker start() {
     return new LeaseWorker<>(
@@ -155,7 +167,8 @@ public final class WorkerBuilder<T> {
                 leaseDuration,
                 handlerTimeout,
                 executor,
-                nackReason))
+                nackReason,
+                nackDetail))
         .start();
   }
 

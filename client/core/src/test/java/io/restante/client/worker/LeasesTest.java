@@ -14,7 +14,8 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 class LeasesTest {
   private final Leases leases =
-      new Leases(new WorkerContext(null, new Listeners(), new Started(), "main/queues/orders"), 1);
+      new Leases(
+          new WorkerContext(null, new Listeners(), new Started(), "main/queues/orders"), 1, null);
 
   @Test
   void aFailedAcknowledgementDoesNotWaitForABusyHandler() throws InterruptedException {

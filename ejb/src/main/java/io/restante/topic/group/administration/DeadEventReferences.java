@@ -1,7 +1,7 @@
 package io.restante.topic.group.administration;
 
 import io.restante.command.CommandTransaction;
-import io.restante.identifier.Identifiers;
+import io.restante.identifier.Ids;
 import io.restante.outbox.DeadLetterReference;
 import io.restante.outbox.Redriver;
 import io.restante.outbox.SubjectNames;
@@ -47,7 +47,7 @@ class DeadEventReferences implements Redriver, SubjectNames {
   /** Locks the group, and then reads its dead letter. */
   @Override
   public boolean redrive(DeadLetterReference reference) {
-    if (!Identifiers.isValid(reference.messageId())) {
+    if (!Ids.isValid(reference.messageId())) {
       throw new IllegalArgumentException("The property messageId is not the id of an event.");
     }
     return groups

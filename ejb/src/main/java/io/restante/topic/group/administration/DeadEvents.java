@@ -7,6 +7,8 @@ import io.restante.audit.AuditEntry;
 import io.restante.audit.AuditTrail;
 import io.restante.command.CommandTransaction;
 import io.restante.error.NotFoundException;
+import io.restante.failure.Failure;
+import io.restante.failure.FailureDetails;
 import io.restante.resource.Cursors;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.group.GroupChange;
@@ -32,12 +34,17 @@ public class DeadEvents {
   @Inject private JpaDeadEventStore store;
   @Inject private JpaEventStore events;
   @Inject private CommandTransaction transaction;
+  @Inject private FailureDetails.OfGroups failures;
   @Inject private Cursors cursors;
   @Inject private AccessControl access;
   @Inject private AuditTrail audit;
 
-  /** A dead letter with its event. */
-  public record Item(DeadEvent dead, StoredEvent event) {}
+  /**
+   * A dead letter with its event.
+   *
+   * @param detail the free text of its nack, or null
+   */
+  public record Item(DeadEvent dead, StoredEvent event, String detail) {}
 
   /**
    * A page of dead letters.
@@ -49,7 +56,7 @@ public class DeadEvents {
   /**
    * Selects dead letters.
    *
-   * @param positions their positions; empty to select by reason
+   * @param positions their positions; null to select by reason
    * @param reason only dead letters with this reason; null for any
    * @param max the greatest number
    */
@@ -68,11 +75,23 @@ public class DeadEvents {
     List<DeadEvent> taken = found.subList(0, Math.min(limit, found.size()));
     Map<Long, StoredEvent> stored =
         events.at(group.topicId(), taken.stream().map(DeadEvent::position).toList());
+    Map<Failure, String> details =
+        mayReadPayloads(caller, address)
+            ? failures.find(taken.stream().map(DeadEvent::failure).toList())
+            : Map.of();
     return new Page(
-        taken.stream().map(dead -> new Item(dead, stored.get(dead.position()))).toList(),
+        taken.stream()
+            .map(dead -> new Item(dead, stored.get(dead.position()), details.get(dead.failure())))
+            .toList(),
         taken.size() == found.size()
             ? null
             : cursors.encrypt(list, taken.get(taken.size() - 1).position()));
+  }
+
+  /** The detail of a failure may quote the payload. */
+  private boolean mayReadPayloads(Caller caller, GroupAddress group) {
+    return access.allows(caller, Capability.GROUP_CONSUME, group.domain(), group.resource())
+        || access.allows(caller, Capability.TOPIC_READ, group.domain(), group.topic().resource());
   }
 
   /** Makes dead letters available to the group again, with all their attempts. */
@@ -98,7 +117,7 @@ public class DeadEvents {
             .filter(entry -> groups.lock(entry.id()).isPresent())
             .orElseThrow(NotFoundException::new);
     List<DeadEvent> found =
-        selection.positions().isEmpty()
+        selection.positions() == null
             ? store.page(group.id(), 0, selection.reason(), false, selection.max() + 1)
             : store.at(group.id(), selection.positions()).stream()
                 .filter(dead -> !dead.redriven())

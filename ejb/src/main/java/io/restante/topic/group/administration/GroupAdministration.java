@@ -5,10 +5,12 @@ import io.restante.access.Caller;
 import io.restante.access.Capability;
 import io.restante.audit.AuditEntry;
 import io.restante.audit.AuditTrail;
+import io.restante.body.WideInput;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
+import io.restante.identifier.Identifiers;
 import io.restante.resource.Change;
 import io.restante.resource.ResourceLists;
 import io.restante.resource.ResourcePage;
@@ -61,6 +63,7 @@ public class GroupAdministration {
   @Inject private JpaEventStore events;
   @Inject private GroupDirectory directory;
   @Inject private AccessControl access;
+  @Inject private WideInput wide;
   @Inject private AuditTrail audit;
   @Inject private Clock clock;
 
@@ -94,16 +97,24 @@ public class GroupAdministration {
     if (expectedGeneration != null) {
       throw new NotFoundException();
     }
+    Identifiers.requireNewName("group", address.group());
     requireRoom(topic);
     Instant now = clock.instant();
     Group group =
-        new Group(topic.topicId(), address.group(), settings.apply(GroupSettings.DEFAULT), now);
+        new Group(
+            topic.topicId(), address.group(), readable(settings.apply(GroupSettings.DEFAULT)), now);
     long checkpoint = place(address, topic, start == null ? GroupStart.BEGINNING : start);
     topics.requireFilterable(topic.topicId(), group.settings().filter(), checkpoint);
     store.add(group, checkpoint, now);
     directory.forget(address);
     record(caller, "group.create", address);
     return Change.created(state(address));
+  }
+
+  /** Returns settings whose filter all nodes can read. */
+  private GroupSettings readable(GroupSettings settings) {
+    wide.require(null, settings.filter().stems().toArray(String[]::new));
+    return settings;
   }
 
   /** Requires that the locked topic may have another group. */
@@ -124,7 +135,7 @@ public class GroupAdministration {
     StoredGroup locked = lock(entry);
     GroupProgress progress = locked.progress();
     Group group = store.group(entry.id()).orElseThrow(NotFoundException::new);
-    GroupSettings wanted = settings.apply(group.settings());
+    GroupSettings wanted = readable(settings.apply(group.settings()));
     // A retry changes nothing, and succeeds although the first request raised the generation.
     if (expectedGeneration != null && !wanted.equals(group.settings())) {
       requireGeneration(progress, expectedGeneration);

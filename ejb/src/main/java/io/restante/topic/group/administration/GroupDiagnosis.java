@@ -1,6 +1,7 @@
 package io.restante.topic.group.administration;
 
 import io.restante.error.NotFoundException;
+import io.restante.topic.EventFilter;
 import io.restante.topic.EventStatus;
 import io.restante.topic.EventStatus.EventState;
 import io.restante.topic.GroupAddress;
@@ -25,6 +26,7 @@ import jakarta.inject.Inject;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -37,6 +39,7 @@ import java.util.stream.Stream;
 class GroupDiagnosis {
 
   private static final Duration WITHOUT_CONSUMER = Duration.ofSeconds(60);
+  private static final int EXAMINED = 100;
 
   @Inject private JpaUnfinishedStore unfinished;
   @Inject private JpaBusyKeyStore keys;
@@ -62,7 +65,30 @@ class GroupDiagnosis {
         progress.deadLetters(),
         lag(progress, waiting.passedOver()),
         whyStopped(stored).or(() -> whyIdle(stored, waiting.firstHead())).orElse(null),
-        stored.group().createdAt());
+        stored.group().createdAt(),
+        neededBytes(stored));
+  }
+
+  /** Returns the size of the next event, or null if there is none among the next 100. */
+  private Integer neededBytes(StoredGroup stored) {
+    GroupProgress progress = stored.progress();
+    Optional<StoredEvent> again =
+        unfinished.due(progress.groupId(), progress.firstDue(), clock.instant(), EXAMINED).stream()
+            .map(UnfinishedEvent::position)
+            .min(Comparator.naturalOrder())
+            .flatMap(position -> event(progress, position));
+    JpaEventStore.Range unread =
+        new JpaEventStore.Range(
+            progress.topicId(), progress.window().issued() + 1, stored.nextPosition(), null, null);
+    EventFilter filter = stored.group().settings().filter();
+    return again
+        .or(
+            () ->
+                events.withoutBodies(unread, filter.selectsAll() ? 1 : EXAMINED).stream()
+                    .filter(event -> event.matches(filter))
+                    .findFirst())
+        .map(StoredEvent::bytes)
+        .orElse(null);
   }
 
   private GroupState.Lag lag(GroupProgress progress, long passedOver) {

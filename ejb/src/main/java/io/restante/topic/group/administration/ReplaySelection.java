@@ -1,13 +1,13 @@
 package io.restante.topic.group.administration;
 
 import io.restante.error.ValidationFailedException;
-import io.restante.identifier.Identifiers;
+import io.restante.identifier.Ids;
 import java.util.List;
 
 /**
  * The events to deliver again: either by their positions, or by their key.
  *
- * @param positions 1 to 1,000 positions, or null
+ * @param positions up to 1,000 positions, or null
  * @param after with a key: only events after this position; null for all retained ones
  * @param through with a key: only events up to this position, or null
  */
@@ -22,13 +22,12 @@ public record ReplaySelection(List<Long> positions, String key, Long after, Long
       throw new ValidationFailedException("positions", "exclude key, after and through");
     }
     if (key != null) {
-      Identifiers.require("key", key);
+      Ids.require("key", key);
     } else if (positions == null
-        || positions.isEmpty()
         || positions.size() > MOST
         || positions.stream().anyMatch(position -> position == null || position < 1)) {
       throw new ValidationFailedException(
-          "positions", "must be 1 to " + MOST + " positions, unless key is present");
+          "positions", "must be at most " + MOST + " positions, unless key is present");
     }
     if (through != null && through < (after == null ? 1 : after)) {
       throw new ValidationFailedException("through", "must be a position, and not less than after");

@@ -2,6 +2,7 @@ package io.restante.topic.group.store;
 
 import io.restante.database.BulkInsert;
 import io.restante.database.Row;
+import io.restante.failure.Failure;
 import io.restante.outbox.DeadLetterReference;
 import io.restante.topic.GroupAddress;
 import java.sql.PreparedStatement;
@@ -73,6 +74,10 @@ public record DeadEvent(
   public DeadEvent redrive() {
     return new DeadEvent(
         topicId, position, groupId, reason, attempts, firstAt, lastAt, true, redrives + 1);
+  }
+
+  public Failure failure() {
+    return new Failure(groupId, position, lastAt.toEpochMilli());
   }
 
   /** Returns the generation of its reference: 1 until the first redrive, as in queues. */

@@ -4,7 +4,9 @@ import io.restante.database.BulkInsert;
 import io.restante.database.JsonList;
 import io.restante.database.Row;
 import io.restante.database.Sql;
+import io.restante.failure.FailureDetails;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 import java.util.Collection;
@@ -70,6 +72,7 @@ public class JpaDeadEventStore {
       new Sql("SELECT first_position, events_from FROM topic_counter WHERE topic_id = ?");
 
   @PersistenceContext private EntityManager entities;
+  @Inject private FailureDetails.OfGroups failures;
 
   /** The positions before which the rows of bodies and of events may be deleted. */
   private record Deleted(long bodies, long events) {}
@@ -105,6 +108,7 @@ public class JpaDeadEventStore {
    */
   public long restart(long groupId, long checkpoint) {
     DELETE_AFTER.execute(entities, groupId, checkpoint);
+    failures.deleteAfter(groupId, checkpoint);
     END_REDRIVES.execute(entities, groupId);
     return COUNT.list(entities, Row::number, groupId).get(0);
   }

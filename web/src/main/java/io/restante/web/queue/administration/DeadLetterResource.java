@@ -31,7 +31,9 @@ public class DeadLetterResource {
   @Inject private Cursors cursors;
 
   @GET
-  @Operation(summary = "List the dead letters of a queue in the order in which they were parked")
+  @Operation(
+      operationId = "listDeadLetters",
+      summary = "List the dead letters of a queue in the order in which they were parked")
   public DeadLetterView.Page list(
       @PathParam("domain") String domain,
       @PathParam("queue") String queue,

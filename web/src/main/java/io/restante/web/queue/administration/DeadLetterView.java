@@ -4,6 +4,7 @@ import io.restante.queue.administration.MessagePage;
 import io.restante.queue.message.MessageDetails;
 import java.time.Instant;
 import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /**
  * A dead letter.
@@ -12,11 +13,13 @@ import java.util.List;
  *     if there is none
  * @param firstSeen the time at which the message was sent
  */
+@Schema(name = "DeadLetter")
 public record DeadLetterView(
     String messageId,
     long stateVersion,
     int generation,
     String reason,
+    String detail,
     int attempts,
     int bytes,
     String orderingKey,
@@ -28,6 +31,7 @@ public record DeadLetterView(
         message.stateVersion(),
         message.generation(),
         message.reason(),
+        message.detail(),
         message.attempts(),
         message.bytes(),
         message.orderingKey(),
@@ -36,6 +40,7 @@ public record DeadLetterView(
   }
 
   /** A page of dead letters. {@code nextCursor} is present on the last page, too. */
+  @Schema(name = "DeadLetterPage")
   public record Page(List<DeadLetterView> deadLetters, String nextCursor, boolean hasMore) {
     static Page of(MessagePage page, String nextCursor) {
       return new Page(

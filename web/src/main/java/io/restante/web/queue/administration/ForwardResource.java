@@ -41,6 +41,7 @@ public class ForwardResource {
   @PUT
   @Consumes(MediaType.APPLICATION_JSON)
   @Operation(
+      operationId = "putForward",
       summary = "Forward the messages of a queue to another queue",
       description =
           "Replaces the whole forward, and ends its back-off. The forward runs as the caller.")
@@ -70,7 +71,7 @@ public class ForwardResource {
   }
 
   @GET
-  @Operation(summary = "Show the forward of a queue")
+  @Operation(operationId = "getForward", summary = "Show the forward of a queue")
   public ForwardState get(
       @PathParam("domain") String domain,
       @PathParam("queue") String queue,
@@ -80,8 +81,10 @@ public class ForwardResource {
 
   @DELETE
   @Operation(
+      operationId = "deleteForward",
       summary = "Delete the forward of a queue",
       description = "The messages stay in the queue.")
+  @Produces(MediaType.WILDCARD)
   @APIResponse(responseCode = "204", description = "Deleted")
   public Response delete(
       @PathParam("domain") String domain,

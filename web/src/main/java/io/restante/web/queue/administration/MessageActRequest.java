@@ -3,6 +3,7 @@ package io.restante.web.queue.administration;
 import io.restante.error.ValidationFailedException;
 import io.restante.queue.message.MessageVersion;
 import java.time.Instant;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /**
  * The version of a message that the caller has seen. If the message has changed since, the request
@@ -10,6 +11,7 @@ import java.time.Instant;
  *
  * @param notBefore only for a redrive: the message is not delivered before this time
  */
+@Schema(name = "RedriveMessageRequest")
 public record MessageActRequest(
     Long expectedStateVersion, Integer expectedGeneration, Instant notBefore) {
   MessageVersion expected() {

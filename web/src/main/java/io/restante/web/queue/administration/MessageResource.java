@@ -3,7 +3,6 @@ package io.restante.web.queue.administration;
 import io.restante.access.Authorization;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
-import io.restante.error.ValidationFailedException;
 import io.restante.queue.MessageState;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.administration.MessageAdministration;
@@ -14,6 +13,7 @@ import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Responses;
 import io.restante.web.idempotency.Writes;
 import io.restante.web.request.QueryNumbers;
+import io.restante.web.request.QueryValues;
 import io.restante.web.request.RequestFacts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -28,8 +28,6 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import java.util.Arrays;
-import java.util.List;
 import java.util.function.Supplier;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.extensions.Extension;
@@ -50,11 +48,17 @@ public class MessageResource {
   @Inject private Writes writes;
 
   @GET
-  @Operation(summary = "List the messages of a queue in the order in which they were sent")
+  @Operation(
+      operationId = "listMessages",
+      summary = "List the messages of a queue in the order in which they were sent")
   public MessageView.Page list(
       @PathParam("domain") String domain,
       @PathParam("queue") String queue,
-      @Parameter(description = "Only messages in this state") @QueryParam("state") String state,
+      @Parameter(
+              description = "Only messages in this state",
+              schema = @Schema(implementation = MessageState.class))
+          @QueryParam("state")
+          String state,
       @Parameter(description = "`nextCursor` of the previous page") @QueryParam("cursor")
           String cursor,
       @Parameter(description = "1 to 100. Default: 50") @QueryParam("limit") String limit,
@@ -72,7 +76,7 @@ public class MessageResource {
         messages.list(
             caller,
             address,
-            state == null ? null : state(state),
+            QueryValues.constant("state", state, MessageState.class),
             after,
             (int) QueryNumbers.parse("limit", limit, 50, 1, 100));
     return MessageView.Page.of(page, cursors.encrypt(resource, page.position()));
@@ -81,6 +85,7 @@ public class MessageResource {
   @GET
   @Path("{message}")
   @Operation(
+      operationId = "getMessage",
       summary = "Show a message, and why it is not delivered",
       description = "Changes nothing.")
   public MessageView inspect(
@@ -97,6 +102,7 @@ public class MessageResource {
   @Consumes(MediaType.APPLICATION_JSON)
   @Extension(name = OpenApiRefusals.ALSO, value = "REVISION_CONFLICT CONFLICT")
   @Operation(
+      operationId = "redriveMessage",
       summary = "Redrive a dead letter",
       description =
           "The message returns to the end of its queue, in a new generation and with all its"
@@ -125,6 +131,7 @@ public class MessageResource {
   @Consumes(MediaType.APPLICATION_JSON)
   @Extension(name = OpenApiRefusals.ALSO, value = "REVISION_CONFLICT CONFLICT")
   @Operation(
+      operationId = "cancelMessage",
       summary = "Cancel a message",
       description =
           "If the message is leased, its token becomes invalid. If it has changed since the caller"
@@ -154,6 +161,7 @@ public class MessageResource {
   @Consumes(MediaType.APPLICATION_JSON)
   @Extension(name = OpenApiRefusals.ALSO, value = "REVISION_CONFLICT CONFLICT RESOURCE_EXHAUSTED")
   @Operation(
+      operationId = "parkMessage",
       summary = "Park a message that waits for room among the dead letters",
       description =
           "Such a message had no attempts left when the limit for dead letters was reached.")
@@ -186,15 +194,5 @@ public class MessageResource {
         request,
         authorization,
         () -> Responses.json(200, MessageView.of(act.get())));
-  }
-
-  private static MessageState state(String text) {
-    return Arrays.stream(MessageState.values())
-        .filter(state -> state.name().equals(text))
-        .findFirst()
-        .orElseThrow(
-            () ->
-                new ValidationFailedException(
-                    "state", "must be one of " + List.of(MessageState.values())));
   }
 }

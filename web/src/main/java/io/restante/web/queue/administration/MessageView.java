@@ -6,13 +6,17 @@ import io.restante.queue.message.LeaseObstacle;
 import io.restante.queue.message.MessageDetails;
 import java.time.Instant;
 import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /**
  * A message without its body, for administrators.
  *
+ * @param neededBytes the smallest {@code maxBytes} of a receive that gets the message, if it is
+ *     ready
  * @param notDeliverable why the message is not delivered; absent in lists, and if it is the next
  *     one
  */
+@Schema(name = "Message")
 public record MessageView(
     String messageId,
     MessageState state,
@@ -27,7 +31,9 @@ public record MessageView(
     Instant leaseUntil,
     String holder,
     String reason,
+    String detail,
     Instant finishedAt,
+    Integer neededBytes,
     NotDeliverable notDeliverable) {
   static MessageView of(MessageDetails message) {
     return new MessageView(
@@ -44,7 +50,9 @@ public record MessageView(
         message.leaseUntil(),
         message.holder(),
         message.reason(),
+        message.detail(),
         message.finishedAt(),
+        message.state() == MessageState.READY ? (Integer) message.bytes() : null,
         message.obstacle() == null ? null : NotDeliverable.of(message.obstacle()));
   }
 
@@ -55,7 +63,8 @@ public record MessageView(
    * @param head the message with the same ordering key that comes first
    * @param limit the field of the policy whose limit is reached
    */
-  public record NotDeliverable(LeaseObstacle.Why why, Instant until, String head, String limit) {
+  public record NotDeliverable(
+      LeaseObstacle.Obstacle why, Instant until, String head, String limit) {
     private static NotDeliverable of(LeaseObstacle obstacle) {
       return new NotDeliverable(
           obstacle.why(), obstacle.until(), obstacle.head(), obstacle.limit());
@@ -63,6 +72,7 @@ public record MessageView(
   }
 
   /** A page of messages. {@code nextCursor} is present on the last page, too. */
+  @Schema(name = "MessagePage")
   public record Page(List<MessageView> messages, String nextCursor, boolean hasMore) {
     static Page of(MessagePage page, String nextCursor) {
       return new Page(

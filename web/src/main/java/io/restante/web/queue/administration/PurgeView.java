@@ -3,6 +3,7 @@ package io.restante.web.queue.administration;
 import io.restante.queue.administration.PurgeBatch;
 import io.restante.queue.administration.QueuePurge;
 import java.time.Instant;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /**
  * The result of a purge.
@@ -12,6 +13,7 @@ import java.time.Instant;
  * @param parked messages that stay because they are dead letters
  * @param hasMore true if the request must be repeated for the remaining messages
  */
+@Schema(name = "QueuePurgeResult")
 public record PurgeView(Instant before, long purged, long leased, long parked, boolean hasMore) {
   static PurgeView of(QueuePurge.Done done) {
     PurgeBatch last = done.last();

@@ -39,6 +39,7 @@ public class QueuePurgeResource {
 
   @POST
   @Operation(
+      operationId = "purgeQueue",
       summary = "Cancel the ready and scheduled messages of a queue",
       description =
           "Cancels messages that were sent at the time `before` or earlier. Leased messages and"

@@ -4,6 +4,7 @@ import io.restante.error.ValidationFailedException;
 import io.restante.queue.administration.RedriveFilter;
 import io.restante.queue.administration.RedriveOptions;
 import java.time.Instant;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /**
  * The dead letters to redrive.
@@ -15,6 +16,7 @@ import java.time.Instant;
  */
 public record RedriveRequest(Filter filter, Long max, Integer ratePerSecond, Boolean dryRun) {
   /** The conditions for dead letters. An absent field matches all. */
+  @Schema(name = "RedriveFilter")
   public record Filter(
       String reason, String orderingKey, Instant firstSeenFrom, Instant firstSeenBefore) {}
 

@@ -38,6 +38,7 @@ public class RedriveResource {
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
   @Operation(
+      operationId = "redriveDeadLetters",
       summary = "Redrive the dead letters of a queue in the background",
       description =
           "If the node stops, another node continues. Messages that become dead letters after the"
@@ -72,7 +73,7 @@ public class RedriveResource {
 
   @GET
   @Path("{job}")
-  @Operation(summary = "Show the progress of a redrive")
+  @Operation(operationId = "getRedrive", summary = "Show the progress of a redrive")
   public RedriveView get(
       @PathParam("domain") String domain,
       @PathParam("queue") String queue,

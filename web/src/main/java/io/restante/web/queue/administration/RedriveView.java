@@ -4,6 +4,7 @@ import io.restante.queue.administration.RedriveFilter;
 import io.restante.queue.administration.RedriveJobs;
 import io.restante.queue.administration.RedriveProgress;
 import java.time.Instant;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /**
  * A redrive of dead letters, and its progress.
@@ -12,6 +13,7 @@ import java.time.Instant;
  * @param skipped dead letters that were selected, but have expired
  * @param finishedAt absent while the redrive runs
  */
+@Schema(name = "Redrive")
 public record RedriveView(
     String jobId,
     State state,
@@ -23,6 +25,7 @@ public record RedriveView(
     Instant createdAt,
     Instant finishedAt) {
   /** The state of a redrive. */
+  @Schema(name = "RedriveState")
   public enum State {
     RUNNING,
     DONE
@@ -47,6 +50,7 @@ public record RedriveView(
   }
 
   /** The result of a dry run. */
+  @Schema(name = "RedrivePreview")
   public record Preview(boolean dryRun, long redriven, long skipped) {
     static Preview of(RedriveJobs.Preview preview) {
       return new Preview(true, preview.redriven(), preview.skipped());

@@ -1,13 +1,13 @@
 package io.restante.web.topic.cloudevents;
 
 import io.restante.error.ValidationFailedException;
+import io.restante.identifier.Times;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.time.OffsetDateTime;
-import java.time.format.DateTimeParseException;
+import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +45,11 @@ final class Attributes {
     return name;
   }
 
+  /** Returns a time in the spelling of RFC 3339, which readers of CloudEvents require. */
+  static String time(String text) {
+    return TIMESTAMP.matcher(text).matches() ? text : Times.parse(TIME, text).toString();
+  }
+
   /** Requires that the attributes are valid and complete. */
   static void require(Map<String, String> attributes) {
     for (String name : List.of(VERSION, ID, SOURCE, TYPE)) {
@@ -75,7 +80,7 @@ final class Attributes {
     }
   }
 
-  private static boolean isName(String name) {
+  static boolean isName(String name) {
     return NAME.matcher(name).matches() && !name.equals(EventData.DATA);
   }
 
@@ -87,7 +92,8 @@ final class Attributes {
     return switch (name) {
       case VERSION -> value.equals(SUPPORTED_VERSION) ? null : "must be " + SUPPORTED_VERSION;
       case SOURCE, "dataschema" -> isUri(value) ? null : "must be a URI reference";
-      case TIME -> isTime(value) ? null : "must be a time such as 2026-11-30T12:00:00Z";
+      case TIME ->
+          isTime(value) ? null : "must be a time with an offset, such as 2026-11-30T12:00:00Z";
       case ID, CONTENT_TYPE, "subject" -> value.isEmpty() ? "must not be empty" : null;
       default -> null;
     };
@@ -103,9 +109,9 @@ final class Attributes {
 
   private static boolean isTime(String value) {
     try {
-      OffsetDateTime unused = OffsetDateTime.parse(value);
+      Instant unused = Times.parse(TIME, value);
       return TIMESTAMP.matcher(value).matches();
-    } catch (DateTimeParseException malformed) {
+    } catch (ValidationFailedException malformed) {
       return false;
     }
   }

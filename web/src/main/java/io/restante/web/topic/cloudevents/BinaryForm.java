@@ -45,7 +45,9 @@ public final class BinaryForm {
     try {
       return new CloudEvent(
           attributes,
-          EventData.ofBytes(body.readAllBytes(), attributes.get(Attributes.CONTENT_TYPE)));
+          EventData.ofBytes(body.readAllBytes(), attributes.get(Attributes.CONTENT_TYPE)),
+          Map.of(),
+          false);
     } catch (IOException e) {
       throw new ValidationFailedException("The request body", "could not be read completely");
     }

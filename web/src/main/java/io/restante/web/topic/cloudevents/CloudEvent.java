@@ -1,9 +1,12 @@
 package io.restante.web.topic.cloudevents;
 
-import io.restante.identifier.Identifiers;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.restante.identifier.Ids;
 import io.restante.topic.EventDetails;
 import io.restante.topic.OutgoingEvent;
 import io.restante.topic.TopicAddress;
+import io.restante.web.json.RawJson;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -17,11 +20,37 @@ public final class CloudEvent {
 
   private final Map<String, String> attributes;
   private final EventData data;
+  private final OriginalForm original;
 
-  CloudEvent(Map<String, String> attributes, EventData data) {
+  /**
+   * @param literals the fields of the structured form that are not strings, and empty data
+   * @param structured false for the binary form. JSON and text with a media type are read as such
+   */
+  CloudEvent(
+      Map<String, String> attributes,
+      EventData data,
+      Map<String, RawJson> literals,
+      boolean structured) {
+    attributes.computeIfPresent(Attributes.TIME, (name, time) -> Attributes.time(time));
     Attributes.require(attributes);
     this.attributes = attributes;
     this.data = data;
+    this.original = original(literals, structured);
+  }
+
+  private OriginalForm original(Map<String, RawJson> literals, boolean structured) {
+    boolean typed = attributes.containsKey(Attributes.CONTENT_TYPE);
+    OriginalForm.Data form = null;
+    String spelling = null;
+    if (data.sentBytes() == null) {
+      form = data.base64() ? OriginalForm.Data.TEXT : null;
+    } else if (!data.base64() && data.sentBytes().length > 0 && (structured || !typed)) {
+      form = OriginalForm.Data.BYTES;
+      String sent = new String(data.sentBytes(), UTF_8);
+      spelling = sent.equals(data.text()) ? null : sent;
+    }
+    return new OriginalForm(
+        literals, form, !typed && data.contentType() != null ? true : null, spelling);
   }
 
   /**
@@ -44,10 +73,11 @@ public final class CloudEvent {
         topic,
         Attributes.eventId(headers.get(Attributes.SOURCE), headers.get(Attributes.ID)),
         type,
-        key == null ? null : Identifiers.require(Attributes.KEY, key),
+        key == null ? null : Ids.require(Attributes.KEY, key),
         data.payload().text(),
         headers,
         EventDetails.NONE,
-        OutgoingEvent.Expected.ANYTHING);
+        OutgoingEvent.Expected.ANYTHING,
+        original.toText());
   }
 }

@@ -58,7 +58,8 @@ public final class CloudEventPage {
             attributes.get(Attributes.CONTENT_TYPE),
             event.headers().containsKey(EventData.BASE64));
     Map<String, Object> fields = new TreeMap<>(attributes);
-    if (!wasCloudEvent(event, attributes)) {
+    boolean wasCloudEvent = wasCloudEvent(event, attributes);
+    if (!wasCloudEvent) {
       EventDetails details = event.details();
       fields.put(Attributes.ID, event.eventId());
       fields.put(Attributes.SOURCE, "/domains/" + topic.domain() + "/" + topic.resource());
@@ -75,6 +76,9 @@ public final class CloudEventPage {
     fields.put(Attributes.CONTENT_TYPE, data.contentType());
     fields.put(data.base64() ? EventData.BASE64 : EventData.DATA, data.payload());
     fields.values().removeIf(value -> value == null || value.equals(EventData.NONE));
+    if (wasCloudEvent) {
+      OriginalForm.of(event.originalForm()).ifPresent(form -> form.restore(fields, data));
+    }
     return fields;
   }
 

@@ -2,6 +2,7 @@ package io.restante.web.topic.cloudevents;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.restante.body.JsonText;
 import io.restante.error.ValidationFailedException;
 import io.restante.web.json.Json;
 import io.restante.web.json.RawJson;
@@ -19,8 +20,9 @@ import java.util.regex.Pattern;
  *
  * @param payload JSON data as it is, text as a string, and other data as a string in base64
  * @param contentType the media type, or null
+ * @param sentBytes the data if they were sent as bytes, and otherwise null
  */
-record EventData(RawJson payload, String contentType, boolean base64) {
+record EventData(RawJson payload, String contentType, boolean base64, byte[] sentBytes) {
   static final String DATA = "data";
 
   /**
@@ -39,7 +41,7 @@ record EventData(RawJson payload, String contentType, boolean base64) {
     if (base64.equals(NONE)) {
       return data.equals(NONE) || isJson(contentType)
           ? ofJson(data, contentType)
-          : ofBytes(string(data).orElseThrow(EventData::notString).getBytes(UTF_8), contentType);
+          : convert(string(data).orElseThrow(EventData::notString).getBytes(UTF_8), contentType);
     }
     if (!data.equals(NONE)) {
       throw new ValidationFailedException("data and data_base64", "exclude each other");
@@ -53,24 +55,54 @@ record EventData(RawJson payload, String contentType, boolean base64) {
 
   /** Converts bytes. Without a media type, they count as JSON if they are well-formed JSON. */
   static EventData ofBytes(byte[] bytes, String contentType) {
+    EventData data = convert(bytes, contentType);
+    return new EventData(data.payload, data.contentType, data.base64, bytes);
+  }
+
+  /** Returns the data as text: the JSON, the string, or the UTF-8 that is in base64. */
+  String text() {
+    if (base64) {
+      return new String(decode(payload).orElseThrow(), UTF_8);
+    }
+    return isJson(contentType) ? payload.text() : string(payload).orElse("");
+  }
+
+  private static EventData convert(byte[] bytes, String contentType) {
     if (bytes.length == 0) {
       return ofJson(NONE, contentType);
     }
-    if (isJson(contentType)) {
-      try {
-        return ofJson(
-            (RawJson) Json.read(new ByteArrayInputStream(bytes), RawJson.class), contentType);
-      } catch (ValidationFailedException malformed) {
-        if (contentType != null) {
-          throw new ValidationFailedException(
-              DATA, "must be well-formed JSON, as its media type says");
-        }
+    if (contentType == null) {
+      Optional<RawJson> json = untypedJson(bytes);
+      if (json.isPresent()) {
+        return ofJson(json.get(), null);
       }
+    } else if (isJson(contentType)) {
+      return ofJson(typedJson(bytes), contentType);
     }
     Optional<String> text =
         contentType != null && TEXT.matcher(contentType).matches() ? utf8(bytes) : Optional.empty();
     byte[] payload = Json.write(text.orElseGet(() -> Base64.getEncoder().encodeToString(bytes)));
-    return new EventData(new RawJson(new String(payload, UTF_8)), contentType, text.isEmpty());
+    return new EventData(
+        new RawJson(new String(payload, UTF_8)), contentType, text.isEmpty(), null);
+  }
+
+  /** Deeper JSON counts as other bytes, as it always has, so that its hash stays the same. */
+  private static Optional<RawJson> untypedJson(byte[] bytes) {
+    try {
+      return Optional.of((RawJson) Json.read(new ByteArrayInputStream(bytes), RawJson.class))
+          .filter(json -> JsonText.depth(json.text()) <= JsonText.FORMER_DEPTH);
+    } catch (ValidationFailedException malformed) {
+      return Optional.empty();
+    }
+  }
+
+  private static RawJson typedJson(byte[] bytes) {
+    try {
+      return (RawJson) Json.read(Json.withoutMark(new ByteArrayInputStream(bytes)), RawJson.class);
+    } catch (ValidationFailedException malformed) {
+      throw new ValidationFailedException(
+          DATA, "must be well-formed JSON, as its media type says. It " + malformed.rule());
+    }
   }
 
   /**
@@ -79,7 +111,7 @@ record EventData(RawJson payload, String contentType, boolean base64) {
    */
   static EventData ofPayload(RawJson payload, String contentType, boolean base64) {
     if (base64 && decode(payload).isPresent()) {
-      return new EventData(payload, contentType, true);
+      return new EventData(payload, contentType, true, null);
     }
     boolean fits = isJson(contentType) || payload.equals(NONE) || isString(payload);
     return ofJson(payload, fits ? contentType : null);
@@ -105,7 +137,7 @@ record EventData(RawJson payload, String contentType, boolean base64) {
 
   private static EventData ofJson(RawJson data, String contentType) {
     boolean implied = contentType == null && !data.equals(NONE);
-    return new EventData(data, implied ? MediaType.APPLICATION_JSON : contentType, false);
+    return new EventData(data, implied ? MediaType.APPLICATION_JSON : contentType, false, null);
   }
 
   private static Optional<byte[]> decode(RawJson base64) {

@@ -1,5 +1,7 @@
 package io.restante.web.topic.cloudevents;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.DeserializationContext;
@@ -9,25 +11,37 @@ import io.restante.error.ValidationFailedException;
 import io.restante.pipeline.Decision;
 import io.restante.topic.OutgoingEvent;
 import io.restante.topic.TopicAddress;
+import io.restante.web.json.FieldReader;
 import io.restante.web.json.RawJson;
 import io.restante.web.request.Items;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/** The structured form of a CloudEvent in a request: a JSON object with attributes and data. */
+/**
+ * The structured form of a CloudEvent in a request: a JSON object with attributes and data.
+ *
+ * @param fields the fields that are not null
+ * @param nulls the names of the other fields. They are no part of the hash of a request
+ * @param refusal why a field could not be read, or null
+ */
 @JsonDeserialize(using = StructuredForm.Deserializer.class)
-public record StructuredForm(Map<String, RawJson> fields) {
+public record StructuredForm(
+    Map<String, RawJson> fields,
+    @JsonIgnore Set<String> nulls,
+    @JsonIgnore ValidationFailedException refusal) {
   /** Stops the parser early. The limit of headers, which is lower, is checked for each event. */
   private static final int MAX_FIELDS = 100;
 
   private static final Pattern BOOLEAN_OR_INTEGER = Pattern.compile("true|false|-?\\d+");
 
-  /** The events of a batch, 1 to 100. Each is stored or refused by itself. */
+  /** The events of a batch, up to 100. Each is stored or refused by itself. */
   @JsonDeserialize(using = BatchDeserializer.class)
   public record Batch(List<StructuredForm> items) {
     /** Returns the event of each item, or the reason why it is refused. */
@@ -42,10 +56,13 @@ public record StructuredForm(Map<String, RawJson> fields) {
    * @throws ValidationFailedException if the object is not a CloudEvent
    */
   public CloudEvent read() {
+    if (refusal != null) {
+      throw refusal;
+    }
     Map<String, String> attributes = new HashMap<>();
     fields.forEach(
         (name, value) -> {
-          if (!name.equals(EventData.DATA) && !name.equals(EventData.BASE64)) {
+          if (!isData(name)) {
             attributes.put(Attributes.requireName(name), attribute(name, value));
           }
         });
@@ -54,7 +71,37 @@ public record StructuredForm(Map<String, RawJson> fields) {
         EventData.ofFields(
             fields.getOrDefault(EventData.DATA, EventData.NONE),
             fields.getOrDefault(EventData.BASE64, EventData.NONE),
-            attributes.get(Attributes.CONTENT_TYPE)));
+            attributes.get(Attributes.CONTENT_TYPE)),
+        literals(),
+        true);
+  }
+
+  /** Returns the fields that would be read as another value, or not at all. */
+  private Map<String, RawJson> literals() {
+    Map<String, RawJson> literals = new TreeMap<>();
+    nulls.stream()
+        .filter(name -> isData(name) || Attributes.isName(name))
+        .forEach(name -> literals.put(name, EventData.NONE));
+    fields.forEach(
+        (name, value) -> {
+          if (isData(name)
+              ? value.text().equals("\"\"")
+              : BOOLEAN_OR_INTEGER.matcher(value.text()).matches()) {
+            literals.put(name, value);
+          }
+        });
+    literals.remove(Attributes.POSITION);
+    return literals;
+  }
+
+  private static boolean isData(String name) {
+    return name.equals(EventData.DATA) || name.equals(EventData.BASE64);
+  }
+
+  /** Is a part of the hash of a request, which otherwise equals that of one without the field. */
+  @JsonProperty
+  String refusedField() {
+    return refusal == null ? null : refusal.field();
   }
 
   private String key() {
@@ -72,25 +119,28 @@ public record StructuredForm(Map<String, RawJson> fields) {
                         name, "must be a string, an integer or a boolean"));
   }
 
-  /** Leaves out fields that are null. */
   static final class Deserializer extends JsonDeserializer<StructuredForm> {
     @Override
     public StructuredForm deserialize(JsonParser json, DeserializationContext context)
         throws IOException {
-      if (!json.isExpectedStartObjectToken()) {
-        throw new ValidationFailedException("A CloudEvent", "must be an object");
-      }
       Map<String, RawJson> fields = new TreeMap<>();
-      for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
-        if (fields.size() == MAX_FIELDS) {
-          throw new ValidationFailedException(
-              "A CloudEvent", "must have at most " + MAX_FIELDS + " fields");
-        }
-        json.nextToken();
-        fields.put(name, context.readValue(json, RawJson.class));
-      }
-      fields.values().removeIf(EventData.NONE::equals);
-      return new StructuredForm(fields);
+      Set<String> nulls = new HashSet<>();
+      ValidationFailedException refusal =
+          new FieldReader(json)
+              .read(
+                  "A CloudEvent",
+                  name -> {
+                    if (fields.size() + nulls.size() == MAX_FIELDS) {
+                      throw new ValidationFailedException(
+                          "A CloudEvent", "must have at most " + MAX_FIELDS + " fields");
+                    }
+                    if (json.hasToken(JsonToken.VALUE_NULL)) {
+                      nulls.add(name);
+                    } else {
+                      fields.put(name, context.readValue(json, RawJson.class));
+                    }
+                  });
+      return new StructuredForm(fields, nulls, refusal);
     }
   }
 

@@ -46,12 +46,14 @@ public class DeadEventResource {
   @Inject private Writes writes;
 
   /** An event that failed for good. */
+  @Schema(name = "DeadEvent")
   public record Item(
       long position,
       String eventId,
       String type,
       String key,
       String reason,
+      String detail,
       int attempts,
       Instant firstSeen,
       Instant lastSeen,
@@ -64,6 +66,7 @@ public class DeadEventResource {
           item.event().type(),
           item.event().key(),
           dead.reason(),
+          item.detail(),
           dead.attempts(),
           dead.firstAt(),
           dead.lastAt(),
@@ -72,6 +75,7 @@ public class DeadEventResource {
   }
 
   /** A page of dead letters. */
+  @Schema(name = "DeadEventPage")
   public record Page(List<Item> deadLetters, boolean hasMore, String nextCursor) {}
 
   /**
@@ -79,16 +83,16 @@ public class DeadEventResource {
    *
    * @param max the greatest number, 1 to 1000
    */
+  @Schema(name = "DeadEventSelection")
   public record Selection(List<Long> positions, String reason, Integer max) {
     private DeadEvents.Selection toSelection() {
       if (positions != null && (reason != null || max != null)) {
         throw new ValidationFailedException("positions", "exclude reason and max");
       }
       if (positions != null
-          && (positions.isEmpty()
-              || positions.size() > MOST
+          && (positions.size() > MOST
               || positions.stream().anyMatch(position -> position == null || position < 1))) {
-        throw new ValidationFailedException("positions", "must be 1 to " + MOST + " positions");
+        throw new ValidationFailedException("positions", "must be at most " + MOST + " positions");
       }
       if (positions == null && (max == null || max < 1 || max > MOST)) {
         throw new ValidationFailedException("max", "must be 1 to " + MOST);
@@ -96,15 +100,16 @@ public class DeadEventResource {
       if (reason != null) {
         Identifiers.require("reason", reason);
       }
-      return new DeadEvents.Selection(
-          positions == null ? List.of() : positions, reason, max == null ? MOST : max);
+      return new DeadEvents.Selection(positions, reason, max == null ? MOST : max);
     }
   }
 
   /** The number of redriven dead letters. */
+  @Schema(name = "RedrivenEvents")
   public record Redriven(int redriven, boolean hasMore) {}
 
   /** The number of discarded dead letters. */
+  @Schema(name = "DiscardedEvents")
   public record Discarded(int discarded, boolean hasMore) {}
 
   private interface Change {
@@ -116,7 +121,7 @@ public class DeadEventResource {
   }
 
   @GET
-  @Operation(summary = "List the dead letters of a consumer group")
+  @Operation(operationId = "listDeadEvents", summary = "List the dead letters of a consumer group")
   public Page list(
       @PathParam("domain") String domain,
       @PathParam("topic") String topic,
@@ -139,6 +144,7 @@ public class DeadEventResource {
   @Path("redrive")
   @Consumes(MediaType.APPLICATION_JSON)
   @Operation(
+      operationId = "redriveDeadEvents",
       summary = "Redrive dead letters",
       description = "The group gets these events again, with all their attempts.")
   @APIResponse(
@@ -163,6 +169,7 @@ public class DeadEventResource {
   @Path("discard")
   @Consumes(MediaType.APPLICATION_JSON)
   @Operation(
+      operationId = "discardDeadEvents",
       summary = "Discard dead letters",
       description = "The group has finished these events, and does not get them again.")
   @APIResponse(

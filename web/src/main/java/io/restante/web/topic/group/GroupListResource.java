@@ -27,6 +27,7 @@ public class GroupListResource {
 
   @GET
   @Operation(
+      operationId = "listGroups",
       summary = "List the consumer groups that the caller manages, with their progress and lag",
       description = "`sort` is `name`, `unfinished` or `deadLetters`.")
   public GroupView.Page list(

@@ -59,8 +59,9 @@ public class GroupReceiveResource {
   /**
    * The request of a consumer for events. All fields are optional.
    *
-   * @param ack the tokens of earlier deliveries to acknowledge first, 1 to 100
+   * @param ack the tokens of earlier deliveries to acknowledge first, up to 100
    */
+  @Schema(name = "ReceiveEventsRequest")
   public record Receive(
       List<String> ack,
       String requestId,
@@ -76,14 +77,14 @@ public class GroupReceiveResource {
       if (waitSeconds != null && (waitSeconds < 0 || waitSeconds > LONGEST_WAIT)) {
         throw new ValidationFailedException("waitSeconds", "must be 0 to " + LONGEST_WAIT);
       }
-      if (ack != null && (ack.isEmpty() || ack.size() > MOST_ACKS)) {
-        throw new ValidationFailedException("ack", "must have 1 to " + MOST_ACKS + " tokens");
+      if (ack != null && ack.size() > MOST_ACKS) {
+        throw new ValidationFailedException("ack", "must have at most " + MOST_ACKS + " tokens");
       }
       return new ReceiveRequest(
           requestId,
           maxEvents == null ? 1 : maxEvents,
           maxBytes == null ? ReceiveRequest.DEFAULT_BYTES : maxBytes,
-          leaseSeconds == null ? ReceiveRequest.DEFAULT_LEASE : Duration.ofSeconds(leaseSeconds));
+          leaseSeconds == null ? null : Duration.ofSeconds(leaseSeconds));
     }
   }
 
@@ -95,6 +96,7 @@ public class GroupReceiveResource {
       value =
           "DISPATCH_PAUSED HISTORY_UNAVAILABLE CONFLICT STALE_LEASE LEASE_EXPIRED STORAGE_DAMAGED")
   @Operation(
+      operationId = "receiveEvents",
       summary = "Receive events",
       description =
           "Leases the next events to the caller. If there are none, the request waits up to"
@@ -116,8 +118,8 @@ public class GroupReceiveResource {
     ReceiveRequest request = body.toRequest();
     // Both commands enter the lane of the group one after the other, so they share a transaction.
     CompletionStage<List<SettleView.Item>> acks =
-        body.ack() == null
-            ? CompletableFuture.completedStage(null)
+        body.ack() == null || body.ack().isEmpty()
+            ? CompletableFuture.completedStage(body.ack() == null ? null : List.of())
             : acknowledgements.run(
                 facts,
                 body.ack(),
@@ -160,8 +162,10 @@ public class GroupReceiveResource {
     return Response.ok(
             new EventDeliveryView.Received(
                 acks,
-                deliveries.items().stream().map(EventDeliveryView::of).toList(),
-                deliveries.pageToken()))
+                deliveries.page().deliveries().stream().map(EventDeliveryView::of).toList(),
+                deliveries.pageToken(),
+                deliveries.page().neededBytes(),
+                deliveries.page().leaseSeconds()))
         .build();
   }
 

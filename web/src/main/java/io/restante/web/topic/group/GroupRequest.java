@@ -3,13 +3,13 @@ package io.restante.web.topic.group;
 import io.restante.error.ValidationFailedException;
 import io.restante.queue.QueueOrdering;
 import io.restante.queue.RetryJitter;
-import io.restante.queue.RetryPolicy;
 import io.restante.topic.EventFilter;
 import io.restante.topic.GroupSettings;
 import io.restante.topic.GroupStart;
 import io.restante.topic.ParkedEvent;
 import io.restante.web.json.Json;
 import io.restante.web.json.RawJson;
+import io.restante.web.request.Defaults;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -43,6 +43,7 @@ public record GroupRequest(
     Long expectedGeneration) {
 
   /** The events that a group gets. */
+  @Schema(name = "EventFilter")
   public record Filter(List<String> types, List<String> keys, Map<String, List<String>> headers) {
     static Filter of(EventFilter filter) {
       return new Filter(
@@ -53,10 +54,10 @@ public record GroupRequest(
   }
 
   /** A place in a topic. */
+  @Schema(name = "GroupPlace")
   public record Start(Long after, Instant time, String group) {}
 
   GroupSettings applyTo(GroupSettings present) {
-    RetryPolicy retry = present.retry();
     return new GroupSettings(
         filter == null
             ? present.filter()
@@ -67,16 +68,12 @@ public record GroupRequest(
         or(maxDeadLetters, present.maxDeadLetters()),
         or(maxAttempts, present.maxAttempts()),
         or(maxLeaseSeconds, present.maxLeaseSeconds()),
-        new RetryPolicy(
-            or(retryBaseMillis, retry.baseMillis()),
-            or(retryMaxMillis, retry.maxMillis()),
-            or(retryFactor, retry.factor()),
-            or(retryJitter, retry.jitter())));
+        Defaults.retry(present.retry(), retryBaseMillis, retryMaxMillis, retryFactor, retryJitter));
   }
 
   /** Returns the place that a field names, or null if it is absent. */
   static GroupStart start(String field, RawJson json) {
-    if (json == null) {
+    if (json == null || json.text().equals("null")) {
       return null;
     }
     return switch (json.text()) {
@@ -88,10 +85,7 @@ public record GroupRequest(
 
   private static GroupStart place(String field, String text) {
     if (text.startsWith("{")) {
-      Start start =
-          (Start)
-              Json.read(
-                  new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), Start.class);
+      Start start = readStart(field, text);
       if (Stream.of(start.after(), start.time(), start.group()).filter(x -> x != null).count()
           == 1) {
         return new GroupStart(false, start.after(), start.time(), start.group());
@@ -99,6 +93,17 @@ public record GroupRequest(
     }
     throw new ValidationFailedException(
         field, "must be BEGINNING, END, or an object with one of after, time and group");
+  }
+
+  /** Drops the line and column of an error, because they count from the beginning of the field. */
+  private static Start readStart(String field, String text) {
+    try {
+      return (Start)
+          Json.read(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), Start.class);
+    } catch (ValidationFailedException e) {
+      throw new ValidationFailedException(
+          field + "." + e.field(), e.rule().replaceFirst(" \\(line .*?\\)", ""));
+    }
   }
 
   private static <T> T or(T wanted, T present) {

@@ -57,6 +57,7 @@ public class GroupResource {
    * @param expectedGeneration the generation of the group
    * @param resume whether the group delivers events afterwards. Otherwise it is paused
    */
+  @Schema(name = "SeekRequest")
   public record Seek(
       @Schema(implementation = Object.class) RawJson to, Long expectedGeneration, Boolean resume) {}
 
@@ -67,6 +68,7 @@ public class GroupResource {
       value =
           "CONFLICT REVISION_CONFLICT HISTORY_UNAVAILABLE RESOURCE_EXHAUSTED UNSUPPORTED_CAPABILITY")
   @Operation(
+      operationId = "putGroup",
       summary = "Create or change a consumer group",
       description =
           "An absent field keeps its value, or gets the default in a new group. A change of the"
@@ -101,7 +103,7 @@ public class GroupResource {
   }
 
   @GET
-  @Operation(summary = "Show a consumer group, its progress and its lag")
+  @Operation(operationId = "getGroup", summary = "Show a consumer group, its progress and its lag")
   public GroupView get(
       @PathParam("domain") String domain,
       @PathParam("topic") String topic,
@@ -111,7 +113,8 @@ public class GroupResource {
   }
 
   @DELETE
-  @Operation(summary = "Delete a consumer group with its dead letters")
+  @Operation(operationId = "deleteGroup", summary = "Delete a consumer group with its dead letters")
+  @Produces(MediaType.WILDCARD)
   @APIResponse(responseCode = "204", description = "Deleted")
   public Response delete(
       @PathParam("domain") String domain,
@@ -126,6 +129,7 @@ public class GroupResource {
   @POST
   @Path("pause")
   @Operation(
+      operationId = "pauseGroup",
       summary = "Pause a consumer group",
       description = "It delivers nothing until it is resumed. Safe to repeat.")
   @APIResponse(
@@ -143,7 +147,10 @@ public class GroupResource {
   @POST
   @Path("resume")
   @Extension(name = OpenApiRefusals.ALSO, value = "CONFLICT")
-  @Operation(summary = "Resume a paused consumer group", description = "Safe to repeat.")
+  @Operation(
+      operationId = "resumeGroup",
+      summary = "Resume a paused consumer group",
+      description = "Safe to repeat.")
   @APIResponse(
       responseCode = "200",
       description = "The resumed group",
@@ -161,6 +168,7 @@ public class GroupResource {
   @Consumes(MediaType.APPLICATION_JSON)
   @Extension(name = OpenApiRefusals.ALSO, value = "CONFLICT REVISION_CONFLICT HISTORY_UNAVAILABLE")
   @Operation(
+      operationId = "seekGroup",
       summary = "Move a consumer group to another place",
       description =
           "Afterwards the group is paused, unless `resume` is true. The tokens of its deliveries become"
@@ -201,6 +209,7 @@ public class GroupResource {
   @Consumes(MediaType.APPLICATION_JSON)
   @Extension(name = OpenApiRefusals.ALSO, value = "CONFLICT HISTORY_UNAVAILABLE RESOURCE_EXHAUSTED")
   @Operation(
+      operationId = "replayEvents",
       summary = "Deliver up to 1000 finished events again, to this group only",
       description = "Selects the events by `positions`, or by `key` with `after` and `through`.")
   @APIResponse(
@@ -225,7 +234,9 @@ public class GroupResource {
   @GET
   @Path("events/{position}")
   @Extension(name = OpenApiRefusals.ALSO, value = "HISTORY_UNAVAILABLE")
-  @Operation(summary = "Show the state of an event in a consumer group")
+  @Operation(
+      operationId = "getEventStatus",
+      summary = "Show the state of an event in a consumer group")
   public EventStatus event(
       @PathParam("domain") String domain,
       @PathParam("topic") String topic,

@@ -1,6 +1,8 @@
 package io.restante.web.topic.group;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
+import com.fasterxml.jackson.databind.deser.std.StringDeserializer;
 import io.restante.error.ValidationFailedException;
 import io.restante.idempotency.Answer;
 import io.restante.idempotency.Replay;
@@ -11,6 +13,7 @@ import io.restante.topic.group.GroupService;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Idempotency;
 import io.restante.web.idempotency.Responses;
+import io.restante.web.json.BatchItems;
 import io.restante.web.queue.Acknowledgements;
 import io.restante.web.queue.SettleRequest;
 import io.restante.web.queue.SettleResource;
@@ -57,13 +60,26 @@ public class GroupSettleResource {
    * @param leaseSeconds only to renew a page: how long the leases last from now
    * @param reason only for the nack of a page: why the attempts failed
    * @param isFinal only for the nack of a page: true parks the events at once
+   * @param delaySeconds only for the nack of a page: the time until the next attempts
+   * @param detail only for the nack of a page: a free text
    */
+  @Schema(name = "SettleEventsRequest")
   public record SettleEvents(
-      List<SettleRequest.Item> items,
+      @JsonDeserialize(using = BatchItems.Deserializer.class) List<SettleRequest.Item> items,
       String pageToken,
       Integer leaseSeconds,
-      String reason,
-      @JsonProperty("final") Boolean isFinal) {}
+      @JsonDeserialize(using = StringDeserializer.class) String reason,
+      @JsonProperty("final") Boolean isFinal,
+      Integer delaySeconds,
+      @JsonDeserialize(using = StringDeserializer.class) String detail) {
+
+    /**
+     * Returns the request of a page, whose hash is the same with and without {@code items: null}.
+     */
+    private SettleEvents withoutItems() {
+      return new SettleEvents(null, pageToken, leaseSeconds, reason, isFinal, delaySeconds, detail);
+    }
+  }
 
   /** The number of deliveries of a page that the caller still held. */
   public record SettledPage(int settled) {}
@@ -73,12 +89,13 @@ public class GroupSettleResource {
   @BodyLimit(SettleResource.LIMIT)
   @Extension(name = OpenApiRefusals.ALSO, value = "TOKEN_INVALID")
   @Operation(
+      operationId = "acknowledgeEvents",
       summary = "Acknowledge up to 100 deliveries",
       description = "The group has finished their events.")
   @APIResponse(
       responseCode = "200",
       description = "The result for each item, or the number of settled deliveries of a page",
-      content = @Content(schema = @Schema(anyOf = {SettleView.class, SettledPage.class})))
+      content = @Content(schema = @Schema(oneOf = {SettleView.class, SettledPage.class})))
   public CompletionStage<Response> ack(
       @PathParam("domain") String domain,
       @PathParam("topic") String topic,
@@ -93,13 +110,14 @@ public class GroupSettleResource {
   @BodyLimit(SettleResource.LIMIT)
   @Extension(name = OpenApiRefusals.ALSO, value = "TOKEN_INVALID")
   @Operation(
+      operationId = "nackEvents",
       summary = "Report up to 100 deliveries as failed",
       description =
           "Their events are delivered again after a delay. After the last attempt, an event becomes a dead letter.")
   @APIResponse(
       responseCode = "200",
       description = "The result for each item, or the number of settled deliveries of a page",
-      content = @Content(schema = @Schema(anyOf = {SettleView.class, SettledPage.class})))
+      content = @Content(schema = @Schema(oneOf = {SettleView.class, SettledPage.class})))
   public CompletionStage<Response> nack(
       @PathParam("domain") String domain,
       @PathParam("topic") String topic,
@@ -114,12 +132,13 @@ public class GroupSettleResource {
   @BodyLimit(SettleResource.LIMIT)
   @Extension(name = OpenApiRefusals.ALSO, value = "TOKEN_INVALID")
   @Operation(
+      operationId = "renewEvents",
       summary = "Renew the leases of up to 100 deliveries",
       description = "Each lease lasts `leaseSeconds` from now on.")
   @APIResponse(
       responseCode = "200",
       description = "The result for each item, or the number of settled deliveries of a page",
-      content = @Content(schema = @Schema(anyOf = {SettleView.class, SettledPage.class})))
+      content = @Content(schema = @Schema(oneOf = {SettleView.class, SettledPage.class})))
   public CompletionStage<Response> renew(
       @PathParam("domain") String domain,
       @PathParam("topic") String topic,
@@ -134,12 +153,13 @@ public class GroupSettleResource {
   @BodyLimit(SettleResource.LIMIT)
   @Extension(name = OpenApiRefusals.ALSO, value = "TOKEN_INVALID")
   @Operation(
+      operationId = "releaseEvents",
       summary = "Release up to 100 deliveries without processing them",
       description = "Their events are delivered again. The attempt does not count.")
   @APIResponse(
       responseCode = "200",
       description = "The result for each item, or the number of settled deliveries of a page",
-      content = @Content(schema = @Schema(anyOf = {SettleView.class, SettledPage.class})))
+      content = @Content(schema = @Schema(oneOf = {SettleView.class, SettledPage.class})))
   public CompletionStage<Response> release(
       @PathParam("domain") String domain,
       @PathParam("topic") String topic,
@@ -157,7 +177,9 @@ public class GroupSettleResource {
     }
     requireInItems("leaseSeconds", request.leaseSeconds());
     requireInItems("reason", request.reason());
-    requireInItems("final", request.isFinal());
+    requireInItems("final", Boolean.TRUE.equals(request.isFinal()) ? true : null);
+    requireInItems("delaySeconds", request.delaySeconds());
+    requireInItems("detail", request.detail());
     return acknowledgements.settle(
         facts,
         settlement,
@@ -168,12 +190,17 @@ public class GroupSettleResource {
 
   private CompletionStage<Response> settlePage(
       Settlement settlement, GroupAddress group, SettleEvents request, RequestFacts facts) {
-    if (request.items() != null) {
+    if (request.items() != null && !request.items().isEmpty()) {
       throw new ValidationFailedException("items", "must be absent if pageToken is present");
     }
     DeliverySettlement page =
         new SettleRequest.Item(
-                request.pageToken(), request.leaseSeconds(), request.reason(), request.isFinal())
+                request.pageToken(),
+                request.leaseSeconds(),
+                request.reason(),
+                request.isFinal(),
+                request.delaySeconds(),
+                request.detail())
             .toDelivery(settlement);
     Answer.Renderer<Integer> renderer = settled -> Responses.json(200, new SettledPage(settled));
     return groups
@@ -182,7 +209,7 @@ public class GroupSettleResource {
             group,
             settlement,
             page,
-            idempotency.key(facts, request).map(key -> new Replay<>(key, renderer)))
+            idempotency.key(facts, request.withoutItems()).map(key -> new Replay<>(key, renderer)))
         .thenApply(answer -> Responses.of(answer, renderer::render));
   }
 

@@ -9,6 +9,7 @@ import io.restante.topic.Idle;
 import io.restante.topic.ParkedEvent;
 import java.time.Instant;
 import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /**
  * The settings and the progress of a group.
@@ -16,6 +17,7 @@ import java.util.List;
  * @param checkpoint all events up to this position are finished, or excluded by the filter
  * @param issued all events up to this position were examined
  */
+@Schema(name = "Group")
 public record GroupView(
     String domain,
     String topic,
@@ -40,6 +42,7 @@ public record GroupView(
     long deadLetters,
     GroupState.Lag lag,
     Idle idle,
+    Integer neededBytes,
     Instant createdAt) {
   static GroupView of(GroupState state) {
     GroupSettings settings = state.settings();
@@ -67,10 +70,12 @@ public record GroupView(
         state.deadLetters(),
         state.lag(),
         state.idle(),
+        state.neededBytes(),
         state.createdAt());
   }
 
   /** A page of the groups of a topic. */
+  @Schema(name = "GroupPage")
   public record Page(List<GroupView> groups, long total, boolean hasMore, String nextCursor) {
     static Page of(ResourcePage<GroupState> page) {
       return new Page(

@@ -1,0 +1,44 @@
+package io.restante.body;
+
+import io.restante.database.MixedVersions;
+import io.restante.identifier.Identifiers;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.stream.Stream;
+
+/**
+ * The input that builds before migration 018 cannot read. While such a build runs, each method
+ * throws UNAVAILABLE for this input. Otherwise the methods look at nothing.
+ */
+@ApplicationScoped
+public class WideInput {
+  private static final int MIGRATION = 18;
+
+  @Inject private MixedVersions versions;
+
+  /**
+   * Requires that all nodes can read a payload and its ids.
+   *
+   * @param json may be null, as may each id
+   */
+  public void require(String json, String... ids) {
+    if (versions.earlierNodes().isEmpty()) {
+      return;
+    }
+    if (Stream.of(ids).anyMatch(id -> id != null && !Identifiers.isValid(id))) {
+      requireFor("Ids and keys with other characters than A-Z a-z 0-9 and . _ - : @ + ~");
+    }
+    if (json != null && JsonText.depth(json) > JsonText.FORMER_DEPTH) {
+      requireFor("JSON with more than " + JsonText.FORMER_DEPTH + " levels");
+    }
+  }
+
+  /**
+   * Requires that all nodes can read another form.
+   *
+   * @param feature the subject of a sentence
+   */
+  public void requireFor(String feature) {
+    versions.require(MIGRATION, feature);
+  }
+}

@@ -1,0 +1,85 @@
+package io.restante.queue.administration;
+
+import io.restante.database.MixedVersions;
+import io.restante.queue.JpaQueueStore;
+import io.restante.queue.MessageState;
+import io.restante.queue.QueueOrdering;
+import io.restante.queue.QueueState;
+import io.restante.queue.message.QueueMessage;
+import io.restante.queue.message.SearchStarts;
+import io.restante.queue.store.JpaMessageListStore;
+import io.restante.queue.store.JpaMessageStore;
+import jakarta.ejb.Stateless;
+import jakarta.ejb.TransactionAttribute;
+import jakarta.ejb.TransactionAttributeType;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * The backlogs of queues. Commands keep the numbers up to date. After an upgrade or a restore, a
+ * task counts them once.
+ */
+@Stateless
+public class QueueBacklogs {
+  private static final int QUEUES_IN_A_RUN = 100;
+
+  @Inject private JpaBacklogStore backlogs;
+  @Inject private JpaQueueStore queues;
+  @Inject private JpaMessageStore messages;
+  @Inject private JpaMessageListStore lists;
+  @Inject private MixedVersions versions;
+  @Inject private Clock clock;
+
+  /**
+   * Returns queues to count. While an earlier build runs, it would make the numbers unknown again.
+   */
+  @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
+  public List<Long> uncounted() {
+    return versions.earlierNodes().isEmpty() ? backlogs.uncounted(QUEUES_IN_A_RUN) : List.of();
+  }
+
+  /** Locks a queue, and counts it unless another node has. After a crash, the next run does it. */
+  @TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
+  public void count(long queueId) {
+    if (queues.lockToChange(queueId).isPresent()
+        && queues.locked(queueId).backlog().readyMessages() == null) {
+      backlogs.count(queueId);
+    }
+  }
+
+  /**
+   * Returns for how long the oldest ready message has been ready, or null if there is none. Looks
+   * at the first message of each order in which messages are leased, and takes no lock.
+   */
+  @TransactionAttribute(TransactionAttributeType.SUPPORTS)
+  public Long oldestSeconds(long queueId, QueueState state) {
+    if (Objects.equals(state.backlog().readyMessages(), 0L)) {
+      return null;
+    }
+    SearchStarts starts = queues.starts(queueId);
+    List<QueueMessage> first = new ArrayList<>();
+    if (starts.firstReady() != null) {
+      messages
+          .ready(queueId, starts.firstReady(), 1, -1)
+          .forEach(next -> first.add(next.message()));
+    }
+    if (state.policy().ordering() == QueueOrdering.COMPETING) {
+      messages
+          .unread(queueId, starts.nextUnread(), 1, -1)
+          .forEach(next -> first.add(next.message()));
+    } else {
+      // A message that waits for its ordering key has no place yet.
+      first.addAll(lists.search(queueId, MessageState.READY, 0, 1).messages());
+    }
+    return first.stream()
+        .map(message -> message.status().time())
+        .min(Comparator.naturalOrder())
+        .map(since -> Math.max(0, Duration.between(since, clock.instant()).toSeconds()))
+        .orElse(null);
+  }
+}

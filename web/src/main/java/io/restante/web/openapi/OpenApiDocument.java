@@ -1,0 +1,62 @@
+package io.restante.web.openapi;
+
+import io.restante.web.error.OpenApiRefusals;
+import java.util.Map;
+import java.util.TreeMap;
+import org.eclipse.microprofile.openapi.OASFilter;
+import org.eclipse.microprofile.openapi.models.OpenAPI;
+import org.eclipse.microprofile.openapi.models.media.Schema;
+
+/** The filter that completes the OpenAPI document. MicroProfile OpenAPI allows only one. */
+public class OpenApiDocument implements OASFilter {
+
+  /** The names of types in other modules, which cannot have annotations of OpenAPI. */
+  private static final Map<String, String> NAMES =
+      Map.ofEntries(
+          Map.entry("Affected", "AffectedEnvelopes"),
+          Map.entry("Backfill", "BackfillRequest"),
+          Map.entry("Check", "HealthCheck"),
+          Map.entry("EventType", "OutboxEventType"),
+          Map.entry("Failing", "ForwardFailure"),
+          Map.entry("KeyState", "EncryptionKey"),
+          Map.entry("Lag", "GroupLag"),
+          Map.entry("Outcome", "OccurrenceOutcome"),
+          Map.entry("Pause", "SchedulePause"),
+          Map.entry("Purged", "TopicPurgeResult"),
+          Map.entry("Role", "KeyRole"),
+          Map.entry("Source", "OccurrenceOrigin"),
+          Map.entry("Stage", "RetentionChangeStage"),
+          Map.entry("State", "EnvelopeState"),
+          Map.entry("Status", "HealthStatus"),
+          Map.entry("Webhook", "WebhookHealth"),
+          Map.entry("Why", "IdleReason"));
+
+  @Override
+  public Schema filterSchema(Schema schema) {
+    if (schema.getRef() != null) {
+      String name = schema.getRef().substring(schema.getRef().lastIndexOf('/') + 1);
+      schema.setRef(NAMES.getOrDefault(name, name));
+    }
+    return schema;
+  }
+
+  @Override
+  public void filterOpenAPI(OpenAPI document) {
+    Map<String, Schema> schemas = new TreeMap<>();
+    document
+        .getComponents()
+        .getSchemas()
+        .forEach((name, schema) -> schemas.put(NAMES.getOrDefault(name, name), schema));
+    Schemas.complete(schemas);
+    document.getComponents().setSchemas(schemas);
+    OpenApiRefusals.addTo(document);
+    document
+        .getPaths()
+        .getPathItems()
+        .forEach(
+            (path, item) ->
+                item.getOperations()
+                    .values()
+                    .forEach(operation -> Operations.complete(path, operation)));
+  }
+}

@@ -1,0 +1,113 @@
+package io.restante.web.openapi;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.restante.access.Capability;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.Reader;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.stream.Stream;
+import org.eclipse.microprofile.openapi.OASFactory;
+import org.eclipse.microprofile.openapi.models.media.Schema;
+import org.eclipse.microprofile.openapi.models.media.Schema.SchemaType;
+
+/** Completes the schemas of requests and responses. */
+final class Schemas {
+  private static final String ALL = "*";
+
+  private Schemas() {}
+
+  static void complete(Map<String, Schema> schemas) {
+    addAlternatives(schemas);
+    Properties descriptions = read("descriptions.properties");
+    Properties required = read("required.properties");
+    schemas.forEach(
+        (name, schema) -> {
+          if (schema.getProperties() != null) {
+            describe(name, schema, descriptions);
+            require(schema, required.getProperty(name, ""));
+          }
+        });
+    // These routes read the record of another route, and refuse one of its fields.
+    schemas.put("SendRequest", without(schemas.get("SendItem"), "queue"));
+    schemas.put("PublishRequest", without(schemas.get("PublishItem"), "topic"));
+    schemas.put("SubmitRequest", without(schemas.get("SubmitItem"), "mailbox"));
+    schemas.put("MessageVersion", without(schemas.get("RedriveMessageRequest"), "notBefore"));
+  }
+
+  /** Adds what the Java types do not show. */
+  private static void addAlternatives(Map<String, Schema> schemas) {
+    schemas.put(
+        "GroupStart",
+        OASFactory.createSchema()
+            .addOneOf(
+                OASFactory.createSchema()
+                    .addType(SchemaType.STRING)
+                    .enumeration(List.of("BEGINNING", "END")))
+            .addOneOf(reference("GroupPlace")));
+    schemas.get("GroupRequest").addProperty("start", reference("GroupStart"));
+    schemas.get("SeekRequest").addProperty("to", reference("GroupStart"));
+    schemas
+        .get("Problem")
+        .addProperty("acks", listOf("SettleResult"))
+        .addProperty("members", listOf("RefusedMember"));
+    schemas
+        .get("Grant")
+        .getProperties()
+        .get("capability")
+        .setEnumeration(Stream.of(Capability.values()).<Object>map(Capability::text).toList());
+  }
+
+  private static void describe(String name, Schema schema, Properties descriptions) {
+    schema
+        .getProperties()
+        .forEach(
+            (field, property) -> {
+              if (property.getDescription() == null) {
+                property.setDescription(
+                    descriptions.getProperty(name + "." + field, descriptions.getProperty(field)));
+              }
+            });
+  }
+
+  /** Marks the listed fields as required. After {@code *}, the list has the optional ones. */
+  private static void require(Schema schema, String list) {
+    List<String> listed = List.of(list.split("\\s+", -1));
+    schema.getProperties().keySet().stream()
+        .filter(field -> listed.contains(ALL) != listed.contains(field))
+        .forEach(schema::addRequired);
+  }
+
+  private static Schema without(Schema whole, String field) {
+    Schema rest =
+        OASFactory.createSchema()
+            .addType(SchemaType.OBJECT)
+            .properties(whole.getProperties())
+            .required(whole.getRequired());
+    rest.removeProperty(field);
+    rest.removeRequired(field);
+    return rest;
+  }
+
+  static Schema reference(String name) {
+    return OASFactory.createSchema().ref(name);
+  }
+
+  private static Schema listOf(String name) {
+    return OASFactory.createSchema().addType(SchemaType.ARRAY).items(reference(name));
+  }
+
+  private static Properties read(String resource) {
+    try (Reader text = new InputStreamReader(Schemas.class.getResourceAsStream(resource), UTF_8)) {
+      Properties properties = new Properties();
+      properties.load(text);
+      return properties;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}
