@@ -50,7 +50,7 @@ public final class CloudEvent {
       spelling = sent.equals(data.text()) ? null : sent;
     }
     return new OriginalForm(
-        literals, form, !typed && data.contentType() != null ? true : null, spelling);
+        literals, form, (!typed && data.contentType() != null) ? true : null, spelling);
   }
 
   /**
