@@ -107,14 +107,16 @@ public record BenchForm(
 
   /** Returns the cases that {@code bench.cases} names, or all of them. */
   public List<Runnable> select(Map<String, Runnable> cases) {
-    List<String> names =
-        text("bench.cases")
-            .map(text -> List.of(text.split(",")))
-            .orElse(List.copyOf(cases.keySet()));
-    if (!cases.keySet().containsAll(names)) {
-      throw new IllegalArgumentException("bench.cases takes these names: " + cases.keySet());
+    return select(List.copyOf(cases.keySet())).stream().map(cases::get).toList();
+  }
+
+  /** Returns the names that {@code bench.cases} has, or all of them. */
+  List<String> select(List<String> all) {
+    List<String> names = text("bench.cases").map(text -> List.of(text.split(","))).orElse(all);
+    if (!all.containsAll(names)) {
+      throw new IllegalArgumentException("bench.cases takes these names: " + all);
     }
-    return names.stream().map(cases::get).toList();
+    return names;
   }
 
   /**

@@ -14,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
  *       together
  *   <li>{@code envelopes}: the life of one envelope, with three requests
  *   <li>{@code queues}: the life of one message, with three requests
+ *   <li>{@code sends}: one send of a message
  *   <li>{@code both}: {@code mailboxes} and {@code queues} at the same time
  * </ul>
  */
@@ -21,14 +22,18 @@ final class BuildComparison {
   private static final String MAILBOX = "mailbox-";
   private static final String QUEUE = "queue-";
   private static final int QUEUES = 8;
-  private static final List<String> SCENARIOS = List.of("mailboxes", "envelopes", "queues", "both");
+  private static final String FILLED = "filled-";
+  private static final List<String> SCENARIOS =
+      List.of("mailboxes", "envelopes", "queues", "sends", "both");
 
   private final BenchForm form;
   private final Figures figures;
+  private final List<String> scenarios;
 
   BuildComparison(BenchForm form, Figures figures) {
     this.form = form;
     this.figures = figures;
+    this.scenarios = form.select(SCENARIOS);
   }
 
   /**
@@ -41,13 +46,8 @@ final class BuildComparison {
         Servers present = new Servers(directory.resolve("servers"))) {
       prepare(earlier);
       prepare(present);
-      for (int round = 0; round < form.rounds(); round++) {
-        for (String scenario : SCENARIOS) {
-          measure(scenario + ".earlier", scenario, earlier);
-          measure(scenario + ".present", scenario, present);
-        }
-      }
-      for (String scenario : SCENARIOS) {
+      form.alternate(() -> measure("earlier", earlier), () -> measure("present", present));
+      for (String scenario : scenarios) {
         for (String figure : List.of("perSecond", "cpuMicrosServer", "cpuMicrosDatabase")) {
           String name = scenario + ".%s." + figure;
           figures.ratio(
@@ -55,6 +55,10 @@ final class BuildComparison {
         }
       }
     }
+  }
+
+  private void measure(String build, Servers servers) {
+    scenarios.forEach(scenario -> measure(scenario + "." + build, scenario, servers));
   }
 
   private void measure(String figure, String scenario, Servers servers) {
@@ -69,8 +73,9 @@ final class BuildComparison {
   private void prepare(Servers servers) {
     servers.rest().makeMailboxes(MAILBOX, form.connections());
     servers.queues().make(QUEUE, QUEUES);
-    BenchForm warmUp = form.withRound(form.warmUp().dividedBy(SCENARIOS.size()));
-    SCENARIOS.forEach(scenario -> lives(scenario, servers, warmUp));
+    servers.queues().make(FILLED, QUEUES);
+    BenchForm warmUp = form.withRound(form.warmUp().dividedBy(scenarios.size()));
+    scenarios.forEach(scenario -> lives(scenario, servers, warmUp));
   }
 
   private static Lives lives(String scenario, Servers servers, BenchForm form) {
@@ -79,6 +84,12 @@ final class BuildComparison {
       case "mailboxes" -> envelopes(servers, form, form.connections(), 100);
       case "envelopes" -> envelopes(servers, form, form.connections(), 1);
       case "queues" -> queues(servers, form, form.connections());
+      case "sends" ->
+          Lives.of(
+              Load.closed(
+                  form.connections(),
+                  form.round(),
+                  i -> QueueClient.enqueuer(servers.queues().open(FILLED + i % QUEUES))));
       default -> {
         CompletableFuture<Lives> queues =
             CompletableFuture.supplyAsync(() -> queues(servers, form, half));
@@ -100,7 +111,7 @@ final class BuildComparison {
             i -> QueueClient.life(servers.queues().open(QUEUE + i % QUEUES))));
   }
 
-  /** The envelopes and messages that were sent, received and acknowledged. */
+  /** The envelopes and messages that went through a scenario. */
   private record Lives(double perSecond, long count) {
     static Lives of(Load load) {
       return new Lives(load.perSecond(), load.messages());
