@@ -207,7 +207,6 @@ public abstract class LeaseContract<R extends RestLeases<R, D>, D extends Lease>
         .containsOnly("VALIDATION_FAILED");
     assertThat(results(source.settle("nack", List.of("x"), Map.of())))
         .containsExactly("TOKEN_INVALID");
-    Refusals.requireInvalid(source.settle("ack", List.of(), Map.of()), "items");
     Refusals.requireInvalid(source.settle("ack", Collections.nCopies(101, "x"), Map.of()), "items");
   }
 

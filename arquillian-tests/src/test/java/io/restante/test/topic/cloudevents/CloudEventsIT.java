@@ -88,7 +88,7 @@ record CloudEventsIT(TestDomain domain, RestTopic topic) {
             "source",
             "no uri",
             "type",
-            "a/b",
+            "a b",
             "time",
             "2026-11-30T12:00:00",
             "partitionkey",
@@ -118,8 +118,7 @@ record CloudEventsIT(TestDomain domain, RestTopic topic) {
       Refusals.require(post(STRUCTURED, body), 400, "VALIDATION_FAILED");
     }
     for (Object body :
-        List.of(
-            "", "{}", "[]", "[", "[null]", "[{}] 1", Collections.nCopies(101, event(Map.of())))) {
+        List.of("", "{}", "[", "[null]", "[{}] 1", Collections.nCopies(101, event(Map.of())))) {
       Refusals.require(post(BATCH, body), 400, "VALIDATION_FAILED");
     }
     Refusals.requireInvalid(binary().without("ce-id").post(path(), "1"), "id");

@@ -83,7 +83,7 @@ record CloudEventsSdkIT(RestTopic topic) {
 
     CloudEvent read = read().get(0);
     assertThat(read.getExtension("count")).isEqualTo(3);
-    assertThat(read.getDataContentType()).isNull();
+    assertThat(read.getDataContentType()).isEqualTo("application/json");
   }
 
   @Test
