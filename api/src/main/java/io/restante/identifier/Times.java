@@ -45,7 +45,10 @@ public final class Times {
     } catch (DateTimeException malformed) {
       throw new ValidationFailedException(
           field,
-          "must be a time with an offset, such as 2027-03-01T10:00:00Z or 2027-03-01T11:00:00+01:00");
+          "must be a time with an offset, such as 2027-03-01T10:00:00Z or 2027-03-01T11:00:00+01:00"
+              + (WITH_OFFSET.matcher(text.strip()).matches()
+                  ? ". Its date, time or offset does not exist"
+                  : ""));
     }
   }
 

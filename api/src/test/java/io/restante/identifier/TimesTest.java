@@ -56,4 +56,10 @@ class TimesTest {
     assertThatThrownBy(() -> Times.parse("at", text))
         .hasMessageStartingWith("at must be a time with an offset, such as 2027-");
   }
+
+  @Test
+  void impossibleDateIsNamedAsTheCause() {
+    assertThatThrownBy(() -> Times.parse("at", "2040-02-30T10:00:00Z"))
+        .hasMessageEndingWith("Its date, time or offset does not exist");
+  }
 }

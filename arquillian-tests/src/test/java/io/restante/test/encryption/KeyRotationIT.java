@@ -7,7 +7,9 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.restante.test.fixture.RestLeases;
 import io.restante.test.fixture.TestDomain;
+import io.restante.test.group.RestGroup;
 import io.restante.test.harness.Management;
 import io.restante.test.harness.OnTwoNodes;
 import io.restante.test.harness.OwnServer;
@@ -69,6 +71,8 @@ class KeyRotationIT {
           "record",
           "schedule_content",
           "saga_part",
+          "queue_failure",
+          "topic_failure",
           "idempotency_record",
           "mailbox_webhook");
 
@@ -84,6 +88,7 @@ class KeyRotationIT {
   private static RestQueue target;
   private static RestTopic topic;
   private static RestCollection stock;
+  private static List<RestLeases<?, ?>> withDeadLetter;
   private static long oldKey;
   private static long newKey;
   private static long oldHashKey;
@@ -112,6 +117,14 @@ class KeyRotationIT {
     stock.writeAll(RestCollection.keys(BATCH + 1));
     target = RestQueue.in(fixture, Map.of());
     ScheduleCalls.create(target, "stored");
+    RestQueue failed = RestQueue.in(fixture, Map.of());
+    failed.enqueue("dead").expect(201);
+    RestGroup group = RestGroup.of(RestTopic.in(fixture, Map.of()), Map.of());
+    group.publish("dead");
+    withDeadLetter = List.of(failed, group);
+    for (RestLeases<?, ?> source : withDeadLetter) {
+      source.result("nack", source.take(), Map.of("final", true, "detail", "stored"));
+    }
     drained.submit("drained").expect(201);
     drain = keyed(0, "drain").drain(1).expect(200);
     oldCursor = mailbox.pull("limit=10").expect(200).text("nextCursor");
@@ -284,6 +297,11 @@ class KeyRotationIT {
         .allSatisfy(
             key -> assertThat(stock.as(own.admin(1)).read(key).text("value")).isEqualTo(key));
     assertThat(own.admin(1).get(ScheduleCalls.saga(target)).text("data")).isEqualTo("stored");
+    for (RestLeases<?, ?> source : withDeadLetter) {
+      assertThat(
+              own.admin(1).get(source.path() + "/dead-letters").json().findValuesAsText("detail"))
+          .containsExactly("stored");
+    }
     ScheduleCalls.run(target.as(own.admin(1))).expect(201);
     ScheduleCalls.cancel(target.as(own.admin(1))).expect(200);
     assertThat(List.of(target.take(), target.take()))

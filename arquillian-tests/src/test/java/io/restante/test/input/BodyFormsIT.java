@@ -162,6 +162,11 @@ record BodyFormsIT(TestDomain domain, RestQueue queue, RestTopic topic) {
         .startsWith("notBefore must be a time with an offset, such as ");
     assertThat(refusal("{\"MessageId\":\"m\"}"))
         .isEqualTo("MessageId is not a known field. Write messageId");
+    assertThat(queue.receive(Map.of("maxEvents", 1)).text("detail"))
+        .startsWith("maxEvents is not a known field. The fields are ")
+        .contains("maxMessages");
+    assertThat(queue.receive(Map.of("leaseSeconds", 30.5)).text("detail"))
+        .contains("without a fraction");
     assertThat(refusal("{messageId:m}")).contains("A name needs double quotes");
     assertThat(refusal("{\"payload\":{\"secret\":\"C:\\Users\"}}"))
         .contains("in or after payload (line 1, column ", "backslash")

@@ -70,6 +70,22 @@ record ConsumerNeedsIT(TestDomain domain) {
   }
 
   @Test
+  void laneNamesItsShortenedLease() {
+    RestQueue queue = RestQueue.in(domain, Map.of("maxLeaseSeconds", 10));
+    queue.enqueue("m").expect(201);
+    Map<String, ?> lane = Map.of("queue", queue.name(), "requestId", "lane");
+
+    Reply received =
+        domain
+            .admin()
+            .post(
+                "/domains/" + domain.domain() + "/receive",
+                Map.of("requestId", "all", "lanes", List.of(lane)));
+
+    assertThat(received.expect(200).json().at("/lanes/0/leaseSeconds").asInt()).isEqualTo(10);
+  }
+
+  @Test
   void otherDefaultsAdaptToo() {
     assertThat(RestQueue.in(domain, Map.of("maxStoredBytes", 1_000)).counter("payloadLimitBytes"))
         .isEqualTo(1_000);

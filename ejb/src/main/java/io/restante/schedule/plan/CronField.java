@@ -56,9 +56,18 @@ enum CronField {
             ? Integer.parseInt(text)
             : min + List.of(names.split(" ")).indexOf(text);
     if (value < min || value > max) {
-      throw mustHave("values from " + min + " to " + max, text);
+      throw mustHave("values from " + min + " to " + max + otherForms(), text);
     }
     return value;
+  }
+
+  private String otherForms() {
+    return switch (this) {
+      case MINUTE, HOUR -> "";
+      case DAY_OF_MONTH -> " (or, without a list, L, LW, L-1 to L-30 or 1W to 27W)";
+      case MONTH -> " or JAN to DEC";
+      case DAY_OF_WEEK -> " or SUN to SAT (or, without a list, a form such as MON#1 or 5L)";
+    };
   }
 
   private int lastOf(Matcher range, int first) {

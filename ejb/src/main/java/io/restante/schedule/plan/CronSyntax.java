@@ -46,7 +46,7 @@ final class CronSyntax {
     if (fields.length != 5) {
       throw new ValidationFailedException(
           "cron",
-          "must have five fields: minute, hour, day of month, month and day of week. Or it must be @hourly, @daily, @weekly, @monthly or @yearly");
+          "must have five fields: minute, hour, day of month, month and day of week. Or it must be @hourly, @daily, @weekly, @monthly or @yearly. For seconds and intervals, send every instead of cron");
     }
     fields[2] = fields[2].equals("?") ? "*" : fields[2];
     fields[4] = fields[4].equals("?") ? "*" : fields[4];

@@ -63,7 +63,8 @@ public final class Timetable {
     }
     if (!ZONES.contains(plan.timeZone())) {
       throw new ValidationFailedException(
-          "timeZone", "must be UTC or a name of the IANA database, such as Europe/Berlin");
+          "timeZone",
+          "must be UTC or a name of the IANA database, such as Europe/Berlin. Case matters. Offsets and abbreviations, such as CET, are refused");
     }
     ZoneId zone = ZoneId.of(plan.timeZone());
     long from = plan.from().getEpochSecond();

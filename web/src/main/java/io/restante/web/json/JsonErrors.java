@@ -129,17 +129,21 @@ final class JsonErrors {
     return new ValidationFailedException(readable(path), rule + place(failure.getLocation()));
   }
 
-  /** Names the known field that differs only in case or underscores, if there is one. */
+  /** Names the known field that differs only in case or underscores, or else all of them. */
   static ValidationFailedException unknownField(String path, String name, Collection<?> known) {
     String letters = name.replace("_", "").replace("-", "");
-    String hint =
+    List<String> fields =
         Stream.ofNullable(known)
             .flatMap(Collection::stream)
             .map(Object::toString)
+            .sorted()
+            .toList();
+    String hint =
+        fields.stream()
             .filter(letters::equalsIgnoreCase)
             .findFirst()
             .map(right -> ". Write " + right)
-            .orElse("");
+            .orElse(fields.isEmpty() ? "" : ". The fields are " + String.join(", ", fields));
     return new ValidationFailedException(readable(path), "is not a known field" + hint);
   }
 

@@ -15,18 +15,17 @@ final class WholeNumbers extends SimpleModule {
   private static final long serialVersionUID = 1L;
 
   WholeNumbers() {
-    addDeserializer(
-        Integer.class, new Deserializer<>(BigDecimal::intValueExact, Integer.MAX_VALUE));
-    addDeserializer(Long.class, new Deserializer<>(BigDecimal::longValueExact, Long.MAX_VALUE));
+    addDeserializer(Integer.class, new Deserializer<>(BigDecimal::intValueExact, Integer.SIZE));
+    addDeserializer(Long.class, new Deserializer<>(BigDecimal::longValueExact, Long.SIZE));
   }
 
   private static final class Deserializer<N> extends JsonDeserializer<N> {
     private final Function<BigDecimal, N> exact;
-    private final long most;
+    private final int bits;
 
-    Deserializer(Function<BigDecimal, N> exact, long most) {
+    Deserializer(Function<BigDecimal, N> exact, int bits) {
       this.exact = exact;
-      this.most = most;
+      this.bits = bits;
     }
 
     @Override
@@ -37,7 +36,8 @@ final class WholeNumbers extends SimpleModule {
       try {
         return exact.apply(new BigDecimal(json.getText()));
       } catch (ArithmeticException | NumberFormatException notWhole) {
-        throw new BrokenRule(json, "must be a whole number, and at most " + most);
+        throw new BrokenRule(
+            json, "must be a whole number, without a fraction, that fits in " + bits + " bits");
       }
     }
   }

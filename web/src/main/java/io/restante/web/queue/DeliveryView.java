@@ -84,17 +84,24 @@ public record DeliveryView(
       Outcome outcome,
       List<DeliveryView> deliveries,
       Integer neededBytes,
+      Integer leaseSeconds,
       Problem problem) {
     static Lane committed(String queue, DeliveryPage<Delivery> page) {
-      return new Lane(queue, Outcome.COMMITTED, of(page.deliveries()), page.neededBytes(), null);
+      return new Lane(
+          queue,
+          Outcome.COMMITTED,
+          of(page.deliveries()),
+          page.neededBytes(),
+          page.leaseSeconds(),
+          null);
     }
 
     static Lane failed(String queue, Outcome outcome, RestanteException why, String requestId) {
-      return new Lane(queue, outcome, null, null, Problem.of(why, requestId));
+      return new Lane(queue, outcome, null, null, null, Problem.of(why, requestId));
     }
 
     static Lane notAttempted(String queue) {
-      return new Lane(queue, Outcome.NOT_ATTEMPTED, null, null, null);
+      return new Lane(queue, Outcome.NOT_ATTEMPTED, null, null, null, null);
     }
   }
 

@@ -1,6 +1,7 @@
 package io.restante.web.topic;
 
 import io.restante.command.ItemOrder;
+import io.restante.error.ValidationFailedException;
 import io.restante.idempotency.Answer;
 import io.restante.idempotency.Replay;
 import io.restante.pipeline.Decision;
@@ -116,7 +117,7 @@ public class PublishResource {
     if (!is(type, MediaType.APPLICATION_JSON)) {
       throw new NotSupportedException();
     }
-    PublishRequest request = JsonBodyReader.read(body, type, PublishRequest.class);
+    PublishRequest request = readPlain(body, type, http);
     request.requireNoTopic();
     return publishOne(facts, request, request.toEvent(address));
   }
@@ -173,5 +174,26 @@ public class PublishResource {
             ItemOrder.NONE,
             idempotency.key(facts, request).map(key -> new Replay<>(key, renderer)))
         .thenApply(answer -> Responses.ofSingle(answer, renderer));
+  }
+
+  /**
+   * Reads a plain event. If it looks like a CloudEvent, the refusal says what the request lacks.
+   */
+  private static PublishRequest readPlain(
+      InputStream body, MediaType type, HttpServletRequest http) {
+    try {
+      return JsonBodyReader.read(body, type, PublishRequest.class);
+    } catch (ValidationFailedException refusal) {
+      if (http.getHeader("ce-id") != null) {
+        throw new ValidationFailedException(
+            "ce-specversion", "is required for a CloudEvent. Send 1.0");
+      }
+      if (List.of("specversion", "id", "source").contains(refusal.field())) {
+        throw new ValidationFailedException(
+            refusal.field(),
+            refusal.rule() + ". For a CloudEvent, send Content-Type: " + CloudEvent.STRUCTURED);
+      }
+      throw refusal;
+    }
   }
 }

@@ -127,6 +127,14 @@ record CloudEventsIT(TestDomain domain, RestTopic topic) {
   }
 
   @Test
+  void refusalNamesWhatACloudEventLacks() {
+    assertThat(post("application/json", Map.of("specversion", "1.0")).expect(400).text("detail"))
+        .endsWith("send Content-Type: " + STRUCTURED);
+    Refusals.requireInvalid(
+        binary().without("ce-specversion").post(path(), "{\"a\":1}"), "ce-specversion");
+  }
+
+  @Test
   void otherMediaTypesAreRefused() {
     for (RestClient client :
         List.of(

@@ -40,7 +40,8 @@ final class Attributes {
   static String requireName(String name) {
     if (!isName(name)) {
       throw new ValidationFailedException(
-          "The name of an attribute", "must be 1 to 128 characters of a-z and 0-9, and not data");
+          "The name of an attribute",
+          "must be 1 to 128 characters of a-z and 0-9, without capitals, and not data");
     }
     return name;
   }
