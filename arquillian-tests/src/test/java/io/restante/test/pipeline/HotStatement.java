@@ -70,6 +70,7 @@ record HotStatement(String text, String sql, List<Step> plan) {
   private static final List<String> OF_ALL =
       List.of(
           "c.first_timer <= ?",
+          "NOT counted_stamp <=> stamp",
           "c.topic_id > ?",
           "first_expiry <= ?",
           "collection c WHERE c.inconsistent_since",

@@ -10,9 +10,11 @@ import java.util.List;
 /** The numbers of ready and scheduled messages in table {@code queue_counter}. */
 @ApplicationScoped
 class JpaBacklogStore {
+  /** A range of the primary key, because the index of inconsistent queues costs a look-up each. */
   private static final Sql UNCOUNTED =
       new Sql(
-          "SELECT queue_id FROM queue_counter WHERE NOT counted_stamp <=> stamp"
+          "SELECT queue_id FROM queue_counter FORCE INDEX (PRIMARY)"
+              + " WHERE queue_id > 0 AND NOT counted_stamp <=> stamp"
               + " AND stored_messages > in_flight_messages + dead_letter_messages"
               + " AND inconsistent_since IS NULL ORDER BY stored_messages LIMIT ?");
 
