@@ -85,6 +85,7 @@ class TroubledDatabaseIT {
       own.administerDatabase("SET GLOBAL read_only = 0");
       traffic.awaitProgress();
       assertQuiet(log);
+      assertThat(log.lines()).noneMatch(line -> line.contains("ARJUNA012091"));
       traffic.finish();
       traffic.assertNothingLost(own);
     } finally {
