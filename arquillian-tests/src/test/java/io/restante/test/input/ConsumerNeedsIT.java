@@ -12,12 +12,14 @@ import io.restante.test.group.RestGroup;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
 import io.restante.test.harness.StoppedClock;
+import io.restante.test.harness.TestServer;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.record.RestCollection;
 import io.restante.test.request.Refusals;
 import io.restante.test.request.Rows;
 import io.restante.test.topic.RestTopic;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -56,7 +58,7 @@ record ConsumerNeedsIT(TestDomain domain) {
   @ParameterizedTest
   @EnumSource
   void defaultLeaseAdaptsToTheLimit(Kind kind) {
-    Instant now = Instant.parse("2031-01-01T00:00:00Z");
+    Instant now = TestServer.now().truncatedTo(ChronoUnit.SECONDS);
     StoppedClock.at(now);
     RestLeases<?, ?> source = kind.create(domain, Map.of("maxLeaseSeconds", 10), 1);
 
@@ -106,7 +108,7 @@ record ConsumerNeedsIT(TestDomain domain) {
   @ParameterizedTest
   @EnumSource
   void nackTakesADelay(Kind kind) {
-    Instant now = Instant.parse("2031-01-01T00:00:00Z");
+    Instant now = TestServer.now().truncatedTo(ChronoUnit.SECONDS);
     StoppedClock.at(now);
     RestLeases<?, ?> source = kind.create(domain, Map.of(), 1);
     Lease lease = source.take();

@@ -215,11 +215,14 @@ class PrivacyIT {
     kept(full.submit(id("too-many"), body())).expect(429);
   }
 
-  /** Registers webhooks at a port without a listener, so that each call fails. */
+  /**
+   * Registers webhooks at a port without a listener, so that each call fails. No other webhook has
+   * this port, because a host that has failed gets no calls for a while.
+   */
   private static void webhooks() {
     RestMailbox called = fixture.mailbox().as(client());
     String webhook = called.path() + "/webhook";
-    Map<String, String> good = Map.of("url", "http://127.0.0.1:9/in?key=" + URL_MARK);
+    Map<String, String> good = Map.of("url", "http://127.0.0.1:1/in?key=" + URL_MARK);
     Reply registered = kept(client().put(webhook, good)).expect(201);
     marks.add(SECRET, registered.text("secret").substring("rws_".length()));
     kept(client().put(webhook, Map.of("url", "http://127.0.0.2/?key=" + URL_MARK))).expect(400);

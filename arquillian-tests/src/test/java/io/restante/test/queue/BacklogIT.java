@@ -6,10 +6,12 @@ import static org.awaitility.Awaitility.await;
 import io.restante.test.contract.OwnResources;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.StoppedClock;
+import io.restante.test.harness.TestServer;
 import io.restante.test.request.Rows;
 import io.restante.test.start.Timers;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -18,7 +20,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(OwnResources.class)
 record BacklogIT(RestQueue queue) {
-  private static final Instant NOW = Instant.parse("2031-01-01T00:00:00Z");
+  private static final Instant NOW = TestServer.now().truncatedTo(ChronoUnit.SECONDS);
 
   @BeforeEach
   void stopClock() {
