@@ -26,13 +26,14 @@ import org.junit.jupiter.api.Test;
 
 /**
  * The number of rows that a receive reads: the messages that it leases and, up to a limit, those
- * that it sets aside. The database counts the reads of all clients, so no other test may read
- * messages at the same time.
+ * that it sets aside. The database counts the reads of all clients, also those of forwards and
+ * redrives that other tests have left. These only add rows, so a disturbed measurement is repeated.
  */
 class ReceiveBoundsIT {
 
   private static final String TIMER = "apply due transitions of messages";
   private static final int MANY = 300;
+  private static final int ATTEMPTS = 10;
 
   /** The most expired or damaged messages that a transaction sets aside. */
   private static final int ASIDE = 256;
@@ -66,103 +67,127 @@ class ReceiveBoundsIT {
 
   @Test
   void receiveOfOneMessageReadsOneRow() {
-    queue = RestQueue.in(domain, Map.of());
-    fill(MANY);
-    begin();
+    undisturbed(
+        () -> {
+          queue = RestQueue.in(domain, Map.of());
+          fill(MANY);
+          begin();
 
-    queue.take();
+          queue.take();
 
-    requireRead(1, 1, 1);
+          requireRead(1, 1, 1);
+        });
   }
 
   @Test
   void nodeReadsNoMessagesThatItRemembers() {
-    queue = RestQueue.in(domain, Map.of());
-    fill(MANY);
-    begin();
-    RestQueue.deliveries(queue.receive(Map.of("maxMessages", 2)));
-    Given remembered = queue.take();
-    rows = RowsRead.byPrimaryKey("queue_message");
+    undisturbed(
+        () -> {
+          queue = RestQueue.in(domain, Map.of());
+          fill(MANY);
+          begin();
+          RestQueue.deliveries(queue.receive(Map.of("maxMessages", 2)));
+          Given remembered = queue.take();
+          rows = RowsRead.byPrimaryKey("queue_message");
 
-    queue.enqueue("last").expect(201);
-    assertThat(queue.result("ack", remembered)).isEqualTo("ACKED");
+          queue.enqueue("last").expect(201);
+          assertThat(queue.result("ack", remembered)).isEqualTo("ACKED");
 
-    requireRowsRead(0, 1);
+          requireRowsRead(0, 1);
+        });
   }
 
   @Test
   void receiveOfAHundredMessagesReadsAHundredRows() {
-    queue = RestQueue.in(domain, Map.of());
-    fill(MANY);
-    begin();
+    undisturbed(
+        () -> {
+          queue = RestQueue.in(domain, Map.of());
+          fill(MANY);
+          begin();
 
-    assertThat(ids(Map.of("maxMessages", 100))).hasSize(100);
+          assertThat(ids(Map.of("maxMessages", 100))).hasSize(100);
 
-    requireRead(100, 100, 100);
+          requireRead(100, 100, 100);
+        });
   }
 
   @Test
   void nothingIsReadIfTheInFlightLimitIsReached() {
-    queue = RestQueue.in(domain, Map.of("maxInFlightMessages", 1));
-    fill(100);
-    queue.take();
-    begin();
+    undisturbed(
+        () -> {
+          queue = RestQueue.in(domain, Map.of("maxInFlightMessages", 1));
+          fill(100);
+          queue.take();
+          begin();
 
-    assertThat(ids(Map.of("maxMessages", 100))).isEmpty();
+          assertThat(ids(Map.of("maxMessages", 100))).isEmpty();
 
-    requireRead(0, 0, 0);
+          requireRead(0, 0, 0);
+        });
   }
 
   @Test
   void nothingIsReadIfTheLimitOfInFlightBytesIsReached() {
-    queue = RestQueue.in(domain, Map.of("payloadLimitBytes", 100, "maxInFlightBytes", 100));
-    for (int i = 0; i < 10; i++) {
-      queue.enqueue("m" + i, Map.of("payload", "x".repeat(94))).expect(201);
-    }
-    queue.take();
-    assertThat(queue.counter("inFlightBytes")).isEqualTo(100);
-    begin();
+    undisturbed(
+        () -> {
+          queue = RestQueue.in(domain, Map.of("payloadLimitBytes", 100, "maxInFlightBytes", 100));
+          for (int i = 0; i < 10; i++) {
+            queue.enqueue("m" + i, Map.of("payload", "x".repeat(94))).expect(201);
+          }
+          queue.take();
+          assertThat(queue.counter("inFlightBytes")).isEqualTo(100);
+          begin();
 
-    assertThat(ids(Map.of("maxMessages", 100))).isEmpty();
+          assertThat(ids(Map.of("maxMessages", 100))).isEmpty();
 
-    requireRead(0, 0, 0);
+          requireRead(0, 0, 0);
+        });
   }
 
   @Test
   void receiveReadsNoMoreRowsThanTheInFlightLimitAllows() {
-    queue = RestQueue.in(domain, Map.of("maxInFlightMessages", 5));
-    fill(100);
-    begin();
+    undisturbed(
+        () -> {
+          queue = RestQueue.in(domain, Map.of("maxInFlightMessages", 5));
+          fill(100);
+          begin();
 
-    assertThat(ids(Map.of("maxMessages", 100))).hasSize(5);
+          assertThat(ids(Map.of("maxMessages", 100))).hasSize(5);
 
-    requireRead(5, 5, 5);
+          requireRead(5, 5, 5);
+        });
   }
 
   @Test
   void bodiesAboveMaxBytesAreNotRead() {
-    queue = RestQueue.in(domain, Map.of());
-    fill(100);
-    begin();
+    undisturbed(
+        () -> {
+          queue = RestQueue.in(domain, Map.of());
+          fill(100);
+          begin();
 
-    assertThat(ids(Map.of("maxMessages", 100, "maxBytes", 1))).isEmpty();
+          assertThat(ids(Map.of("maxMessages", 100, "maxBytes", 1))).isEmpty();
 
-    requireRead(100, 0, 0);
+          requireRead(100, 0, 0);
+        });
   }
 
   @Test
   void largeBodiesAreReadOnlyForLeasedMessages() {
-    queue = RestQueue.in(domain, Map.of());
-    String payload = "x".repeat(10_000);
-    for (int i = 0; i < 20; i++) {
-      queue.enqueue("m" + i, Map.of("payload", payload)).expect(201);
-    }
-    begin();
+    undisturbed(
+        () -> {
+          queue = RestQueue.in(domain, Map.of());
+          String payload = "x".repeat(10_000);
+          for (int i = 0; i < 20; i++) {
+            queue.enqueue("m" + i, Map.of("payload", payload)).expect(201);
+          }
+          begin();
 
-    assertThat(ids(Map.of("maxMessages", 20, "maxBytes", 45_000)))
-        .containsExactly("m0", "m1", "m2", "m3");
+          assertThat(ids(Map.of("maxMessages", 20, "maxBytes", 45_000)))
+              .containsExactly("m0", "m1", "m2", "m3");
 
-    requireRead(20, 4, 4);
+          requireRead(20, 4, 4);
+        });
   }
 
   /**
@@ -202,36 +227,42 @@ class ReceiveBoundsIT {
   /** The messages have no timers, so that no earlier transaction lets them expire. */
   @Test
   void receiveSetsAsideAtMost256ExpiredMessages() {
-    queue = RestQueue.in(domain, Map.of());
-    fill(MANY);
-    QueueRows.change(
-        queue, "UPDATE queue_message SET expires_at = '2000-01-01' WHERE queue_id = %d");
-    queue.enqueue("live").expect(201);
-    begin();
+    undisturbed(
+        () -> {
+          queue = RestQueue.in(domain, Map.of());
+          fill(MANY);
+          QueueRows.change(
+              queue, "UPDATE queue_message SET expires_at = '2000-01-01' WHERE queue_id = %d");
+          queue.enqueue("live").expect(201);
+          begin();
 
-    assertThat(ids(Map.of())).isEmpty();
-    requireRowsRead(ASIDE, ASIDE);
-    assertThat(QueueRows.count(queue, "state = 6")).isEqualTo(ASIDE);
+          assertThat(ids(Map.of())).isEmpty();
+          requireRowsRead(ASIDE, ASIDE);
+          assertThat(QueueRows.count(queue, "state = 6")).isEqualTo(ASIDE);
 
-    assertThat(ids(Map.of())).containsExactly("live");
-    assertThat(QueueRows.count(queue, "state = 6")).isEqualTo(MANY);
+          assertThat(ids(Map.of())).containsExactly("live");
+          assertThat(QueueRows.count(queue, "state = 6")).isEqualTo(MANY);
+        });
   }
 
   @Test
   void receiveSetsAsideAtMost256DamagedMessages() {
-    queue = RestQueue.in(domain, Map.of());
-    fill(MANY);
-    QueueRows.change(queue, "DELETE FROM queue_body WHERE queue_id = %d");
-    queue.enqueue("good").expect(201);
-    begin();
+    undisturbed(
+        () -> {
+          queue = RestQueue.in(domain, Map.of());
+          fill(MANY);
+          QueueRows.change(queue, "DELETE FROM queue_body WHERE queue_id = %d");
+          queue.enqueue("good").expect(201);
+          begin();
 
-    assertThat(ids(Map.of())).isEmpty();
-    requireRead(ASIDE, ASIDE, 0);
-    assertThat(QueueRows.count(queue, "state = 4")).isEqualTo(ASIDE);
+          assertThat(ids(Map.of())).isEmpty();
+          requireRead(ASIDE, ASIDE, 0);
+          assertThat(QueueRows.count(queue, "state = 4")).isEqualTo(ASIDE);
 
-    assertThat(ids(Map.of())).containsExactly("good");
-    assertThat(QueueRows.count(queue, "state = 4")).isEqualTo(MANY);
-    repair();
+          assertThat(ids(Map.of())).containsExactly("good");
+          assertThat(QueueRows.count(queue, "state = 4")).isEqualTo(MANY);
+          repair();
+        });
   }
 
   @Test
@@ -260,16 +291,43 @@ class ReceiveBoundsIT {
     bodies = RowsRead.ofTable("queue_body");
   }
 
+  /** Repeats a measurement that has read too much. A receive that does so fails each time. */
+  private static void undisturbed(Runnable measurement) {
+    for (int attempt = 1; ; attempt++) {
+      try {
+        measurement.run();
+        return;
+      } catch (TooManyRows e) {
+        if (attempt == ATTEMPTS) {
+          throw e;
+        }
+      }
+    }
+  }
+
   /** Requires a number of rows. The update of a row, which reads it once more, counts too. */
   private void requireRowsRead(long read, long updated) {
-    assertThat(RowsRead.byPrimaryKey("queue_message") - rows)
-        .as("rows read")
-        .isEqualTo(read + updated);
+    require("rows", RowsRead.byPrimaryKey("queue_message") - rows, read + updated);
   }
 
   private void requireRead(long read, long updated, long expectedBodies) {
     requireRowsRead(read, updated);
-    assertThat(RowsRead.ofTable("queue_body") - bodies).as("bodies read").isEqualTo(expectedBodies);
+    require("bodies", RowsRead.ofTable("queue_body") - bodies, expectedBodies);
+  }
+
+  private static void require(String what, long read, long expected) {
+    if (read > expected) {
+      throw new TooManyRows("Read %d %s instead of %d".formatted(read, what, expected));
+    }
+    assertThat(read).as(what).isEqualTo(expected);
+  }
+
+  private static final class TooManyRows extends AssertionError {
+    private static final long serialVersionUID = 1;
+
+    TooManyRows(String message) {
+      super(message);
+    }
   }
 
   /** Inserts empty bodies for the damaged messages, so that the check after the test succeeds. */
