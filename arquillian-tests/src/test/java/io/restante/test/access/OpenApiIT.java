@@ -3,7 +3,11 @@ package io.restante.test.access;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializationFeature;
 import io.restante.test.route.Route;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -13,6 +17,26 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class OpenApiIT {
+  private static final Path SNAPSHOT = Path.of("src/test/resources/openapi.json");
+
+  /** If the API is meant to change, check the difference, and copy the file that the test names. */
+  @Test
+  void documentEqualsItsSnapshot() throws IOException {
+    ObjectMapper json = new ObjectMapper();
+    JsonNode document = ApiDocument.read();
+    Path written = Path.of("target/openapi.json");
+    Object sorted = json.convertValue(document, Map.class);
+    Files.writeString(
+        written,
+        json.writerWithDefaultPrettyPrinter()
+                .with(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
+                .writeValueAsString(sorted)
+            + "\n");
+
+    assertThat(json.readTree(written.toFile()).equals(json.readTree(SNAPSHOT.toFile())))
+        .as("%s equals %s", written, SNAPSHOT)
+        .isTrue();
+  }
 
   @Test
   void documentHasExactlyTheRoutesOfTheCode(@TempDir Path scratch) throws Exception {
