@@ -40,6 +40,9 @@
     <!-- With a fixed timestamp, two builds of the same commit are identical. -->
     <project.build.outputTimestamp>2026-11-29T00:00:00Z</project.build.outputTimestamp>
 
+    <!-- The name of a library on the module path. Only the jars for applications have one. -->
+    <module.name/>
+
     <!-- The server and its libraries. These versions are those of WildFly. -->
     <version.wildfly>39.0.1.Final</version.wildfly>
     <version.jakartaee>10.0.0</version.jakartaee>
@@ -571,7 +574,14 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
-          <version>3.4.2</version>
+          <version>3.5.0</version>
+          <configuration>
+            <archive>
+              <manifestEntries>
+                <Automatic-Module-Name>${module.name}</Automatic-Module-Name>
+              </manifestEntries>
+            </archive>
+          </configuration>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>

@@ -11,6 +11,10 @@
   <name>Restante: api</name>
   <description>Public types: business interfaces, value records, error codes.</description>
 
+  <properties>
+    <module.name>io.restante.api</module.name>
+  </properties>
+
   <dependencies>
     <!-- Only for the annotations of jakarta.ejb. -->
     <dependency>

@@ -12,6 +12,10 @@
   <name>Restante: client</name>
   <description>The Java client: requests, workers, and an outbox in the application's database.</description>
 
+  <properties>
+    <module.name>io.restante.client</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.restante</groupId>

@@ -12,6 +12,10 @@
   <name>Restante: inbox guard</name>
   <description>An interceptor that lets message-driven beans of applications handle each message once.</description>
 
+  <properties>
+    <module.name>io.restante.inbox.guard</module.name>
+  </properties>
+
   <dependencies>
     <!-- Applications use the classes of the deployed EAR, so they must not pack their own copy. -->
     <dependency>

@@ -12,6 +12,10 @@
   <name>Restante: connector for Reactive Messaging</name>
   <description>Connects the channels of MicroProfile Reactive Messaging to queues, topics and mailboxes.</description>
 
+  <properties>
+    <module.name>io.restante.messaging</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.restante</groupId>

@@ -12,6 +12,10 @@
   <name>Restante: sessions</name>
   <description>Encrypted sessions between clients, with their local store.</description>
 
+  <properties>
+    <module.name>io.restante.client.session</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.restante</groupId>

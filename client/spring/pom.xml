@@ -14,6 +14,7 @@
 
   <!-- Spring Boot's BOM is not imported: Maven would download its many BOMs before it builds any module. -->
   <properties>
+    <module.name>io.restante.spring</module.name>
     <version.spring.boot>4.2.0</version.spring.boot>
     <version.spring>7.1.0</version.spring>
     <!-- The versions of Spring Boot replace those of WildFly. -->

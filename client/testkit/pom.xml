@@ -12,6 +12,10 @@
   <name>Restante: testkit</name>
   <description>The order contract of mailboxes, and a model of sessions that shows why it is needed.</description>
 
+  <properties>
+    <module.name>io.restante.testkit</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.restante</groupId>

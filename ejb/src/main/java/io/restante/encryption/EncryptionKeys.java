@@ -1,7 +1,7 @@
 package io.restante.encryption;
 
-import io.restante.access.AccessControl;
 import io.restante.access.Caller;
+import io.restante.access.service.AccessControl;
 import io.restante.config.ConfigurationException;
 import io.restante.encryption.KeyState.Role;
 import io.restante.idempotency.IdempotencyConfig;

@@ -1,7 +1,7 @@
 package io.restante.installation;
 
-import io.restante.access.AccessControl;
 import io.restante.access.Caller;
+import io.restante.access.service.AccessControl;
 import io.restante.audit.AuditEntry;
 import io.restante.audit.AuditTrail;
 import io.restante.consistency.ConsistencyTransaction;

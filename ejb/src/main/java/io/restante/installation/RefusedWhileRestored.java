@@ -1,7 +1,7 @@
 package io.restante.installation;
 
-import io.restante.access.AccessControl;
 import io.restante.access.Caller;
+import io.restante.access.service.AccessControl;
 import io.restante.dispatch.DispatchGate;
 import jakarta.inject.Inject;
 import jakarta.interceptor.AroundInvoke;

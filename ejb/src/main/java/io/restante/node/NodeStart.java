@@ -1,10 +1,10 @@
 package io.restante.node;
 
-import io.restante.access.AdministratorBootstrap;
+import io.restante.access.service.AdministratorBootstrap;
 import io.restante.database.DatabaseErrors;
 import io.restante.database.SchemaMigration;
 import io.restante.database.Start;
-import io.restante.due.DueTimer;
+import io.restante.due.service.DueTimer;
 import io.restante.encryption.EncryptionKeys;
 import io.restante.installation.RestoreWatch;
 import io.restante.job.MaintenanceTimers;

@@ -1,8 +1,8 @@
 package io.restante.retention;
 
 import com.github.f4b6a3.uuid.UuidCreator;
-import io.restante.access.AccessControl;
 import io.restante.access.Caller;
+import io.restante.access.service.AccessControl;
 import io.restante.audit.AuditEntry;
 import io.restante.audit.AuditTrail;
 import io.restante.database.AfterCommit;

@@ -1,16 +1,16 @@
 package io.restante.transfer;
 
-import io.restante.access.AccessControl;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
+import io.restante.access.service.AccessControl;
 import io.restante.audit.AuditEntry;
 import io.restante.audit.AuditTrail;
 import io.restante.error.NotFoundException;
 import io.restante.error.ValidationFailedException;
-import io.restante.queue.JpaQueueStore;
 import io.restante.queue.QueueAddress;
-import io.restante.queue.QueueEntry;
 import io.restante.queue.QueueOrdering;
+import io.restante.queue.store.JpaQueueStore;
+import io.restante.queue.store.QueueEntry;
 import io.restante.resource.Change;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;

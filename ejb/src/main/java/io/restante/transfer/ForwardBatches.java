@@ -1,15 +1,15 @@
 package io.restante.transfer;
 
-import io.restante.access.AccessControl;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
+import io.restante.access.service.AccessControl;
 import io.restante.database.FailureLog;
 import io.restante.error.ErrorCode;
 import io.restante.metrics.Meters;
 import io.restante.queue.OutgoingMessage;
 import io.restante.queue.QueueAddress;
-import io.restante.queue.ReceiveCommand.Received;
 import io.restante.queue.message.Leased;
+import io.restante.queue.service.ReceiveCommand.Received;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;

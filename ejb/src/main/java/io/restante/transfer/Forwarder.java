@@ -3,7 +3,7 @@ package io.restante.transfer;
 import io.restante.database.FailureLog;
 import io.restante.error.RestanteException;
 import io.restante.notification.Arrivals;
-import io.restante.queue.ReceiveCommand.Received;
+import io.restante.queue.service.ReceiveCommand.Received;
 import io.restante.resource.ResourceKind;
 import io.restante.transfer.BatchScheduler.Slot;
 import java.time.Clock;

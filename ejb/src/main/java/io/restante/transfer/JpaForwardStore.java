@@ -1,9 +1,9 @@
 package io.restante.transfer;
 
 import io.restante.database.Entities;
-import io.restante.queue.JpaQueueStore;
 import io.restante.queue.QueueAddress;
-import io.restante.queue.QueueEntry;
+import io.restante.queue.store.JpaQueueStore;
+import io.restante.queue.store.QueueEntry;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -25,7 +25,7 @@ public class JpaForwardStore {
   private static final String SOURCE =
       """
       select new io.restante.transfer.SourceQueue(
-          new io.restante.queue.QueueEntry(
+          new io.restante.queue.store.QueueEntry(
             q.id, new io.restante.queue.QueueAddress(d.name, q.name), q.incarnation),
           q.createdAt, q.maxLeaseSeconds, f)
         from Forward f join Queue q on q.id = f.queueId join Domain d on d.id = q.domainId

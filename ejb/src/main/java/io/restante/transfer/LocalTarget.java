@@ -9,7 +9,7 @@ import io.restante.http.HttpFailure;
 import io.restante.pipeline.Decision;
 import io.restante.queue.EnqueueReceipt;
 import io.restante.queue.OutgoingMessage;
-import io.restante.queue.QueueService;
+import io.restante.queue.service.QueueService;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;

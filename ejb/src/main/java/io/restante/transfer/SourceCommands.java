@@ -4,7 +4,7 @@ import io.restante.command.Command;
 import io.restante.command.CommandBus;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
-import io.restante.queue.ReceiveCommand;
+import io.restante.queue.service.ReceiveCommand;
 import io.restante.time.Ticker;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;

@@ -2,9 +2,9 @@ package io.restante.webhook;
 
 import io.restante.access.Caller;
 import io.restante.error.RestanteException;
-import io.restante.mailbox.EnvelopeReader;
-import io.restante.mailbox.EnvelopeService;
 import io.restante.mailbox.MailboxAddress;
+import io.restante.mailbox.service.EnvelopeReader;
+import io.restante.mailbox.service.EnvelopeService;
 import io.restante.notification.Arrivals;
 import io.restante.notification.StreamLimits;
 import io.restante.resource.ResourceKind;

@@ -1,11 +1,11 @@
 package io.restante.webhook;
 
-import io.restante.access.AccessControl;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
+import io.restante.access.service.AccessControl;
 import io.restante.keys.Keys;
 import io.restante.mailbox.MailboxAddress;
-import io.restante.mailbox.MailboxWebhooks;
+import io.restante.mailbox.service.MailboxWebhooks;
 import io.restante.outbox.Outbox;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;

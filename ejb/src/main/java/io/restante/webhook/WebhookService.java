@@ -1,8 +1,8 @@
 package io.restante.webhook;
 
-import io.restante.access.AccessControl;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
+import io.restante.access.service.AccessControl;
 import io.restante.audit.AuditEntry;
 import io.restante.audit.AuditTrail;
 import io.restante.error.ErrorCode;
@@ -10,7 +10,7 @@ import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.keys.Keys;
 import io.restante.mailbox.MailboxAddress;
-import io.restante.mailbox.MailboxWebhooks;
+import io.restante.mailbox.service.MailboxWebhooks;
 import io.restante.resource.Change;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;

@@ -69,7 +69,7 @@ class ArchitectureTest {
   static final ArchRule webFeaturesAreFreeOfCycles =
       slices().matching("io.restante.web.(*)..").should().beFreeOfCycles();
 
-  /** A package of a module has at most 25 files. */
+  /** A package has at most 25 files. */
   @ArchTest
   static void packagesAreSmall(JavaClasses all) {
     Map<String, Long> files =
@@ -81,6 +81,24 @@ class ArchitectureTest {
                     file -> file.substring(0, file.lastIndexOf('/')), Collectors.counting()));
     assertThat(files)
         .allSatisfy((name, count) -> assertThat(count).as(name).isLessThanOrEqualTo(25));
+  }
+
+  /** A reader sees from the package of a class whether it is released. */
+  @ArchTest
+  static void noPackageIsInTwoModules(JavaClasses all) {
+    Map<String, Set<String>> modules =
+        all.stream()
+            .collect(
+                Collectors.groupingBy(
+                    JavaClass::getPackageName,
+                    Collectors.mapping(ArchitectureTest::module, Collectors.toSet())));
+    assertThat(modules).allSatisfy((name, found) -> assertThat(found).as(name).hasSize(1));
+  }
+
+  /** Returns the jar or the directory from which a class was loaded. */
+  private static String module(JavaClass type) {
+    String file = type.getSource().orElseThrow().getUri().toString();
+    return file.substring(0, file.lastIndexOf("io/restante/"));
   }
 
   /** Mailboxes and queues use the engine, which does not know them. */

@@ -48,7 +48,7 @@ class InboxKillIT {
           + CRASH.formatted(Trouble.CRASH_AFTER_COMMIT, COMMITS, "commit()", "EXIT")
           + CRASH.formatted(
               Trouble.CRASH_BEFORE_FAIL,
-              "io.restante.inbox.InboxBean",
+              "io.restante.inbox.service.InboxBean",
               "fail(InboxScope, InboxMessage, Throwable, int)",
               "ENTRY");
 

@@ -12,7 +12,7 @@ enum Moment {
   PUBLISHED("io.restante.outbox.EventPublisher", "publish(java.util.List)", "EXIT", "TRUE", 1),
 
   /** The consumer has the message, but has done nothing yet. */
-  RECEIVED("io.restante.mailbox.AcknowledgementConsumer", "carryOut", "ENTRY", "TRUE", 1),
+  RECEIVED("io.restante.mailbox.service.AcknowledgementConsumer", "carryOut", "ENTRY", "TRUE", 1),
 
   /**
    * The transaction contains the effect and the state DONE, but is not committed. The rule applies
@@ -27,7 +27,7 @@ enum Moment {
       2),
 
   /** The event is DONE, but the broker still has the message. */
-  DONE("io.restante.mailbox.AcknowledgementConsumer", "carryOut", "EXIT", "TRUE", 1);
+  DONE("io.restante.mailbox.service.AcknowledgementConsumer", "carryOut", "EXIT", "TRUE", 1);
 
   private static final String RULE =
       """

@@ -6,7 +6,7 @@ import io.restante.consistency.CountedResources;
 import io.restante.database.BoundedSweep;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
-import io.restante.mailbox.EnvelopeReader;
+import io.restante.mailbox.service.EnvelopeReader;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.concurrent.CompletionException;

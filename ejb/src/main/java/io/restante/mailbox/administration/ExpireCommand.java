@@ -2,7 +2,7 @@ package io.restante.mailbox.administration;
 
 import io.restante.command.Command;
 import io.restante.command.UnitOfWork;
-import io.restante.mailbox.LockedMailboxes;
+import io.restante.mailbox.service.LockedMailboxes;
 import io.restante.mailbox.store.Mailbox;
 import io.restante.pipeline.RequestSize;
 import io.restante.resource.ResourceId;

@@ -1,17 +1,17 @@
 package io.restante.mailbox.administration;
 
-import io.restante.access.AccessControl;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
+import io.restante.access.service.AccessControl;
 import io.restante.audit.AuditEntry;
 import io.restante.audit.AuditTrail;
 import io.restante.command.CommandTransaction;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
-import io.restante.mailbox.LockedMailboxes;
 import io.restante.mailbox.MailboxAddress;
-import io.restante.mailbox.MailboxChange;
+import io.restante.mailbox.service.LockedMailboxes;
+import io.restante.mailbox.service.MailboxChange;
 import io.restante.mailbox.store.EnvelopeDecryption;
 import io.restante.mailbox.store.EnvelopeHead;
 import io.restante.mailbox.store.JpaMailboxStore;

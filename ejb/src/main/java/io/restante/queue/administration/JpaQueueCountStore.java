@@ -2,10 +2,10 @@ package io.restante.queue.administration;
 
 import io.restante.consistency.Comparison;
 import io.restante.consistency.CountedResources;
-import io.restante.queue.JpaQueueStore;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.QueueCounters;
-import io.restante.queue.QueueEntry;
+import io.restante.queue.store.JpaQueueStore;
+import io.restante.queue.store.QueueEntry;
 import io.restante.resource.NameRange;
 import io.restante.resource.ResourceKind;
 import jakarta.enterprise.context.ApplicationScoped;

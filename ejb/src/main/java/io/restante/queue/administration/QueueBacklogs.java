@@ -1,7 +1,6 @@
 package io.restante.queue.administration;
 
 import io.restante.database.MixedVersions;
-import io.restante.queue.JpaQueueStore;
 import io.restante.queue.MessageState;
 import io.restante.queue.QueueOrdering;
 import io.restante.queue.QueueState;
@@ -9,6 +8,7 @@ import io.restante.queue.message.QueueMessage;
 import io.restante.queue.message.SearchStarts;
 import io.restante.queue.store.JpaMessageListStore;
 import io.restante.queue.store.JpaMessageStore;
+import io.restante.queue.store.JpaQueueStore;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;

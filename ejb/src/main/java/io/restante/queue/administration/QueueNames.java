@@ -1,8 +1,8 @@
 package io.restante.queue.administration;
 
 import io.restante.outbox.SubjectNames;
-import io.restante.queue.DeadMessage;
-import io.restante.queue.JpaQueueStore;
+import io.restante.queue.service.DeadMessage;
+import io.restante.queue.store.JpaQueueStore;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.restante.queue.administration;
 
-import io.restante.queue.JpaReceiptStore;
-import io.restante.queue.QueueConfig;
+import io.restante.queue.service.JpaReceiptStore;
+import io.restante.queue.service.QueueConfig;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;

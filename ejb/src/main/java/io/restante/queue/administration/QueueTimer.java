@@ -2,8 +2,8 @@ package io.restante.queue.administration;
 
 import io.restante.command.CommandBus;
 import io.restante.database.BoundedSweep;
-import io.restante.queue.QueueEntry;
-import io.restante.queue.QueueReader;
+import io.restante.queue.service.QueueReader;
+import io.restante.queue.store.QueueEntry;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.restante.queue.administration;
 
-import io.restante.queue.LockedQueue;
-import io.restante.queue.QueueEntry;
 import io.restante.queue.message.QueueMessage;
+import io.restante.queue.service.LockedQueue;
+import io.restante.queue.store.QueueEntry;
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.GeneratedValue;

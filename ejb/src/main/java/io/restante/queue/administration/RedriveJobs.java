@@ -1,9 +1,9 @@
 package io.restante.queue.administration;
 
 import com.github.f4b6a3.uuid.UuidCreator;
-import io.restante.access.AccessControl;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
+import io.restante.access.service.AccessControl;
 import io.restante.audit.AuditEntry;
 import io.restante.audit.AuditTrail;
 import io.restante.body.WideInput;
@@ -11,9 +11,9 @@ import io.restante.database.AfterCommit;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.identifier.Identifiers;
-import io.restante.queue.JpaQueueStore;
 import io.restante.queue.QueueAddress;
-import io.restante.queue.QueueEntry;
+import io.restante.queue.store.JpaQueueStore;
+import io.restante.queue.store.QueueEntry;
 import jakarta.annotation.Resource;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;

@@ -5,7 +5,6 @@ import io.restante.database.BulkInsert;
 import io.restante.database.JsonList;
 import io.restante.database.Row;
 import io.restante.database.Sql;
-import io.restante.queue.JpaQueueStore;
 import io.restante.queue.MessageState;
 import io.restante.queue.message.MessageKey;
 import io.restante.queue.message.MessageStatus;

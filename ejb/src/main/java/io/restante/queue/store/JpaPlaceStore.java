@@ -3,7 +3,6 @@ package io.restante.queue.store;
 import io.restante.database.BulkInsert;
 import io.restante.database.JsonList;
 import io.restante.database.Sql;
-import io.restante.queue.JpaQueueStore;
 import io.restante.queue.message.QueueMessage;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.persistence.EntityManager;

@@ -4,7 +4,6 @@ import io.restante.database.BulkInsert;
 import io.restante.database.JsonList;
 import io.restante.database.Row;
 import io.restante.database.Sql;
-import io.restante.queue.JpaQueueStore;
 import io.restante.queue.message.MessageKey;
 import io.restante.queue.message.QueueMessage;
 import jakarta.enterprise.context.ApplicationScoped;

@@ -1,7 +1,7 @@
 package io.restante.topic.administration;
 
-import io.restante.access.Authorization;
 import io.restante.access.Capability;
+import io.restante.access.service.Authorization;
 import io.restante.topic.TopicAddress;
 
 /**

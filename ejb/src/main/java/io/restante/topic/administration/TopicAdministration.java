@@ -1,8 +1,8 @@
 package io.restante.topic.administration;
 
-import io.restante.access.AccessControl;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
+import io.restante.access.service.AccessControl;
 import io.restante.audit.AuditEntry;
 import io.restante.audit.AuditTrail;
 import io.restante.database.AfterCommit;
@@ -15,12 +15,12 @@ import io.restante.identifier.Ids;
 import io.restante.job.RetrySignals;
 import io.restante.resource.Change;
 import io.restante.resource.DomainService;
-import io.restante.topic.Cuts;
 import io.restante.topic.TopicAddress;
-import io.restante.topic.TopicDirectory;
 import io.restante.topic.TopicSettings;
 import io.restante.topic.TopicState;
 import io.restante.topic.group.store.JpaGroupStore;
+import io.restante.topic.service.Cuts;
+import io.restante.topic.service.TopicDirectory;
 import io.restante.topic.store.JpaLatestStore;
 import io.restante.topic.store.JpaTopicStore;
 import io.restante.topic.store.LatestTotals;

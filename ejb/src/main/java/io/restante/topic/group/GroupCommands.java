@@ -1,8 +1,8 @@
 package io.restante.topic.group;
 
-import io.restante.access.AccessControl;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
+import io.restante.access.service.AccessControl;
 import io.restante.command.ItemsCommand;
 import io.restante.error.ValidationFailedException;
 import io.restante.idempotency.StoredReplay;

@@ -8,7 +8,7 @@ import io.restante.resource.ResourceId;
 import io.restante.topic.EventPage;
 import io.restante.topic.EventQuery;
 import io.restante.topic.PublishedEvent;
-import io.restante.topic.TopicReader;
+import io.restante.topic.service.TopicReader;
 import io.restante.topic.store.TopicEntry;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.concurrent.ManagedExecutorService;

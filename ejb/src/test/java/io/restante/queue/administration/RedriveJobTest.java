@@ -3,7 +3,7 @@ package io.restante.queue.administration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.queue.QueueAddress;
-import io.restante.queue.QueueEntry;
+import io.restante.queue.store.QueueEntry;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

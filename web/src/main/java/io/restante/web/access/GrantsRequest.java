@@ -1,7 +1,7 @@
 package io.restante.web.access;
 
 import io.restante.access.Capability;
-import io.restante.access.Grant;
+import io.restante.access.service.Grant;
 import io.restante.error.ValidationFailedException;
 import java.util.ArrayList;
 import java.util.List;

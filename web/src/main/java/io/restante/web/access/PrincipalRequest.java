@@ -1,6 +1,6 @@
 package io.restante.web.access;
 
-import io.restante.access.PrincipalKind;
+import io.restante.access.service.PrincipalKind;
 
 /**
  * A principal to create.

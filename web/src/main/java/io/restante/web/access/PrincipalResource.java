@@ -1,7 +1,7 @@
 package io.restante.web.access;
 
-import io.restante.access.Authorization;
-import io.restante.access.PrincipalService;
+import io.restante.access.service.Authorization;
+import io.restante.access.service.PrincipalService;
 import io.restante.error.ValidationFailedException;
 import io.restante.ratelimit.RateLimit;
 import io.restante.web.error.OpenApiRefusals;

@@ -1,10 +1,10 @@
 package io.restante.web.access;
 
-import io.restante.access.IssuedToken;
-import io.restante.access.Policy;
-import io.restante.access.PrincipalKind;
-import io.restante.access.PrincipalState;
-import io.restante.access.TokenState;
+import io.restante.access.service.IssuedToken;
+import io.restante.access.service.Policy;
+import io.restante.access.service.PrincipalKind;
+import io.restante.access.service.PrincipalState;
+import io.restante.access.service.TokenState;
 import java.time.Instant;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;

@@ -1,7 +1,7 @@
 package io.restante.web.access;
 
 import io.restante.access.Caller;
-import io.restante.access.PrincipalService;
+import io.restante.access.service.PrincipalService;
 import io.restante.node.ThisNode;
 import io.restante.web.request.RequestFacts;
 import jakarta.enterprise.context.ApplicationScoped;

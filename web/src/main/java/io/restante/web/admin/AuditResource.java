@@ -1,7 +1,7 @@
 package io.restante.web.admin;
 
-import io.restante.access.AccessControl;
 import io.restante.access.Caller;
+import io.restante.access.service.AccessControl;
 import io.restante.audit.AuditPage;
 import io.restante.audit.AuditQuery;
 import io.restante.audit.AuditReader;

@@ -1,7 +1,7 @@
 package io.restante.web.admin;
 
-import io.restante.access.Authorization;
 import io.restante.access.Caller;
+import io.restante.access.service.Authorization;
 import io.restante.consistency.ConsistencyCheck;
 import io.restante.consistency.ConsistencyTransaction;
 import io.restante.consistency.CountedResources;

@@ -1,6 +1,6 @@
 package io.restante.web.admin;
 
-import io.restante.access.Authorization;
+import io.restante.access.service.Authorization;
 import io.restante.installation.DispatchStatus;
 import io.restante.installation.InstallationService;
 import io.restante.ratelimit.RateLimit;

@@ -1,6 +1,6 @@
 package io.restante.web.admin;
 
-import io.restante.access.Authorization;
+import io.restante.access.service.Authorization;
 import io.restante.outbox.OutboxAdministration;
 import io.restante.ratelimit.RateLimit;
 import io.restante.web.error.OpenApiRefusals;

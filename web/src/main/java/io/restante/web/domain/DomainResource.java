@@ -1,6 +1,6 @@
 package io.restante.web.domain;
 
-import io.restante.access.Authorization;
+import io.restante.access.service.Authorization;
 import io.restante.ratelimit.RateLimit;
 import io.restante.resource.Change;
 import io.restante.resource.DomainService;

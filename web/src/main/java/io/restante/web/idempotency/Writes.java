@@ -1,7 +1,7 @@
 package io.restante.web.idempotency;
 
-import io.restante.access.AccessControl;
-import io.restante.access.Authorization;
+import io.restante.access.service.AccessControl;
+import io.restante.access.service.Authorization;
 import io.restante.idempotency.Answer;
 import io.restante.idempotency.IdempotentWrite;
 import io.restante.idempotency.IdempotentWrites;

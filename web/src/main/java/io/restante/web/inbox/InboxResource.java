@@ -1,16 +1,16 @@
 package io.restante.web.inbox;
 
-import io.restante.access.Authorization;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
+import io.restante.access.service.Authorization;
 import io.restante.inbox.DeadLetterPage;
 import io.restante.inbox.DeadLetterQuery;
-import io.restante.inbox.InboxOperation;
 import io.restante.inbox.InboxPurgeRequest;
 import io.restante.inbox.InboxScope;
 import io.restante.inbox.MessageId;
 import io.restante.inbox.OpenMessagePage;
 import io.restante.inbox.OpenMessageQuery;
+import io.restante.inbox.service.InboxOperation;
 import io.restante.ratelimit.RateLimit;
 import io.restante.resource.Cursors;
 import io.restante.web.idempotency.Responses;

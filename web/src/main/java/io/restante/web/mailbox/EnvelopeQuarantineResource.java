@@ -1,7 +1,7 @@
 package io.restante.web.mailbox;
 
-import io.restante.access.Authorization;
 import io.restante.access.Capability;
+import io.restante.access.service.Authorization;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.administration.QuarantineService;
 import io.restante.ratelimit.RateLimit;

@@ -2,9 +2,9 @@ package io.restante.web.mailbox;
 
 import io.restante.access.Caller;
 import io.restante.error.ValidationFailedException;
-import io.restante.mailbox.EnvelopeService;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.PullQuery;
+import io.restante.mailbox.service.EnvelopeService;
 import io.restante.resource.Cursors;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.request.Authentication;

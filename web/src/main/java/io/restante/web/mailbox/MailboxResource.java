@@ -1,11 +1,11 @@
 package io.restante.web.mailbox;
 
-import io.restante.access.Authorization;
 import io.restante.access.Capability;
+import io.restante.access.service.Authorization;
 import io.restante.idempotency.StoredAnswer;
 import io.restante.mailbox.MailboxAddress;
-import io.restante.mailbox.MailboxService;
 import io.restante.mailbox.MailboxState;
+import io.restante.mailbox.service.MailboxService;
 import io.restante.resource.Change;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Responses;

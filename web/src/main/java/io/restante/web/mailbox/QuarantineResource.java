@@ -1,8 +1,8 @@
 package io.restante.web.mailbox;
 
-import io.restante.access.Authorization;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
+import io.restante.access.service.Authorization;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.administration.QuarantinePage;
 import io.restante.mailbox.administration.QuarantineService;

@@ -6,7 +6,7 @@ import io.restante.idempotency.StoredAnswer;
 import io.restante.pipeline.Decision;
 import io.restante.queue.EnqueueReceipt;
 import io.restante.queue.OutgoingMessage;
-import io.restante.queue.QueueService;
+import io.restante.queue.service.QueueService;
 import io.restante.ratelimit.RateLimit;
 import io.restante.ratelimit.RateLimits;
 import io.restante.web.idempotency.Idempotency;

@@ -7,7 +7,7 @@ import io.restante.pipeline.Decision;
 import io.restante.queue.EnqueueReceipt;
 import io.restante.queue.OutgoingMessage;
 import io.restante.queue.QueueAddress;
-import io.restante.queue.QueueService;
+import io.restante.queue.service.QueueService;
 import io.restante.ratelimit.RateLimit;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Idempotency;

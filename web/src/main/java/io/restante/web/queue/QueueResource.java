@@ -1,8 +1,8 @@
 package io.restante.web.queue;
 
-import io.restante.access.Authorization;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
+import io.restante.access.service.Authorization;
 import io.restante.idempotency.StoredAnswer;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.QueueState;

@@ -5,7 +5,7 @@ import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
 import io.restante.queue.Delivery;
 import io.restante.queue.DeliveryPage;
-import io.restante.queue.QueueService;
+import io.restante.queue.service.QueueService;
 import io.restante.ratelimit.RateLimit;
 import io.restante.web.error.ProblemMapper;
 import io.restante.web.request.ClientPresence;

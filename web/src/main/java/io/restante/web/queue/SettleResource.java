@@ -1,8 +1,8 @@
 package io.restante.web.queue;
 
 import io.restante.queue.QueueAddress;
-import io.restante.queue.QueueService;
 import io.restante.queue.Settlement;
+import io.restante.queue.service.QueueService;
 import io.restante.web.request.BodyLimit;
 import io.restante.web.request.RequestFacts;
 import jakarta.enterprise.context.ApplicationScoped;

@@ -1,9 +1,9 @@
 package io.restante.web.record;
 
-import io.restante.access.Authorization;
 import io.restante.access.Capability;
+import io.restante.access.service.Authorization;
 import io.restante.record.CollectionAddress;
-import io.restante.record.CollectionAdministration;
+import io.restante.record.service.CollectionAdministration;
 import io.restante.record.store.CollectionList;
 import io.restante.record.store.CollectionRow;
 import io.restante.resource.Change;

@@ -1,7 +1,7 @@
 package io.restante.web.record;
 
-import io.restante.record.RecordService;
 import io.restante.record.StoredRecord;
+import io.restante.record.service.RecordService;
 import io.restante.record.store.RecordRow;
 import io.restante.resource.Change;
 import io.restante.web.json.RawJson;

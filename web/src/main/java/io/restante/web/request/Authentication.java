@@ -1,7 +1,7 @@
 package io.restante.web.request;
 
-import io.restante.access.AccessControl;
 import io.restante.access.Caller;
+import io.restante.access.service.AccessControl;
 import io.restante.dispatch.DispatchGate;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;

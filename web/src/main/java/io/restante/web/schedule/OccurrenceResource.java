@@ -1,13 +1,13 @@
 package io.restante.web.schedule;
 
-import io.restante.schedule.Backfill;
-import io.restante.schedule.HistoryEntry;
-import io.restante.schedule.HistoryQuery;
 import io.restante.schedule.Occurrence;
 import io.restante.schedule.ScheduleAddress;
-import io.restante.schedule.ScheduleHistory;
 import io.restante.schedule.Schedules;
-import io.restante.schedule.UnplannedSends;
+import io.restante.schedule.service.Backfill;
+import io.restante.schedule.service.HistoryEntry;
+import io.restante.schedule.service.HistoryQuery;
+import io.restante.schedule.service.ScheduleHistory;
+import io.restante.schedule.service.UnplannedSends;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Responses;
 import io.restante.web.idempotency.Writes;

@@ -1,10 +1,10 @@
 package io.restante.web.schedule;
 
 import io.restante.queue.MessageState;
-import io.restante.schedule.Backfill;
-import io.restante.schedule.HistoryEntry;
 import io.restante.schedule.Occurrence;
-import io.restante.schedule.ScheduleHistory;
+import io.restante.schedule.service.Backfill;
+import io.restante.schedule.service.HistoryEntry;
+import io.restante.schedule.service.ScheduleHistory;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.util.List;

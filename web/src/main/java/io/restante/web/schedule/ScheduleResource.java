@@ -1,17 +1,17 @@
 package io.restante.web.schedule;
 
-import io.restante.access.Authorization;
 import io.restante.access.Capability;
+import io.restante.access.service.Authorization;
 import io.restante.error.NotFoundException;
 import io.restante.resource.Change;
 import io.restante.resource.ResourceLists;
 import io.restante.schedule.ScheduleAddress;
-import io.restante.schedule.ScheduleAdministration;
 import io.restante.schedule.ScheduleChange;
 import io.restante.schedule.ScheduleDetails;
-import io.restante.schedule.ScheduleList;
 import io.restante.schedule.ScheduleState;
 import io.restante.schedule.Schedules;
+import io.restante.schedule.service.ScheduleAdministration;
+import io.restante.schedule.service.ScheduleList;
 import io.restante.web.due.StateListParameters;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Responses;

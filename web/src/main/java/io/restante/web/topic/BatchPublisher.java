@@ -9,7 +9,7 @@ import io.restante.ratelimit.RateLimit;
 import io.restante.ratelimit.RateLimits;
 import io.restante.topic.OutgoingEvent;
 import io.restante.topic.PublishReceipt;
-import io.restante.topic.TopicService;
+import io.restante.topic.service.TopicService;
 import io.restante.web.idempotency.Idempotency;
 import io.restante.web.idempotency.Responses;
 import io.restante.web.request.RequestFacts;

@@ -4,7 +4,7 @@ import io.restante.access.Caller;
 import io.restante.resource.Cursors;
 import io.restante.topic.EventQuery;
 import io.restante.topic.TopicAddress;
-import io.restante.topic.TopicService;
+import io.restante.topic.service.TopicService;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.request.Authentication;
 import io.restante.web.request.QueryNumbers;

@@ -1,13 +1,13 @@
 package io.restante.web.topic;
 
-import io.restante.access.Authorization;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
+import io.restante.access.service.Authorization;
 import io.restante.idempotency.StoredAnswer;
 import io.restante.topic.EventQuery;
-import io.restante.topic.LatestReader;
 import io.restante.topic.TopicAddress;
 import io.restante.topic.administration.TopicAdministration;
+import io.restante.topic.service.LatestReader;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Writes;
 import io.restante.web.request.QueryNumbers;

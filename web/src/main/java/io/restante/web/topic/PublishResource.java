@@ -9,7 +9,7 @@ import io.restante.ratelimit.RateLimit;
 import io.restante.topic.OutgoingEvent;
 import io.restante.topic.PublishReceipt;
 import io.restante.topic.TopicAddress;
-import io.restante.topic.TopicService;
+import io.restante.topic.service.TopicService;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Idempotency;
 import io.restante.web.idempotency.Responses;

@@ -1,7 +1,7 @@
 package io.restante.web.webhook;
 
-import io.restante.access.Authorization;
 import io.restante.access.Capability;
+import io.restante.access.service.Authorization;
 import io.restante.idempotency.StoredAnswer;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.resource.Change;

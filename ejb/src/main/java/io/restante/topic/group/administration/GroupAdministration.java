@@ -1,8 +1,8 @@
 package io.restante.topic.group.administration;
 
-import io.restante.access.AccessControl;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
+import io.restante.access.service.AccessControl;
 import io.restante.audit.AuditEntry;
 import io.restante.audit.AuditTrail;
 import io.restante.body.WideInput;

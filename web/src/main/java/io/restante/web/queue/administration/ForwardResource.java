@@ -1,7 +1,7 @@
 package io.restante.web.queue.administration;
 
-import io.restante.access.Authorization;
 import io.restante.access.Capability;
+import io.restante.access.service.Authorization;
 import io.restante.queue.QueueAddress;
 import io.restante.resource.Change;
 import io.restante.transfer.ForwardAdministration;

@@ -1,8 +1,8 @@
 package io.restante.web.topic.group;
 
-import io.restante.access.Authorization;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
+import io.restante.access.service.Authorization;
 import io.restante.error.ValidationFailedException;
 import io.restante.resource.Change;
 import io.restante.topic.EventStatus;

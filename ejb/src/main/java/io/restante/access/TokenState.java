@@ -1,7 +1,0 @@
-package io.restante.access;
-
-import java.time.Instant;
-
-/** A token as administrators see it, without its secret. */
-public record TokenState(
-    String tokenId, String label, Instant createdAt, Instant expiresAt, Instant revokedAt) {}

@@ -1,2 +1,0 @@
-/** Principals with their tokens and grants, and the checks of requests against them. */
-package io.restante.access;

@@ -1,0 +1,302 @@
+package io.restante.access.service;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.LoadingCache;
+import io.restante.access.Caller;
+import io.restante.access.Capability;
+import io.restante.audit.AuditEntry;
+import io.restante.audit.AuditTrail;
+import io.restante.database.FailureLog;
+import io.restante.error.ErrorCode;
+import io.restante.error.NotFoundException;
+import io.restante.error.RestanteException;
+import io.restante.job.RetrySignals;
+import io.restante.jwt.JwtVerifier;
+import io.restante.ratelimit.RateLimit;
+import io.restante.ratelimit.RateLimits;
+import jakarta.ejb.EJBException;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * Authenticates tokens and checks grants. Both are cached for two seconds, so a revoked token or
+ * grant stops working within this time on every node, and at once on this node.
+ *
+ * <p>If a grant is missing, the refusal is audited in its own transaction before the caller gets
+ * the answer. Answer and audit record do not depend on whether the resource exists. A caller that
+ * is refused too often gets {@code RATE_LIMITED} instead, without an audit record.
+ *
+ * <p>Two other kinds of access are audited, but only once a minute: messages that a caller may
+ * receive only because of an {@code admin} grant, and requests without a valid token.
+ */
+@ApplicationScoped
+public class AccessControl {
+  private static final Duration MEMORY = Duration.ofSeconds(2);
+  private static final Duration PROVEN = Duration.ofMinutes(10);
+  private static final int MOST = 100_000;
+  private static final int MAX_ID = 36;
+  private static final Set<Capability> RECEIVING =
+      EnumSet.of(
+          Capability.MAILBOX_RECEIVE,
+          Capability.QUEUE_CONSUME,
+          Capability.TOPIC_READ,
+          Capability.RECORD_READ,
+          Capability.GROUP_CONSUME);
+
+  /** All requests without a valid token share one bucket, however many addresses they come from. */
+  private static final String UNAUTHENTICATED = "";
+
+  @Inject private PolicyReader reader;
+  @Inject private AuditTrail audit;
+  @Inject private RateLimits limits;
+  @Inject private JwtVerifier jwts;
+  @Inject private RetrySignals retries;
+  @Inject private Clock clock;
+
+  private final Cache<TokenHash, LookedUp> tokens =
+      Caffeine.newBuilder().maximumSize(MOST).expireAfterWrite(MEMORY).build();
+
+  /**
+   * The number of changes to principals on this node. Owners that were cached before the last
+   * change are outdated.
+   */
+  private final AtomicLong changes = new AtomicLong();
+
+  private final Cache<TokenHash, Boolean> proven =
+      Caffeine.newBuilder().maximumSize(MOST).expireAfterWrite(PROVEN).build();
+
+  /** The audit entries of the last minute, without their request ids. */
+  private final Cache<AuditEntry, Boolean> recorded =
+      Caffeine.newBuilder().maximumSize(10_000).expireAfterWrite(Duration.ofMinutes(1)).build();
+
+  private final LoadingCache<String, List<Grant>> grants =
+      Caffeine.newBuilder()
+          .maximumSize(MOST)
+          .expireAfterWrite(MEMORY)
+          .build(principalId -> reader.grants(principalId));
+
+  /**
+   * A cached owner of a token.
+   *
+   * @param owner empty if the token has no owner
+   * @param changes the number of changes before the look-up
+   */
+  private record LookedUp(Optional<TokenOwner> owner, long changes) {}
+
+  /**
+   * Returns the principal of a token, which Restante or the identity provider has issued. Returns
+   * nothing if the token is unknown, revoked or expired, or if the principal is disabled.
+   */
+  public Optional<Caller> authenticate(String token) {
+    Instant now = clock.instant();
+    TokenHash hash = TokenHash.of(token);
+    Optional<Caller> caller =
+        owner(token, hash).filter(owner -> owner.isUsable(now)).map(TokenOwner::caller);
+    if (caller.isEmpty()) {
+      proven.invalidate(hash);
+    } else if (proven.getIfPresent(hash) == null) {
+      proven.put(hash, true);
+    }
+    return caller;
+  }
+
+  /**
+   * Returns the owner of a token. A token of the identity provider is verified before the cache
+   * loads its owner, because this may wait for the provider. So the cache has only valid ones.
+   */
+  private Optional<TokenOwner> owner(String token, TokenHash hash) {
+    if (token.startsWith(SecretToken.PREFIX)) {
+      return lookUp(hash, () -> reader.owner(hash.bytes()));
+    }
+    LookedUp known = tokens.getIfPresent(hash);
+    return known != null && known.changes() >= changes.get()
+        ? known.owner()
+        : jwts.verify(token).flatMap(subject -> lookUp(hash, () -> reader.owner(subject)));
+  }
+
+  /**
+   * Returns the owner as of this call or later. A look-up that began before the last change may
+   * still put an outdated owner into the cache, which is removed here.
+   */
+  private Optional<TokenOwner> lookUp(TokenHash hash, Supplier<Optional<TokenOwner>> read) {
+    long earliest = changes.get();
+    LookedUp found = tokens.get(hash, h -> lookUp(read));
+    while (found.changes() < earliest) {
+      tokens.asMap().remove(hash, found);
+      found = tokens.get(hash, h -> lookUp(read));
+    }
+    return found.owner();
+  }
+
+  private LookedUp lookUp(Supplier<Optional<TokenOwner>> read) {
+    long before = changes.get();
+    return new LookedUp(read.get(), before);
+  }
+
+  /**
+   * Returns true if the token was valid within the last ten minutes. It may be revoked now, but it
+   * is not guessed. So it is looked up even if others have sent too many invalid tokens from the
+   * same address.
+   */
+  public boolean isProven(String token) {
+    return proven.getIfPresent(TokenHash.of(token)) != null;
+  }
+
+  /**
+   * Requires that the caller has the capability on the resource.
+   *
+   * @throws NotFoundException if the caller has no grant on the resource, so that it does not learn
+   *     whether the resource exists
+   * @throws RestanteException FORBIDDEN if the caller has only other capabilities on the resource;
+   *     RATE_LIMITED if the caller was refused too often
+   */
+  public void require(Caller caller, Capability wanted, String domain, String resource) {
+    List<Grant> held = grants.get(caller.principalId());
+    if (held.stream().anyMatch(grant -> grant.allows(wanted, domain, resource))) {
+      if (RECEIVING.contains(wanted)
+          && held.stream().noneMatch(grant -> grant.hasExactly(wanted, domain, resource))) {
+        recordOnceAMinute(
+            entry(caller, wanted).in(domain).on(resource).withDetail("admin grant"),
+            audit::recordAlone);
+      }
+      return;
+    }
+    boolean isVisible = held.stream().anyMatch(grant -> grant.concerns(domain, resource));
+    RestanteException refusal =
+        isVisible
+            ? new RestanteException(
+                ErrorCode.FORBIDDEN,
+                "You need the capability %s on this resource. Ask an administrator for a grant."
+                    .formatted(wanted.text()))
+            : new NotFoundException();
+    throw refused(entry(caller, wanted).in(domain).on(resource), caller, refusal);
+  }
+
+  /**
+   * Returns the patterns of the resources in a domain on which the caller has one of the
+   * capabilities. The list is empty if the caller has only other capabilities in the domain.
+   *
+   * @param wanted the capabilities. The audit of a refusal names the first one
+   * @param resources the resources that the caller asks for, for the audit of a refusal
+   * @throws NotFoundException if the caller has no grant in the domain, so that it does not learn
+   *     whether the domain exists
+   */
+  public List<String> patterns(
+      Caller caller, List<Capability> wanted, String domain, String resources) {
+    List<Grant> held =
+        grants.get(caller.principalId()).stream().filter(grant -> grant.isIn(domain)).toList();
+    if (held.isEmpty()) {
+      AuditEntry entry = entry(caller, wanted.get(0)).in(domain).on(resources);
+      throw refused(entry, caller, new NotFoundException());
+    }
+    return held.stream()
+        .filter(grant -> wanted.stream().anyMatch(grant::includes))
+        .map(Grant::resource)
+        .toList();
+  }
+
+  /** Returns true if the caller has the capability on the resource. Audits nothing. */
+  public boolean allows(Caller caller, Capability wanted, String domain, String resource) {
+    return grants.get(caller.principalId()).stream()
+        .anyMatch(grant -> grant.allows(wanted, domain, resource));
+  }
+
+  /** Returns true if the caller is an administrator of the whole instance. Audits nothing. */
+  public boolean isAdministrator(Caller caller) {
+    return grants.get(caller.principalId()).stream().anyMatch(Grant::coversInstance);
+  }
+
+  /**
+   * Requires that the caller is an administrator of the whole instance.
+   *
+   * @param action the name of the request in the audit of a refusal
+   */
+  public void requireAdministrator(Caller caller, String action) {
+    if (!isAdministrator(caller)) {
+      throw refused(
+          entry(caller, action),
+          caller,
+          new RestanteException(
+              ErrorCode.FORBIDDEN, "Only administrators of the whole instance may do this."));
+    }
+  }
+
+  /**
+   * Audits a refusal and returns it.
+   *
+   * @throws RestanteException RATE_LIMITED if the caller was refused too often
+   */
+  private RestanteException refused(AuditEntry entry, Caller caller, RestanteException refusal) {
+    limits.take(RateLimit.REFUSED, caller.principalId());
+    audit.recordAlone(entry.withOutcome(refusal.code().name()));
+    return refusal;
+  }
+
+  /** Applications on the server may pass callers with longer ids than those of principals. */
+  private static AuditEntry entry(Caller caller, String action) {
+    String id = caller.principalId();
+    return AuditEntry.of(id.length() > MAX_ID ? id.substring(0, MAX_ID) : id, action);
+  }
+
+  private static AuditEntry entry(Caller caller, Capability used) {
+    return entry(caller, used.text().replace(':', '.'));
+  }
+
+  /**
+   * Audits a request without a valid token. The record has neither the token nor a name. If the
+   * database cannot store it, the failure is logged, and the request is refused as usual.
+   *
+   * @param address the address of the client, as the rate limits count it
+   */
+  public void recordUnauthenticated(String address) {
+    recordOnceAMinute(
+        AuditEntry.of(null, "authenticate")
+            .withOutcome(ErrorCode.UNAUTHENTICATED.name())
+            .withDetail("address " + address),
+        entry -> {
+          if (limits.spend(RateLimit.REFUSED, UNAUTHENTICATED)) {
+            try {
+              audit.recordAlone(entry);
+            } catch (EJBException e) {
+              FailureLog.failed("The audit of requests without a valid token", e);
+            }
+          }
+        });
+  }
+
+  /**
+   * Stores an entry, unless an equal one was stored within the last minute. This happens before the
+   * caller gets its answer, so that no access remains without a record.
+   */
+  private void recordOnceAMinute(AuditEntry entry, Consumer<AuditEntry> storing) {
+    recorded
+        .asMap()
+        .computeIfAbsent(
+            entry.during(null),
+            first -> {
+              storing.accept(entry);
+              return true;
+            });
+  }
+
+  /**
+   * Removes the grants of a principal and the owners of all tokens from the caches of this node. To
+   * be called when the transaction of a change has ended. The entries of other nodes expire.
+   */
+  void forget(String principalId) {
+    grants.invalidate(principalId);
+    changes.incrementAndGet();
+    retries.signal(ErrorCode.FORBIDDEN);
+  }
+}

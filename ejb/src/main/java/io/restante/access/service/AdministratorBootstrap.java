@@ -1,0 +1,44 @@
+package io.restante.access.service;
+
+import io.restante.config.ConfigurationException;
+import io.restante.config.Settings;
+import io.restante.database.TransactionRetry;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.Optional;
+
+/**
+ * Creates the first administrator from {@code RESTANTE_ADMIN_TOKEN}, if it is set. There is no
+ * default token. If two nodes start with the same token at the same time, they create one
+ * administrator: the second transaction fails with a duplicate hash, and its retry finds the token.
+ */
+@ApplicationScoped
+public class AdministratorBootstrap {
+  private static final int MIN_LENGTH = 24;
+
+  @Inject private Settings settings;
+  @Inject private PrincipalService principals;
+  @Inject private TransactionRetry retry;
+
+  private Optional<String> token;
+
+  /** Reads the setting. Does not need the database. */
+  public void configure() {
+    token = settings.text("restante.admin.token");
+    if (token.filter(text -> !isStrong(text)).isPresent()) {
+      throw new ConfigurationException(
+          "restante.admin.token",
+          "(not shown)",
+          SecretToken.PREFIX + " and at least 20 random characters");
+    }
+  }
+
+  /** Creates the administrator, unless the token exists. */
+  public void makeAdministrator() {
+    token.ifPresent(text -> retry.run(() -> principals.ensureAdministrator(text)));
+  }
+
+  private static boolean isStrong(String token) {
+    return token.startsWith(SecretToken.PREFIX) && token.length() >= MIN_LENGTH;
+  }
+}

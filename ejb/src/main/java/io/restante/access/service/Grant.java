@@ -1,0 +1,80 @@
+package io.restante.access.service;
+
+import io.restante.access.Capability;
+import io.restante.error.ValidationFailedException;
+import io.restante.identifier.Identifiers;
+import java.util.Objects;
+
+/**
+ * A capability on all resources that match a pattern.
+ *
+ * @param domain the domain, or {@code *} for all domains
+ * @param resource a resource such as {@code mailboxes/bob}, or a prefix such as {@code mailboxes/*}
+ */
+public record Grant(String domain, Capability capability, String resource) {
+  private static final String ANY = "*";
+  private static final int MAX_RESOURCE = 160;
+
+  public Grant {
+    Objects.requireNonNull(capability);
+    if (!ANY.equals(domain)) {
+      Identifiers.require("domain", domain);
+    }
+    requirePattern(resource);
+  }
+
+  /** Returns the grant of an administrator of the whole instance. */
+  static Grant administrator() {
+    return new Grant(ANY, Capability.ADMIN, ANY);
+  }
+
+  boolean coversInstance() {
+    return capability == Capability.ADMIN && ANY.equals(domain) && ANY.equals(resource);
+  }
+
+  /** Returns true if the grant is for the domain. */
+  boolean isIn(String aDomain) {
+    return ANY.equals(domain) || domain.equals(aDomain);
+  }
+
+  /** Returns true for the capability of the grant, and for all if that is {@code admin}. */
+  boolean includes(Capability wanted) {
+    return capability == wanted || capability == Capability.ADMIN;
+  }
+
+  /** Returns true if the grant is for the resource, whatever its capability. */
+  boolean concerns(String aDomain, String aResource) {
+    return isIn(aDomain) && matches(aResource);
+  }
+
+  boolean allows(Capability wanted, String aDomain, String aResource) {
+    return concerns(aDomain, aResource) && includes(wanted);
+  }
+
+  /** Returns true if the grant has this capability itself, and not only by {@code admin}. */
+  boolean hasExactly(Capability wanted, String aDomain, String aResource) {
+    return capability == wanted && concerns(aDomain, aResource);
+  }
+
+  private boolean matches(String aResource) {
+    return resource.endsWith(ANY)
+        ? aResource.startsWith(resource.substring(0, resource.length() - 1))
+        : resource.equals(aResource);
+  }
+
+  private static void requirePattern(String pattern) {
+    String stem =
+        pattern != null && pattern.endsWith(ANY)
+            ? pattern.substring(0, pattern.length() - 1)
+            : pattern;
+    boolean valid =
+        stem != null
+            && pattern.length() <= MAX_RESOURCE
+            && !pattern.isEmpty()
+            && stem.chars().allMatch(c -> c == '/' || Identifiers.isValid(Character.toString(c)));
+    if (!valid) {
+      throw new ValidationFailedException(
+          "resource", "must be a resource such as mailboxes/bob, or a prefix such as mailboxes/*");
+    }
+  }
+}

@@ -1,0 +1,97 @@
+package io.restante.access.service;
+
+import io.restante.error.ErrorCode;
+import io.restante.error.RestanteException;
+import jakarta.persistence.Column;
+import jakarta.persistence.Entity;
+import jakarta.persistence.EnumType;
+import jakarta.persistence.Enumerated;
+import jakarta.persistence.GeneratedValue;
+import jakarta.persistence.GenerationType;
+import jakarta.persistence.Id;
+import jakarta.persistence.Table;
+import java.time.Instant;
+
+/** A principal. Each change of the principal or its grants locks this row. */
+@Entity
+@Table(name = "principal")
+class Principal {
+  @Id
+  @GeneratedValue(strategy = GenerationType.IDENTITY)
+  private Long id;
+
+  @Column(name = "principal_id", updatable = false)
+  private String principalId;
+
+  @Column(updatable = false)
+  private String name;
+
+  @Enumerated(EnumType.STRING)
+  @Column(updatable = false)
+  private PrincipalKind kind;
+
+  @Column(name = "policy_epoch")
+  private long policyEpoch;
+
+  @Column(name = "created_at", updatable = false)
+  private Instant createdAt;
+
+  @Column(name = "disabled_at")
+  private Instant disabledAt;
+
+  /** The subject in the principal's tokens of the identity provider, or null. */
+  private String subject;
+
+  protected Principal() {}
+
+  Principal(String principalId, String name, PrincipalKind kind, Instant createdAt) {
+    this.principalId = principalId;
+    this.name = name;
+    this.kind = kind;
+    this.policyEpoch = 1;
+    this.createdAt = createdAt;
+  }
+
+  Long id() {
+    return id;
+  }
+
+  String principalId() {
+    return principalId;
+  }
+
+  /**
+   * Raises the policy epoch, and returns it.
+   *
+   * @throws RestanteException REVISION_CONFLICT if the current epoch is not the expected one
+   */
+  long changePolicy(long expectedEpoch) {
+    if (policyEpoch != expectedEpoch) {
+      throw new RestanteException(
+          ErrorCode.REVISION_CONFLICT,
+          "The policy epoch in If-Match is outdated. Read the grants and their epoch again.");
+    }
+    return ++policyEpoch;
+  }
+
+  /** Disables the principal for good. Its tokens stop working. */
+  void disable(Instant now) {
+    if (disabledAt == null) {
+      disabledAt = now;
+      policyEpoch++;
+    }
+  }
+
+  /** Sets the subject in the principal's tokens of the identity provider; null for none. */
+  void setSubject(String newSubject) {
+    subject = newSubject;
+  }
+
+  boolean isDisabled() {
+    return disabledAt != null;
+  }
+
+  PrincipalState state() {
+    return new PrincipalState(principalId, name, kind, policyEpoch, createdAt, disabledAt, subject);
+  }
+}

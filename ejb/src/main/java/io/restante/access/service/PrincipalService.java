@@ -1,0 +1,250 @@
+package io.restante.access.service;
+
+import com.github.f4b6a3.uuid.UuidCreator;
+import io.restante.access.Caller;
+import io.restante.audit.AuditEntry;
+import io.restante.audit.AuditTrail;
+import io.restante.error.ErrorCode;
+import io.restante.error.RestanteException;
+import io.restante.error.ValidationFailedException;
+import io.restante.identifier.Identifiers;
+import jakarta.annotation.Resource;
+import jakarta.ejb.Stateless;
+import jakarta.ejb.TransactionAttribute;
+import jakarta.ejb.TransactionAttributeType;
+import jakarta.inject.Inject;
+import jakarta.transaction.Synchronization;
+import jakarta.transaction.TransactionSynchronizationRegistry;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+
+/** Lets administrators manage principals. Each change and its audit record share a transaction. */
+@Stateless
+public class PrincipalService {
+  private static final int MAX_GRANTS = 1_000;
+  private static final int MAX_LABEL = 128;
+  private static final int MAX_SUBJECT = 255;
+
+  @Inject private JpaPrincipalStore store;
+  @Inject private AccessControl access;
+  @Inject private AuditTrail audit;
+  @Inject private TokenConfig tokens;
+  @Inject private Clock clock;
+
+  @Resource(lookup = "java:comp/TransactionSynchronizationRegistry")
+  private TransactionSynchronizationRegistry transaction;
+
+  /**
+   * Creates a principal.
+   *
+   * @param subject the subject in its tokens of the identity provider, or null
+   * @throws RestanteException CONFLICT if another principal has the name or the subject
+   */
+  public PrincipalState create(Caller caller, String name, PrincipalKind kind, String subject) {
+    access.requireAdministrator(caller, "principal.create");
+    Identifiers.require("name", name);
+    if (kind == null) {
+      throw new ValidationFailedException("kind", "must be DEVICE, APPLICATION or OPERATOR");
+    }
+    if (store.nameIsTaken(name)) {
+      throw new RestanteException(
+          ErrorCode.CONFLICT, "Another principal has this name. Choose a different name.");
+    }
+    Principal principal = new Principal(newId(), name, kind, clock.instant());
+    if (subject != null) {
+      assign(subject, principal);
+    }
+    store.add(principal);
+    record(caller, "principal.create", principal);
+    return principal.state();
+  }
+
+  /**
+   * Disables a principal for good. Its tokens stop working within two seconds on every node.
+   *
+   * @throws RestanteException CONFLICT if the principal is the last administrator
+   */
+  public void disable(Caller caller, String principalId) {
+    access.requireAdministrator(caller, "principal.disable");
+    Principal principal = store.lock(principalId);
+    requireAnotherAdministrator(principal);
+    principal.disable(clock.instant());
+    record(caller, "principal.disable", principal);
+    forgetAfterCommit(principalId);
+  }
+
+  /**
+   * Sets the subject in the principal's tokens of the identity provider. Tokens with its earlier
+   * subject stop working.
+   *
+   * @throws RestanteException CONFLICT if another principal has the subject
+   */
+  public PrincipalState setSubject(Caller caller, String principalId, String subject) {
+    access.requireAdministrator(caller, "principal.subject");
+    Principal principal = store.lock(principalId);
+    assign(subject, principal);
+    record(caller, "principal.subject", principal);
+    forgetAfterCommit(principalId);
+    return principal.state();
+  }
+
+  /** Removes the subject, so that no token of the identity provider works for the principal. */
+  public void removeSubject(Caller caller, String principalId) {
+    access.requireAdministrator(caller, "principal.subject.remove");
+    Principal principal = store.lock(principalId);
+    principal.setSubject(null);
+    record(caller, "principal.subject.remove", principal);
+    forgetAfterCommit(principalId);
+  }
+
+  @TransactionAttribute(TransactionAttributeType.SUPPORTS)
+  public List<PrincipalState> list(Caller caller) {
+    access.requireAdministrator(caller, "principal.list");
+    return store.all().stream().map(Principal::state).toList();
+  }
+
+  @TransactionAttribute(TransactionAttributeType.SUPPORTS)
+  public Policy policy(Caller caller, String principalId) {
+    if (!caller.principalId().equals(principalId)) {
+      access.requireAdministrator(caller, "principal.show");
+    }
+    Principal principal = store.require(principalId);
+    return new Policy(principal.state(), store.grantsOf(principal));
+  }
+
+  /**
+   * Replaces all grants of a principal.
+   *
+   * @throws RestanteException REVISION_CONFLICT if the current policy epoch is not the expected
+   *     one; CONFLICT if this would leave the instance without an administrator
+   */
+  public Policy replaceGrants(
+      Caller caller, String principalId, long expectedEpoch, List<Grant> grants) {
+    access.requireAdministrator(caller, "principal.grants");
+    if (grants.size() > MAX_GRANTS) {
+      throw new ValidationFailedException("grants", "must have at most " + MAX_GRANTS + " items");
+    }
+    Principal principal = store.lock(principalId);
+    principal.changePolicy(expectedEpoch);
+    if (grants.stream().noneMatch(Grant::coversInstance)) {
+      requireAnotherAdministrator(principal);
+    }
+    store.replaceGrants(principal, grants);
+    record(caller, "principal.grants", principal);
+    forgetAfterCommit(principalId);
+    return new Policy(principal.state(), store.grantsOf(principal));
+  }
+
+  /**
+   * Issues a token.
+   *
+   * @param expiresAt null for the latest time that {@link TokenConfig} allows
+   */
+  public IssuedToken issueToken(
+      Caller caller, String principalId, String label, Instant expiresAt) {
+    access.requireAdministrator(caller, "token.issue");
+    if (label != null && (label.isBlank() || label.length() > MAX_LABEL)) {
+      throw new ValidationFailedException("label", "must be 1 to " + MAX_LABEL + " characters");
+    }
+    Instant now = clock.instant();
+    Instant end = tokens.end(now, expiresAt);
+    Principal principal = store.require(principalId);
+    IssuedToken issued = new IssuedToken(newId(), SecretToken.generate());
+    store.add(
+        new AccessToken(
+            issued.tokenId(), principal, SecretToken.hash(issued.token()), label, now, end));
+    record(caller, "token.issue", principal);
+    return issued;
+  }
+
+  @TransactionAttribute(TransactionAttributeType.SUPPORTS)
+  public List<TokenState> tokens(Caller caller, String principalId) {
+    access.requireAdministrator(caller, "token.list");
+    return store.tokensOf(store.require(principalId)).stream().map(AccessToken::state).toList();
+  }
+
+  public void revokeToken(Caller caller, String principalId, String tokenId) {
+    access.requireAdministrator(caller, "token.revoke");
+    Principal principal = store.require(principalId);
+    store.requireToken(principal, tokenId).revoke(clock.instant());
+    record(caller, "token.revoke", principal);
+    forgetAfterCommit(principalId);
+  }
+
+  /** Creates an administrator with this token, unless the token exists. */
+  public void ensureAdministrator(String token) {
+    byte[] hash = SecretToken.hash(token);
+    if (store.findToken(hash).isPresent()) {
+      return;
+    }
+    Instant now = clock.instant();
+    String id = newId();
+    Principal principal = new Principal(id, "administrator-" + id, PrincipalKind.OPERATOR, now);
+    store.add(principal);
+    store.replaceGrants(principal, List.of(Grant.administrator()));
+    store.add(new AccessToken(newId(), principal, hash, "first start", now, null));
+    audit.record(AuditEntry.of(null, "administrator.create").on("principals/" + id));
+  }
+
+  /**
+   * Refuses to remove the last administrator. Without one, only a new {@code restante.admin.token}
+   * and a restart would give access to administration again.
+   */
+  private void requireAnotherAdministrator(Principal principal) {
+    boolean administers =
+        !principal.isDisabled()
+            && store.grantsOf(principal).stream().anyMatch(Grant::coversInstance);
+    if (administers && !store.lockAnotherAdministrator(principal)) {
+      throw new RestanteException(
+          ErrorCode.CONFLICT,
+          "This is the last administrator. Make another principal an administrator first.");
+    }
+  }
+
+  /**
+   * Sets the subject of a principal. If two principals get the same subject at the same time, the
+   * second transaction fails with a duplicate key, and its retry is refused.
+   */
+  private void assign(String subject, Principal principal) {
+    if (subject == null
+        || subject.isBlank()
+        || subject.length() > MAX_SUBJECT
+        || subject.chars().anyMatch(Character::isISOControl)) {
+      throw new ValidationFailedException(
+          "subject", "must be 1 to " + MAX_SUBJECT + " characters without control characters");
+    }
+    if (store
+        .findBySubject(subject)
+        .filter(other -> !other.principalId().equals(principal.principalId()))
+        .isPresent()) {
+      throw new RestanteException(
+          ErrorCode.CONFLICT, "Another principal has this subject. Remove it there first.");
+    }
+    principal.setSubject(subject);
+  }
+
+  /** Clears the caches after the commit, because until then other requests read the old rows. */
+  private void forgetAfterCommit(String principalId) {
+    transaction.registerInterposedSynchronization(new Forgetting(access, principalId));
+  }
+
+  private void record(Caller caller, String action, Principal principal) {
+    audit.record(
+        AuditEntry.of(caller.principalId(), action).on("principals/" + principal.principalId()));
+  }
+
+  private static String newId() {
+    return UuidCreator.getTimeOrderedEpoch().toString();
+  }
+
+  private record Forgetting(AccessControl access, String principalId) implements Synchronization {
+    @Override
+    public void beforeCompletion() {}
+
+    @Override
+    public void afterCompletion(int status) {
+      access.forget(principalId);
+    }
+  }
+}

@@ -1,0 +1,2 @@
+/** Principals with their tokens and grants, and the checks of requests against them. */
+package io.restante.access.service;

@@ -1,0 +1,162 @@
+package io.restante.inbox.service;
+
+import io.restante.database.RefusedBeforeStart;
+import io.restante.database.TransactionRetry;
+import io.restante.error.ErrorCode;
+import io.restante.error.RestanteException;
+import io.restante.error.ValidationFailedException;
+import io.restante.inbox.HandlerFailedException;
+import io.restante.inbox.Inbox;
+import io.restante.inbox.InboxClaim;
+import io.restante.inbox.InboxFailure;
+import io.restante.inbox.InboxHandler;
+import io.restante.inbox.InboxMessage;
+import io.restante.inbox.InboxOutcome;
+import io.restante.inbox.InboxRecord;
+import io.restante.inbox.InboxScope;
+import io.restante.inbox.MessageId;
+import io.restante.inbox.NotClaimedException;
+import jakarta.annotation.Resource;
+import jakarta.ejb.Stateless;
+import jakarta.ejb.TransactionAttribute;
+import jakarta.ejb.TransactionAttributeType;
+import jakarta.inject.Inject;
+import jakarta.interceptor.Interceptors;
+import jakarta.transaction.Status;
+import jakarta.transaction.TransactionSynchronizationRegistry;
+import java.time.Clock;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Implements {@link Inbox}. Claims and completes messages in the transaction of the caller. An
+ * error of the database marks this transaction for rollback. If another transaction has claimed a
+ * message, this is an answer and no error.
+ *
+ * <p>After a crash before the commit of the caller, nothing remains of the claim. After the commit,
+ * the completed row and the changes of the caller remain. If a crash prevents the call of {@link
+ * #fail}, the attempt is not counted.
+ */
+@Stateless
+@TransactionAttribute(TransactionAttributeType.MANDATORY)
+@Interceptors(RefusedBeforeStart.class)
+public class InboxBean implements Inbox {
+  @Inject private JdbcInboxStore store;
+  @Inject private InboxTransaction transactions;
+  @Inject private InboxClaims claims;
+  @Inject private InboxDomains domains;
+  @Inject private InboxConfig config;
+  @Inject private TransactionRetry retry;
+  @Inject private Clock clock;
+
+  @Resource(lookup = "java:comp/TransactionSynchronizationRegistry")
+  private TransactionSynchronizationRegistry transaction;
+
+  @Override
+  public InboxClaim claim(InboxScope scope, InboxMessage message) {
+    requireNotTimedOut(null);
+    domains.require(scope.domain());
+    return translated(() -> store.claim(scope, message, clock.instant()))
+        .map(state -> claimed(scope, message, state))
+        .orElseGet(InboxClaim.InProgress::new);
+  }
+
+  private InboxClaim claimed(InboxScope scope, InboxMessage message, JdbcInboxStore.State state) {
+    if (state.isCompleted()) {
+      return new InboxClaim.AlreadyCompleted();
+    }
+    if (state.isDead()) {
+      return new InboxClaim.Dead();
+    }
+    claims.add(scope, message.id());
+    return new InboxClaim.Claimed(state.attempts() + 1);
+  }
+
+  @Override
+  public void complete(InboxScope scope, MessageId id) {
+    requireNotTimedOut(null);
+    if (!claims.remove(scope, id)
+        || !translated(() -> store.complete(scope, id, clock.instant()))) {
+      throw new NotClaimedException();
+    }
+  }
+
+  @Override
+  public <T> InboxOutcome<T> process(
+      InboxScope scope, InboxMessage message, InboxHandler<T> handler) {
+    InboxClaim claim = claim(scope, message);
+    if (claim instanceof InboxClaim.Claimed claimed) {
+      T result = handle(handler, claimed.attempt());
+      if (transaction.getTransactionStatus() != Status.STATUS_MARKED_ROLLBACK) {
+        complete(scope, message.id());
+      }
+      return new InboxOutcome.Processed<>(result);
+    }
+    if (claim instanceof InboxClaim.AlreadyCompleted) {
+      return new InboxOutcome.AlreadyCompleted<>();
+    }
+    return claim instanceof InboxClaim.InProgress
+        ? new InboxOutcome.InProgress<>()
+        : new InboxOutcome.Dead<>();
+  }
+
+  private static <T> T handle(InboxHandler<T> handler, int attempt) {
+    try {
+      return handler.handle(attempt);
+    } catch (Exception e) {
+      throw new HandlerFailedException(e);
+    }
+  }
+
+  @Override
+  @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
+  public InboxFailure fail(InboxScope scope, InboxMessage message, Throwable failure) {
+    return fail(scope, message, failure, config.maxAttempts());
+  }
+
+  @Override
+  @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
+  public InboxFailure fail(
+      InboxScope scope, InboxMessage message, Throwable failure, int maxAttempts) {
+    if (maxAttempts < 1 || maxAttempts > MAX_ATTEMPTS) {
+      throw new ValidationFailedException("maxAttempts", "must be 1 to " + MAX_ATTEMPTS);
+    }
+    domains.require(scope.domain());
+    String error = ErrorText.of(failure);
+    return retry.call(() -> transactions.fail(scope, message, error, maxAttempts));
+  }
+
+  @Override
+  @TransactionAttribute(TransactionAttributeType.SUPPORTS)
+  public Optional<InboxRecord> find(InboxScope scope, MessageId id) {
+    requireNotTimedOut(null);
+    domains.require(scope.domain());
+    return translated(() -> store.find(scope, id));
+  }
+
+  private <T> T translated(Supplier<T> work) {
+    try {
+      return work.get();
+    } catch (RuntimeException e) {
+      requireNotTimedOut(e);
+      throw TransactionRetry.translate(e);
+    }
+  }
+
+  /**
+   * Requires that the server has not rolled back the transaction while its thread still runs in it.
+   *
+   * @param cause the failure that the rollback may have caused, or null
+   */
+  private void requireNotTimedOut(RuntimeException cause) {
+    int status = transaction.getTransactionStatus();
+    if (status == Status.STATUS_ROLLING_BACK || status == Status.STATUS_ROLLEDBACK) {
+      throw new RestanteException(
+          ErrorCode.UNAVAILABLE,
+          "The transaction has timed out, and the server has rolled it back. Have the message"
+              + " delivered again. If this repeats, raise the timeout of the transaction.",
+          null,
+          cause);
+    }
+  }
+}

@@ -1,0 +1,35 @@
+package io.restante.inbox.service;
+
+import io.restante.database.RefusedBeforeStart;
+import io.restante.database.TransactionRetry;
+import io.restante.inbox.InboxOpenMessages;
+import io.restante.inbox.InboxRecord;
+import io.restante.inbox.OpenMessagePage;
+import io.restante.inbox.OpenMessageQuery;
+import jakarta.ejb.Stateless;
+import jakarta.ejb.TransactionAttribute;
+import jakarta.ejb.TransactionAttributeType;
+import jakarta.inject.Inject;
+import jakarta.interceptor.Interceptors;
+import java.util.List;
+
+/** Implements {@link InboxOpenMessages} by one statement, without locks. */
+@Stateless
+@TransactionAttribute(TransactionAttributeType.SUPPORTS)
+@Interceptors(RefusedBeforeStart.class)
+public class InboxOpenMessagesBean implements InboxOpenMessages {
+  @Inject private InboxOperatorStore store;
+  @Inject private InboxDomains domains;
+  @Inject private TransactionRetry retry;
+
+  @Override
+  public OpenMessagePage page(OpenMessageQuery query) {
+    domains.require(query.scope().domain());
+    List<InboxRecord> found = retry.call(() -> store.open(query));
+    List<InboxRecord> page = found.subList(0, Math.min(query.limit(), found.size()));
+    return new OpenMessagePage(
+        page,
+        page.isEmpty() ? query.after() : page.get(page.size() - 1).message().id(),
+        found.size() > page.size());
+  }
+}

@@ -1,0 +1,44 @@
+package io.restante.inbox.service;
+
+import io.restante.database.RefusedBeforeStart;
+import io.restante.database.TransactionRetry;
+import io.restante.inbox.InboxPurge;
+import io.restante.inbox.InboxPurgeReport;
+import io.restante.inbox.InboxPurgeRequest;
+import jakarta.ejb.Stateless;
+import jakarta.ejb.TransactionAttribute;
+import jakarta.ejb.TransactionAttributeType;
+import jakarta.inject.Inject;
+import jakarta.interceptor.Interceptors;
+import java.time.Duration;
+
+/**
+ * Implements {@link InboxPurge}. Each kind of record is deleted in its own transaction, which is
+ * repeated if it fails because of another one.
+ */
+@Stateless
+@TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
+@Interceptors(RefusedBeforeStart.class)
+public class InboxPurgeBean implements InboxPurge {
+  @Inject private InboxTransaction transactions;
+  @Inject private InboxDomains domains;
+  @Inject private TransactionRetry retry;
+
+  @Override
+  public InboxPurgeReport purge(InboxPurgeRequest request) {
+    if (request.scope() != null) {
+      domains.require(request.scope().domain());
+    }
+    return new InboxPurgeReport(
+        sweep(JdbcInboxStore.Sweep.COMPLETED, request, request.completed()),
+        sweep(JdbcInboxStore.Sweep.ABANDONED, request, request.completed()),
+        sweep(JdbcInboxStore.Sweep.INCOMPLETE, request, request.incomplete()),
+        sweep(JdbcInboxStore.Sweep.DEAD, request, request.dead()));
+  }
+
+  private int sweep(JdbcInboxStore.Sweep sweep, InboxPurgeRequest request, Duration age) {
+    return age == null
+        ? 0
+        : retry.call(() -> transactions.sweep(sweep, request.scope(), age, request.limit()));
+  }
+}

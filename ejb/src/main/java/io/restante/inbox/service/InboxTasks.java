@@ -1,0 +1,34 @@
+package io.restante.inbox.service;
+
+import io.restante.database.BoundedSweep;
+import io.restante.job.MaintenanceTask;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Produces;
+import org.jboss.logging.Logger;
+
+@ApplicationScoped
+class InboxTasks {
+  // The category is released, so it differs from the name of the class.
+  private static final Logger LOG = Logger.getLogger("io.restante.inbox.InboxTasks");
+  private static final int BATCHES = 100;
+
+  /** Deletes old records of completed, open and dead messages. */
+  @Produces
+  MaintenanceTask purge(InboxTransaction transactions, InboxConfig config) {
+    if (config.forgetsTooEarly()) {
+      LOG.warnf(
+          "Messages can be delivered again for %s (restante.inbox.redelivery.longest), but their"
+              + " records are deleted after %s (restante.inbox.completed.max-age). Some messages"
+              + " may be handled twice. Raise restante.inbox.completed.max-age.",
+          config.longestRedelivery(), config.completedMaxAge());
+    }
+    return MaintenanceTask.at(
+        "9/10",
+        "purge the inbox",
+        () -> {
+          for (JdbcInboxStore.Sweep sweep : JdbcInboxStore.Sweep.values()) {
+            BoundedSweep.run(limit -> transactions.sweep(sweep, limit), BATCHES);
+          }
+        });
+  }
+}

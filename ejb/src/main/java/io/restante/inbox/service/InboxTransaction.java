@@ -1,0 +1,80 @@
+package io.restante.inbox.service;
+
+import io.restante.database.FirstEntries;
+import io.restante.database.TimeIndex;
+import io.restante.inbox.InboxFailure;
+import io.restante.inbox.InboxMessage;
+import io.restante.inbox.InboxScope;
+import io.restante.outbox.Outbox;
+import jakarta.ejb.Stateless;
+import jakarta.ejb.TransactionAttribute;
+import jakarta.ejb.TransactionAttributeType;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** Records failures and deletes old records, each in its own transaction. */
+@Stateless
+@TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
+public class InboxTransaction {
+  /** The rows of other messages need no such index, because there are few of them. */
+  private static final TimeIndex COMPLETED =
+      TimeIndex.of("inbox", "inbox_completed_at", "completed_at");
+
+  @Inject private JdbcInboxStore store;
+  @Inject private FirstEntries firstEntries;
+  @Inject private Outbox outbox;
+  @Inject private InboxConfig config;
+  @Inject private Clock clock;
+
+  /**
+   * Counts a failure. If the message is dead after it, also stores a reference for administrators.
+   * After a crash, both are stored or neither.
+   */
+  public InboxFailure fail(InboxScope scope, InboxMessage message, String error, int maxAttempts) {
+    Instant now = clock.instant();
+    JdbcInboxStore.State state = store.fail(scope, message, now, error, maxAttempts);
+    if (state.isCompleted()) {
+      return new InboxFailure.Ignored();
+    }
+    if (!state.isDead()) {
+      return new InboxFailure.Retry(state.attempts());
+    }
+    if (state.deadAt().equals(now)) {
+      outbox.insert(List.of(InboxReference.of(scope, message.id(), state).intent(now)));
+    }
+    return new InboxFailure.NowDead(state.attempts());
+  }
+
+  /** Deletes up to {@code limit} records that are older than the configured age. */
+  public int sweep(JdbcInboxStore.Sweep sweep, int limit) {
+    Optional<Duration> age =
+        switch (sweep) {
+          case COMPLETED, ABANDONED -> Optional.of(config.completedMaxAge());
+          case INCOMPLETE -> config.incompleteMaxAge();
+          case DEAD -> config.deadMaxAge();
+        };
+    return age.map(maxAge -> sweep(sweep, clock.instant().minus(maxAge), limit)).orElse(0);
+  }
+
+  private int sweep(JdbcInboxStore.Sweep sweep, Instant until, int limit) {
+    Optional<Instant> first =
+        sweep == JdbcInboxStore.Sweep.COMPLETED
+            ? firstEntries.find(COMPLETED, until)
+            : Optional.of(Instant.EPOCH);
+    return first.map(from -> store.sweep(sweep, null, from, until, limit)).orElse(0);
+  }
+
+  /**
+   * Deletes records for an operator. Searches from the start of the index, so that it also finds
+   * records that were committed late.
+   *
+   * @param scope null for all scopes
+   */
+  public int sweep(JdbcInboxStore.Sweep sweep, InboxScope scope, Duration age, int limit) {
+    return store.sweep(sweep, scope, Instant.EPOCH, clock.instant().minus(age), limit);
+  }
+}

@@ -1,0 +1,88 @@
+package io.restante.mailbox.service;
+
+import io.restante.command.Command;
+import io.restante.command.UnitOfWork;
+import io.restante.idempotency.StoredReplay;
+import io.restante.mailbox.AcknowledgeResult;
+import io.restante.mailbox.EnvelopeIdentity;
+import io.restante.mailbox.MailboxAddress;
+import io.restante.mailbox.store.EnvelopeHead;
+import io.restante.mailbox.store.Identity;
+import io.restante.mailbox.store.Tombstone;
+import io.restante.pipeline.RequestSize;
+import io.restante.resource.ResourceId;
+import io.restante.resource.ResourceKind;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+
+/** A command that commits envelopes of one mailbox. Each envelope has its own result. */
+record AcknowledgeCommand(
+    MailboxAddress mailbox,
+    long mailboxId,
+    List<EnvelopeIdentity> envelopes,
+    Optional<StoredReplay<List<AcknowledgeResult>>> replay)
+    implements Command<List<AcknowledgeResult>> {
+  private static final int ITEM_BYTES = 256;
+
+  @Override
+  public RequestSize size() {
+    return new RequestSize(envelopes.size(), (long) ITEM_BYTES * envelopes.size());
+  }
+
+  @Override
+  public Collection<ResourceId> resources() {
+    return List.of(ResourceKind.MAILBOX.resource(mailboxId));
+  }
+
+  @Override
+  public void announce(UnitOfWork work) {
+    LockedMailboxes.of(work).expectToFinalize(mailbox, identities());
+  }
+
+  /**
+   * Returns false if an envelope is damaged. A retry runs again, because an administrator may have
+   * restored the body.
+   */
+  @Override
+  public boolean isDecided(List<AcknowledgeResult> results) {
+    return !results.contains(AcknowledgeResult.STORAGE_DAMAGED);
+  }
+
+  /**
+   * Commits the envelopes. If this node lacks the key of one, it commits none, so that a retry can
+   * run on another node.
+   */
+  @Override
+  public List<AcknowledgeResult> execute(UnitOfWork work) {
+    LockedMailboxes mailboxes = LockedMailboxes.of(work);
+    mailboxes.mailbox(mailboxId);
+    identities().forEach(identity -> mailboxes.pending(identity).ifPresent(mailboxes::isDamaged));
+    return identities().stream().map(identity -> decide(mailboxes, identity)).toList();
+  }
+
+  private List<Identity> identities() {
+    return envelopes.stream().map(envelope -> Identity.of(mailboxId, envelope)).toList();
+  }
+
+  private static AcknowledgeResult decide(LockedMailboxes mailboxes, Identity identity) {
+    Optional<Tombstone> tombstone = mailboxes.tombstone(identity);
+    if (tombstone.isPresent()) {
+      return tombstone.get().isCommitted()
+          ? AcknowledgeResult.ALREADY_COMMITTED
+          : AcknowledgeResult.ALREADY_DISCARDED;
+    }
+    Optional<EnvelopeHead> pending = mailboxes.pending(identity);
+    if (pending.isEmpty()) {
+      return mailboxes.quarantined(identity).isPresent()
+          ? AcknowledgeResult.STORAGE_DAMAGED
+          : AcknowledgeResult.NOT_FOUND;
+    }
+    EnvelopeHead head = pending.get();
+    if (mailboxes.isDamaged(head)) {
+      return AcknowledgeResult.STORAGE_DAMAGED;
+    }
+    mailboxes.finalizeWith(head, Tombstone.committed(head, mailboxes.now()));
+    return AcknowledgeResult.COMMITTED;
+  }
+}

@@ -1,0 +1,63 @@
+package io.restante.mailbox.service;
+
+import io.restante.command.Command;
+import io.restante.command.UnitOfWork;
+import io.restante.error.NotFoundException;
+import io.restante.idempotency.StoredReplay;
+import io.restante.mailbox.DiscardReason;
+import io.restante.mailbox.DiscardReceipt;
+import io.restante.mailbox.DiscardStatus;
+import io.restante.mailbox.EnvelopeIdentity;
+import io.restante.mailbox.MailboxAddress;
+import io.restante.mailbox.store.EnvelopeDecryption;
+import io.restante.mailbox.store.EnvelopeHead;
+import io.restante.mailbox.store.Identity;
+import io.restante.mailbox.store.Tombstone;
+import io.restante.resource.ResourceId;
+import io.restante.resource.ResourceKind;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+
+/** A command that discards one envelope. */
+record DiscardCommand(
+    MailboxAddress mailbox,
+    long mailboxId,
+    EnvelopeIdentity envelope,
+    DiscardReason reason,
+    Optional<StoredReplay<DiscardReceipt>> replay)
+    implements Command<DiscardReceipt> {
+  @Override
+  public Collection<ResourceId> resources() {
+    return List.of(ResourceKind.MAILBOX.resource(mailboxId));
+  }
+
+  @Override
+  public void announce(UnitOfWork work) {
+    LockedMailboxes.of(work).expectToFinalize(mailbox, List.of(Identity.of(mailboxId, envelope)));
+  }
+
+  @Override
+  public DiscardReceipt execute(UnitOfWork work) {
+    LockedMailboxes mailboxes = LockedMailboxes.of(work);
+    mailboxes.mailbox(mailboxId);
+    Identity identity = Identity.of(mailboxId, envelope);
+    Optional<Tombstone> tombstone = mailboxes.tombstone(identity);
+    if (tombstone.isPresent()) {
+      return new DiscardReceipt(
+          tombstone.get().isCommitted()
+              ? DiscardStatus.ALREADY_COMMITTED
+              : DiscardStatus.ALREADY_DISCARDED,
+          false);
+    }
+    Optional<EnvelopeHead> quarantined = mailboxes.quarantined(identity);
+    EnvelopeHead head =
+        mailboxes.pending(identity).or(() -> quarantined).orElseThrow(NotFoundException::new);
+    if (quarantined.isPresent() || mailboxes.isDamaged(head)) {
+      throw EnvelopeDecryption.doNotOpen(List.of(head.sequence()));
+    }
+    boolean queued =
+        mailboxes.finalizeWith(head, Tombstone.discarded(head, reason, mailboxes.now()));
+    return new DiscardReceipt(DiscardStatus.DISCARDED, queued);
+  }
+}

@@ -1,0 +1,55 @@
+package io.restante.mailbox.service;
+
+import io.restante.command.Command;
+import io.restante.command.UnitOfWork;
+import io.restante.idempotency.StoredReplay;
+import io.restante.mailbox.MailboxAddress;
+import io.restante.mailbox.PendingEnvelope;
+import io.restante.mailbox.store.Mailbox;
+import io.restante.mailbox.store.PageBytes;
+import io.restante.mailbox.store.StoredEnvelope;
+import io.restante.mailbox.store.Tombstone;
+import io.restante.pipeline.RequestSize;
+import io.restante.resource.ResourceId;
+import io.restante.resource.ResourceKind;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+
+/** A command that returns the oldest envelopes of a mailbox and commits them. */
+record DrainCommand(
+    MailboxAddress address,
+    long mailboxId,
+    int limit,
+    Optional<StoredReplay<List<PendingEnvelope>>> replay)
+    implements Command<List<PendingEnvelope>> {
+  private static final int BYTES = 256;
+
+  @Override
+  public RequestSize size() {
+    return new RequestSize(limit, BYTES);
+  }
+
+  @Override
+  public Collection<ResourceId> resources() {
+    return List.of(ResourceKind.MAILBOX.resource(mailboxId));
+  }
+
+  @Override
+  public void announce(UnitOfWork work) {}
+
+  @Override
+  public List<PendingEnvelope> execute(UnitOfWork work) {
+    LockedMailboxes mailboxes = LockedMailboxes.of(work);
+    Mailbox mailbox = mailboxes.mailbox(mailboxId);
+    List<StoredEnvelope> oldest = PageBytes.DRAIN.cut(mailboxes.oldest(mailbox, limit));
+    if (oldest.isEmpty()) {
+      return List.of();
+    }
+    List<PendingEnvelope> taken = mailboxes.open(address, oldest);
+    oldest.stream()
+        .map(StoredEnvelope::head)
+        .forEach(head -> mailboxes.finalizeWith(head, Tombstone.committed(head, mailboxes.now())));
+    return taken;
+  }
+}

@@ -1,0 +1,176 @@
+package io.restante.mailbox.service;
+
+import io.restante.access.Caller;
+import io.restante.access.Capability;
+import io.restante.access.service.AccessControl;
+import io.restante.body.WideInput;
+import io.restante.command.ItemOrder;
+import io.restante.command.ItemsCommand;
+import io.restante.error.ErrorCode;
+import io.restante.error.NotFoundException;
+import io.restante.error.RestanteException;
+import io.restante.error.ValidationFailedException;
+import io.restante.idempotency.StoredReplay;
+import io.restante.mailbox.MailboxAddress;
+import io.restante.mailbox.Submission;
+import io.restante.mailbox.SubmitReceipt;
+import io.restante.mailbox.store.EnvelopeEncryption;
+import io.restante.mailbox.store.JpaMailboxStore;
+import io.restante.mailbox.store.MailboxConfig;
+import io.restante.mailbox.store.MailboxEntry;
+import io.restante.pipeline.Decision;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * The factory of commands for envelopes. It does everything that needs no lock: it checks grants
+ * and limits, finds the mailboxes, and encrypts the bodies.
+ */
+@ApplicationScoped
+public class EnvelopeCommands {
+  static final int MAX_ITEMS = 100;
+
+  @Inject private AccessControl access;
+  @Inject private WideInput wide;
+  @Inject private MailboxDirectory directory;
+  @Inject private EnvelopeEncryption encryption;
+  @Inject private JpaMailboxStore store;
+  @Inject private MailboxConfig config;
+
+  /** Returns a command that submits envelopes. */
+  public ItemsCommand<SubmitReceipt> submit(
+      Caller caller, String requestId, List<Decision<Submission>> submissions) {
+    return submit(caller, requestId, submissions, Optional.empty());
+  }
+
+  SubmitCommand submit(
+      Caller caller,
+      String requestId,
+      List<Decision<Submission>> submissions,
+      Optional<StoredReplay<List<Decision<SubmitReceipt>>>> replay) {
+    requireItems(submissions);
+    List<Submission> wellFormed =
+        submissions.stream().map(Decision::result).filter(Objects::nonNull).toList();
+    if (wellFormed.stream().map(EnvelopeCommands::target).distinct().count() < wellFormed.size()) {
+      throw new ValidationFailedException(
+          "items", "must not have the same messageId twice for one mailbox");
+    }
+    Map<MailboxAddress, Decision<MailboxEntry>> targets = new HashMap<>();
+    Map<MailboxAddress, Decision<Long>> ackTargets = new HashMap<>();
+    return new SubmitCommand(
+        caller.principalId(),
+        requestId,
+        submissions.stream()
+            .map(submission -> item(caller, submission, targets, ackTargets))
+            .toList(),
+        ItemOrder.NONE,
+        replay);
+  }
+
+  /**
+   * Requires that grants and settings allow an envelope. Takes no lock, and ignores whether there
+   * is room.
+   */
+  public void requireAcceptable(Caller caller, Submission submission) {
+    SubmitCommand.Item item =
+        item(caller, Decision.of(submission), new HashMap<>(), new HashMap<>());
+    if (item.refusal() != null) {
+      throw item.refusal();
+    }
+    store
+        .read(item.mailboxId())
+        .orElseThrow(NotFoundException::new)
+        .requireAcceptable(submission, config);
+  }
+
+  /** Requires that the caller may receive from the mailbox. Returns the id of the mailbox. */
+  long requireReceiver(Caller caller, MailboxAddress mailbox) {
+    access.require(caller, Capability.MAILBOX_RECEIVE, mailbox.domain(), mailbox.resource());
+    return directory.require(mailbox).id();
+  }
+
+  <T> List<T> requireItems(List<T> items) {
+    if (items.size() > MAX_ITEMS) {
+      throw new ValidationFailedException("items", "must have at most " + MAX_ITEMS + " elements");
+    }
+    return items;
+  }
+
+  /**
+   * Checks a submission and encrypts its body.
+   *
+   * @param targets the results for the mailboxes that the request submits to. Each mailbox is
+   *     looked up once, and each refusal is audited once
+   * @param ackTargets the same for the mailboxes that receive the acknowledgements
+   */
+  private SubmitCommand.Item item(
+      Caller caller,
+      Decision<Submission> wanted,
+      Map<MailboxAddress, Decision<MailboxEntry>> targets,
+      Map<MailboxAddress, Decision<Long>> ackTargets) {
+    if (wanted.refusal() != null) {
+      return SubmitCommand.Item.refused(wanted.refusal());
+    }
+    Submission submission = wanted.result();
+    Decision<MailboxEntry> target =
+        targets
+            .computeIfAbsent(
+                submission.mailbox(),
+                mailbox -> Decision.from(() -> requireSubmitter(caller, mailbox)))
+            .then(
+                mailbox -> {
+                  wide.require(null, submission.messageId());
+                  return mailbox;
+                });
+    if (target.refusal() != null) {
+      return SubmitCommand.Item.refused(target.refusal());
+    }
+    Decision<Long> acknowledgeTo =
+        submission.acknowledgeTo() == null
+            ? Decision.of(null)
+            : ackTargets.computeIfAbsent(
+                new MailboxAddress(submission.mailbox().domain(), submission.acknowledgeTo()),
+                mailbox -> Decision.from(() -> acknowledgeTo(caller, mailbox)));
+    if (acknowledgeTo.refusal() != null) {
+      return SubmitCommand.Item.refused(acknowledgeTo.refusal());
+    }
+    MailboxEntry mailbox = target.result();
+    return new SubmitCommand.Item(
+        mailbox.id(),
+        submission,
+        encryption.store(caller.principalId(), submission, mailbox),
+        acknowledgeTo.result(),
+        null);
+  }
+
+  /**
+   * Returns the id of the mailbox that receives the acknowledgement. A mailbox from which the
+   * sender may not receive is refused like one that does not exist.
+   */
+  private long acknowledgeTo(Caller caller, MailboxAddress target) {
+    try {
+      return requireReceiver(caller, target);
+    } catch (RestanteException e) {
+      if (e.code() != ErrorCode.NOT_FOUND && e.code() != ErrorCode.FORBIDDEN) {
+        throw e;
+      }
+      throw new ValidationFailedException(
+          "acknowledgeTo", "must be a mailbox of the same domain from which you may receive");
+    }
+  }
+
+  private MailboxEntry requireSubmitter(Caller caller, MailboxAddress mailbox) {
+    access.require(caller, Capability.MAILBOX_SUBMIT, mailbox.domain(), mailbox.resource());
+    return directory.require(mailbox);
+  }
+
+  private static List<String> target(Submission submission) {
+    MailboxAddress mailbox = submission.mailbox();
+    return List.of(mailbox.domain(), mailbox.mailbox(), submission.messageId());
+  }
+}

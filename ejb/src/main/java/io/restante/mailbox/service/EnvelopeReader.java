@@ -1,0 +1,130 @@
+package io.restante.mailbox.service;
+
+import io.restante.body.PageMemory;
+import io.restante.database.Sql;
+import io.restante.error.NotFoundException;
+import io.restante.identifier.Identifiers;
+import io.restante.mailbox.EnvelopePage;
+import io.restante.mailbox.PendingEnvelope;
+import io.restante.mailbox.PullQuery;
+import io.restante.mailbox.store.EnvelopeDecryption;
+import io.restante.mailbox.store.JpaPendingStore;
+import io.restante.mailbox.store.PageBytes;
+import io.restante.mailbox.store.StoredEnvelope;
+import jakarta.ejb.Stateless;
+import jakarta.ejb.TransactionAttribute;
+import jakarta.ejb.TransactionAttributeType;
+import jakarta.inject.Inject;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.PersistenceContext;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * A reader of mailboxes that takes no locks. It reads in the caller's transaction, if there is one.
+ *
+ * <p>A transaction takes sequences while it has the row lock of the mailbox, so they are committed
+ * in ascending order. But a snapshot of MariaDB may contain one commit and lack an earlier one,
+ * because it is taken while others commit. So a page reads twice: first the next sequence of the
+ * mailbox, then, with a newer snapshot, the envelopes below it. All of these were committed before
+ * the second read began. So the reader can continue above them and misses none.
+ *
+ * <p>The first read also returns the sequence at which pending envelopes begin. The second read
+ * starts there, because MariaDB keeps the deleted rows before it while a backup holds a snapshot.
+ */
+@Stateless
+@TransactionAttribute(TransactionAttributeType.SUPPORTS)
+public class EnvelopeReader {
+  private static final Sql RANGE =
+      new Sql(
+          "SELECT IF(m.inconsistent_since IS NULL, m.first_sequence, 1), m.next_sequence"
+              + " FROM mailbox m WHERE m.id = ?");
+
+  @PersistenceContext private EntityManager entities;
+  @Inject private EnvelopeDecryption decryption;
+  @Inject private JpaPendingStore pending;
+  @Inject private PageMemory memory;
+  @Inject private Clock clock;
+
+  /** Returns a page of the pending envelopes. */
+  public EnvelopePage page(long mailboxId, PullQuery query) {
+    return page(mailboxId, query, range(mailboxId));
+  }
+
+  /**
+   * Returns a page. Usually that is one statement. Bodies that are larger than their share of the
+   * free memory are read by a second one, as far as they are in the page.
+   *
+   * @param range the result of an earlier read
+   */
+  public EnvelopePage page(long mailboxId, PullQuery query, SequenceRange range) {
+    int rows = query.limit() + 1;
+    List<StoredEnvelope> found =
+        pending.pending(
+            new JpaPendingStore.Range(
+                mailboxId,
+                Math.max(query.after(), range.first() - 1),
+                range.end(),
+                query.sender(),
+                rows,
+                PageMemory.FREE / rows),
+            clock.instant());
+    List<StoredEnvelope> taken =
+        PageBytes.PULL.cut(found.subList(0, Math.min(found.size(), query.limit())));
+    if (taken.isEmpty()) {
+      return new EnvelopePage(List.of(), query.after(), false);
+    }
+    List<PendingEnvelope> envelopes =
+        memory.read(
+            taken.stream()
+                .filter(envelope -> envelope.body() == null)
+                .mapToLong(envelope -> envelope.head().bodyBytes())
+                .sum(),
+            () -> decryption.open(query.mailbox(), taken));
+    long position = taken.get(taken.size() - 1).head().sequence();
+    return new EnvelopePage(envelopes, position, found.size() > taken.size());
+  }
+
+  /**
+   * Returns how many pending envelopes a mailbox has.
+   *
+   * @param sender counts only the envelopes of this sender; null for all
+   */
+  public long count(long mailboxId, String sender) {
+    Instant now = clock.instant();
+    if (sender == null) {
+      return pending.count(mailboxId, now);
+    }
+    Identifiers.require("sender", sender);
+    return pending.count(mailboxId, sender, now);
+  }
+
+  public Set<Long> mailboxesWithExpired(int limit) {
+    return pending.mailboxesWithExpired(clock.instant(), limit);
+  }
+
+  /**
+   * Returns the sequence that the next envelope of the mailbox gets.
+   *
+   * @throws NotFoundException if the mailbox was deleted
+   */
+  public long nextSequence(long mailboxId) {
+    return range(mailboxId).end();
+  }
+
+  /**
+   * Returns the range of sequences in which the mailbox has its pending envelopes. If its counters
+   * are inconsistent, the range begins at 1.
+   *
+   * @throws NotFoundException if the mailbox was deleted
+   */
+  public SequenceRange range(long mailboxId) {
+    return RANGE
+        .list(entities, row -> new SequenceRange(row.number(), row.number()), mailboxId)
+        .stream()
+        .findFirst()
+        .orElseThrow(NotFoundException::new);
+  }
+}

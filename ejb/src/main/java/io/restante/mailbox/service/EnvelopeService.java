@@ -1,0 +1,171 @@
+package io.restante.mailbox.service;
+
+import io.restante.access.Caller;
+import io.restante.audit.AuditEntry;
+import io.restante.command.Command;
+import io.restante.command.CommandBus;
+import io.restante.command.ItemOrder;
+import io.restante.idempotency.Answer;
+import io.restante.idempotency.Replay;
+import io.restante.mailbox.AcknowledgeResult;
+import io.restante.mailbox.DiscardReason;
+import io.restante.mailbox.DiscardReceipt;
+import io.restante.mailbox.EnvelopeIdentity;
+import io.restante.mailbox.EnvelopePage;
+import io.restante.mailbox.MailboxAddress;
+import io.restante.mailbox.PendingEnvelope;
+import io.restante.mailbox.PullQuery;
+import io.restante.mailbox.Submission;
+import io.restante.mailbox.SubmitReceipt;
+import io.restante.notification.LongPolls;
+import io.restante.pipeline.Decision;
+import io.restante.resource.ResourceId;
+import io.restante.resource.ResourceKind;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.LongFunction;
+import org.jboss.logging.MDC;
+
+/**
+ * The operations on envelopes for remote callers. Each write is a command of the {@link
+ * CommandBus}, and is answered after its commit. Checks that need no lock run on the caller's
+ * thread.
+ */
+@ApplicationScoped
+public class EnvelopeService {
+  @Inject private CommandBus bus;
+  @Inject private EnvelopeReader reader;
+  @Inject private LongPolls polls;
+  @Inject private EnvelopeCommands commands;
+
+  /**
+   * Submits envelopes. Each has its own result.
+   *
+   * @param submissions the valid submissions, and the refusals of the others
+   * @param replay how the answer is stored for retries
+   */
+  public CompletionStage<Answer<List<Decision<SubmitReceipt>>>> submit(
+      Caller caller,
+      List<Decision<Submission>> submissions,
+      ItemOrder order,
+      Optional<Replay<List<Decision<SubmitReceipt>>>> replay) {
+    SubmitCommand command =
+        commands
+            .submit(
+                caller,
+                (String) MDC.get(AuditEntry.REQUEST_ID),
+                submissions,
+                replay.map(r -> r.on(resource(submissions), false)))
+            .inOrder(order);
+    if (command.resources().isEmpty()) {
+      return CompletableFuture.completedStage(Answer.fresh(command.refusals(), null));
+    }
+    return bus.run(command);
+  }
+
+  /** Commits envelopes. Returns one result for each identity, in their order. */
+  public CompletionStage<Answer<List<AcknowledgeResult>>> acknowledge(
+      Caller caller,
+      MailboxAddress mailbox,
+      List<EnvelopeIdentity> identities,
+      Optional<Replay<List<AcknowledgeResult>>> replay) {
+    return onMailbox(
+        caller,
+        mailbox,
+        id ->
+            new AcknowledgeCommand(
+                mailbox,
+                id,
+                commands.requireItems(identities),
+                replay.map(r -> r.on(mailbox.resource(), false))));
+  }
+
+  public CompletionStage<Answer<DiscardReceipt>> discard(
+      Caller caller,
+      MailboxAddress mailbox,
+      EnvelopeIdentity identity,
+      DiscardReason reason,
+      Optional<Replay<DiscardReceipt>> replay) {
+    return onMailbox(
+        caller,
+        mailbox,
+        id ->
+            new DiscardCommand(
+                mailbox, id, identity, reason, replay.map(r -> r.on(mailbox.resource(), false))));
+  }
+
+  /**
+   * Returns the oldest envelopes and commits them. The stored answer is encrypted, because it has
+   * their bodies.
+   */
+  public CompletionStage<Answer<List<PendingEnvelope>>> drain(
+      Caller caller,
+      MailboxAddress mailbox,
+      int limit,
+      Optional<Replay<List<PendingEnvelope>>> replay) {
+    return onMailbox(
+        caller,
+        mailbox,
+        id ->
+            new DrainCommand(mailbox, id, limit, replay.map(r -> r.on(mailbox.resource(), true))));
+  }
+
+  /**
+   * Returns a page. If the page is empty, the request waits up to {@code wait}, without a thread or
+   * a connection.
+   */
+  public CompletionStage<EnvelopePage> pull(Caller caller, PullQuery query, Duration wait) {
+    return polls.run(new Pull(caller, query), wait);
+  }
+
+  /**
+   * Requires that the mailbox exists and that the caller may receive from it.
+   *
+   * @return the id of the mailbox. A new mailbox with the same name gets another id
+   */
+  public long requireReceiver(Caller caller, MailboxAddress mailbox) {
+    return commands.requireReceiver(caller, mailbox);
+  }
+
+  public long count(Caller caller, MailboxAddress mailbox, String sender) {
+    return reader.count(commands.requireReceiver(caller, mailbox), sender);
+  }
+
+  /** A pull that is repeated until the page has envelopes. */
+  private final class Pull implements LongPolls.Poll<EnvelopePage> {
+    private final Caller caller;
+    private final PullQuery query;
+
+    private Pull(Caller caller, PullQuery query) {
+      this.caller = caller;
+      this.query = query;
+    }
+
+    @Override
+    public ResourceId resource() {
+      return ResourceKind.MAILBOX.resource(commands.requireReceiver(caller, query.mailbox()));
+    }
+
+    @Override
+    public LongPolls.Attempt<EnvelopePage> read(ResourceId mailbox) {
+      SequenceRange range = reader.range(mailbox.id());
+      EnvelopePage page = reader.page(mailbox.id(), query, range);
+      return new LongPolls.Attempt<>(page, !page.envelopes().isEmpty(), range.end());
+    }
+  }
+
+  private <T> CompletionStage<Answer<T>> onMailbox(
+      Caller caller, MailboxAddress mailbox, LongFunction<Command<T>> command) {
+    return bus.run(command.apply(commands.requireReceiver(caller, mailbox)));
+  }
+
+  private static String resource(List<Decision<Submission>> submissions) {
+    Submission single = submissions.size() == 1 ? submissions.get(0).result() : null;
+    return single == null ? "mailboxes" : single.mailbox().resource();
+  }
+}

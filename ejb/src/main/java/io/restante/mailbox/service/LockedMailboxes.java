@@ -1,0 +1,400 @@
+package io.restante.mailbox.service;
+
+import io.restante.command.Mark;
+import io.restante.command.Participant;
+import io.restante.command.UnitOfWork;
+import io.restante.error.ErrorCode;
+import io.restante.error.NotFoundException;
+import io.restante.error.RestanteException;
+import io.restante.mailbox.MailboxAddress;
+import io.restante.mailbox.PendingEnvelope;
+import io.restante.mailbox.store.EnvelopeDraft;
+import io.restante.mailbox.store.EnvelopeHead;
+import io.restante.mailbox.store.Identity;
+import io.restante.mailbox.store.JpaEnvelopeStore;
+import io.restante.mailbox.store.JpaPendingStore;
+import io.restante.mailbox.store.Mailbox;
+import io.restante.mailbox.store.MailboxConfig;
+import io.restante.mailbox.store.MailboxEntry;
+import io.restante.mailbox.store.PageBytes;
+import io.restante.mailbox.store.StoredEnvelope;
+import io.restante.mailbox.store.Tombstone;
+import io.restante.resource.ResourceKind;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * The mailboxes that a transaction has locked, and the envelopes that its commands need. Each
+ * command changes them, so that later commands of the transaction see its changes.
+ *
+ * <p>Expired envelopes are removed before the first command, as far as the commands need their room
+ * or their identities.
+ */
+public final class LockedMailboxes implements Participant {
+  private static final int SWEEP = 500;
+  private static final int MAX_SWEEPS = 20;
+
+  private final LockedMailboxesFactory beans;
+  private final UnitOfWork work;
+  private final Set<Identity> expected = new HashSet<>();
+  private final Map<Identity, MailboxAddress> finalizing = new HashMap<>();
+  private final Map<Long, Room> neededRooms = new HashMap<>();
+  private final Map<Long, Mailbox> mailboxes = new HashMap<>();
+  private final Map<Identity, EnvelopeHead> heads = new HashMap<>();
+  private final Map<Identity, StoredEnvelope> unchecked = new HashMap<>();
+  private final Set<Identity> damaged = new HashSet<>();
+  private final Map<Identity, Tombstone> tombstones = new HashMap<>();
+  private final Map<Identity, EnvelopeHead> quarantined = new HashMap<>();
+  private final Set<Long> withNewEnvelopes = new LinkedHashSet<>();
+  private final SortedSet<Long> changed = new TreeSet<>();
+  private final Map<Identity, StoredEnvelope> accepted = new LinkedHashMap<>();
+  private final List<EnvelopeHead> toDelete = new ArrayList<>();
+  private final Map<Identity, Tombstone> newTombstones = new LinkedHashMap<>();
+  private final Set<Identity> forgotten = new LinkedHashSet<>();
+  private RestanteException contradiction;
+
+  LockedMailboxes(LockedMailboxesFactory beans, UnitOfWork work) {
+    this.beans = beans;
+    this.work = work;
+  }
+
+  /** The room that the new envelopes of a transaction need in a mailbox. */
+  private record Room(long envelopes, long bytes) {
+    Room plus(Room other) {
+      return new Room(envelopes + other.envelopes, bytes + other.bytes);
+    }
+  }
+
+  /** Returns the mailboxes of a unit of work. */
+  public static LockedMailboxes of(UnitOfWork work) {
+    return work.participant(ResourceKind.MAILBOX, LockedMailboxes.class);
+  }
+
+  void expectNew(Identity identity, long bytes) {
+    expected.add(identity);
+    neededRooms.merge(identity.mailboxId(), new Room(1, bytes), Room::plus);
+  }
+
+  /** Announces envelopes that a command may finalize. Their bodies must not be damaged. */
+  void expectToFinalize(MailboxAddress mailbox, Collection<Identity> identities) {
+    expected.addAll(identities);
+    identities.forEach(identity -> finalizing.put(identity, mailbox));
+  }
+
+  @Override
+  public Set<Long> lock(SortedSet<Long> ids, boolean waiting) {
+    beans.mailboxes().lock(ids, waiting).forEach(mailbox -> mailboxes.put(mailbox.id(), mailbox));
+    return waiting
+        ? Set.of()
+        : Participant.skipped(
+            ids,
+            mailboxes.keySet().stream(),
+            absent -> beans.mailboxes().entries(absent).stream().map(MailboxEntry::id).toList());
+  }
+
+  @Override
+  public void read() {
+    long share = PageBytes.PULL.limit() / Math.max(1, finalizing.size());
+    beans.envelopes().find(expected, finalizing.keySet(), share).forEach(this::add);
+    if (mailboxes.values().stream().anyMatch(Mailbox::hasQuarantined)) {
+      beans.quarantine().heads(expected).forEach(head -> quarantined.put(head.identity(), head));
+    }
+    removeExpired();
+    neededRooms.forEach(this::makeRoom);
+  }
+
+  private void add(JpaEnvelopeStore.Found found) {
+    if (found.tombstone() != null) {
+      tombstones.put(found.tombstone().identity(), found.tombstone());
+    }
+    if (found.envelope() != null) {
+      Identity identity = found.envelope().head().identity();
+      heads.put(identity, found.envelope().head());
+      if (finalizing.containsKey(identity)) {
+        unchecked.put(identity, found.envelope());
+      }
+    }
+  }
+
+  /** Removes expired envelopes whose identities the commands name. */
+  private void removeExpired() {
+    heads.values().stream()
+        .filter(head -> head.isExpired(now()) && isConsistent(head.mailboxId()))
+        .toList()
+        .forEach(this::removePending);
+  }
+
+  /** Removes expired envelopes if a mailbox has no room for the new ones. */
+  private void makeRoom(long mailboxId, Room needed) {
+    if (!isConsistent(mailboxId)) {
+      return;
+    }
+    Mailbox mailbox = mailboxes.get(mailboxId);
+    int sweeps = 0;
+    while (sweeps < MAX_SWEEPS
+        && !mailbox.hasRoomFor(needed.envelopes(), needed.bytes())
+        && sweepExpired(mailbox, SWEEP) > 0) {
+      sweeps++;
+    }
+  }
+
+  private boolean isConsistent(long mailboxId) {
+    return exists(mailboxId) && !mailboxes.get(mailboxId).isInconsistent();
+  }
+
+  public Instant now() {
+    return work.now();
+  }
+
+  /**
+   * Returns a locked mailbox.
+   *
+   * @throws NotFoundException if the mailbox was deleted
+   * @throws RestanteException RECOVERY_REQUIRED if its counters are inconsistent
+   */
+  public Mailbox mailbox(long id) {
+    Mailbox mailbox = mailboxes.get(id);
+    if (mailbox == null) {
+      throw new NotFoundException();
+    }
+    mailbox.requireConsistent();
+    return mailbox;
+  }
+
+  public boolean exists(long mailboxId) {
+    return mailboxes.containsKey(mailboxId);
+  }
+
+  Optional<EnvelopeHead> pending(Identity identity) {
+    return Optional.ofNullable(heads.get(identity));
+  }
+
+  /** Returns a quarantined envelope, unless it has expired. */
+  Optional<EnvelopeHead> quarantined(Identity identity) {
+    return Optional.ofNullable(quarantined.get(identity)).filter(head -> !head.isExpired(now()));
+  }
+
+  Optional<Tombstone> tombstone(Identity identity) {
+    return Optional.ofNullable(tombstones.get(identity));
+  }
+
+  MailboxConfig config() {
+    return beans.config();
+  }
+
+  /**
+   * Requires that the mailbox has room for an envelope.
+   *
+   * @throws RestanteException MAILBOX_FULL if it has none
+   */
+  void requireRoom(Mailbox mailbox, long bytes) {
+    if (!mailbox.hasRoomFor(bytes)) {
+      throw new RestanteException(
+          ErrorCode.MAILBOX_FULL,
+          "The mailbox is full. Repeat the request later.",
+          config().fullRetryAfter());
+    }
+  }
+
+  /** Removes up to {@code limit} expired envelopes of the mailbox. Returns how many. */
+  public int sweepExpired(Mailbox mailbox, int limit) {
+    writeEnvelopes();
+    List<EnvelopeHead> expired = beans.pending().expired(mailbox.id(), now(), limit);
+    expired.forEach(this::removePending);
+    writeEnvelopes();
+    return expired.size();
+  }
+
+  /** Removes up to {@code limit} expired envelopes from quarantine. Returns how many. */
+  public int sweepQuarantine(Mailbox mailbox, int limit) {
+    if (!mailbox.hasQuarantined()) {
+      return 0;
+    }
+    int removed = beans.quarantine().removeExpired(mailbox.id(), now(), limit);
+    mailbox.leftQuarantine(removed);
+    return removed;
+  }
+
+  /** Stores a new envelope. The caller has checked that the mailbox allows it and has room. */
+  EnvelopeHead accept(Mailbox mailbox, EnvelopeDraft draft) {
+    StoredEnvelope envelope = mailbox.accept(draft, now(), config().maxTtl());
+    Identity identity = envelope.head().identity();
+    accepted.put(identity, envelope);
+    heads.put(identity, envelope.head());
+    changed.add(mailbox.id());
+    withNewEnvelopes.add(mailbox.id());
+    return envelope.head();
+  }
+
+  /**
+   * Replaces a pending envelope with a tombstone. Returns true if its sender gets an
+   * acknowledgement.
+   */
+  boolean finalizeWith(EnvelopeHead envelope, Tombstone tombstone) {
+    removePending(envelope);
+    newTombstones.put(tombstone.identity(), tombstone);
+    tombstones.put(tombstone.identity(), tombstone);
+    return acknowledge(tombstone);
+  }
+
+  /**
+   * Sends an acknowledgement if the sender asked for it and the mailbox allows it. Returns true if
+   * it is sent.
+   */
+  boolean acknowledge(Tombstone tombstone) {
+    Mailbox mailbox = mailbox(tombstone.identity().mailboxId());
+    boolean wanted = tombstone.acknowledgeTo() != null && mailbox.sendsAcknowledgements();
+    if (wanted) {
+      work.add(
+          new Acknowledgement(
+                  tombstone.acknowledgeTo(),
+                  mailbox.acknowledgerTo(tombstone.identity().sender()),
+                  tombstone.identity().messageId())
+              .intent(now()));
+    }
+    return wanted;
+  }
+
+  /** Deletes a tombstone, so that its identity can be used again. */
+  void forget(Tombstone tombstone) {
+    Identity identity = tombstone.identity();
+    tombstones.remove(identity);
+    if (newTombstones.remove(identity) == null) {
+      forgotten.add(identity);
+    }
+  }
+
+  /** Removes pending envelopes without tombstones, as expiry does. */
+  public void remove(List<EnvelopeHead> envelopes) {
+    envelopes.forEach(this::removePending);
+  }
+
+  /** Counts an envelope that was released from quarantine. */
+  public void readmit(EnvelopeHead envelope) {
+    mailbox(envelope.mailboxId()).readmit(envelope);
+    changed.add(envelope.mailboxId());
+  }
+
+  /** Returns the oldest pending envelopes, with the changes of this transaction. */
+  List<StoredEnvelope> oldest(Mailbox mailbox, int limit) {
+    writeEnvelopes();
+    return beans
+        .pending()
+        .pending(
+            new JpaPendingStore.Range(
+                mailbox.id(),
+                mailbox.firstSequence() - 1,
+                mailbox.nextSequence(),
+                null,
+                limit,
+                PageBytes.DRAIN.limit() / limit),
+            now());
+  }
+
+  /**
+   * Returns envelopes of one mailbox with their bodies, by ascending sequence.
+   *
+   * @throws RestanteException STORAGE_DAMAGED if a body is damaged
+   */
+  List<PendingEnvelope> open(MailboxAddress mailbox, List<StoredEnvelope> envelopes) {
+    return beans.decryption().open(mailbox, envelopes);
+  }
+
+  /**
+   * Returns true if the body of an envelope is damaged that was announced to be finalized.
+   *
+   * @throws io.restante.keys.MissingKeyException if this node lacks its key
+   */
+  boolean isDamaged(EnvelopeHead envelope) {
+    Identity identity = envelope.identity();
+    StoredEnvelope stored = unchecked.get(identity);
+    if (stored != null) {
+      if (beans.decryption().isDamaged(finalizing.get(identity), stored)) {
+        damaged.add(identity);
+      }
+      unchecked.remove(identity);
+    }
+    return damaged.contains(identity);
+  }
+
+  @Override
+  public void mark(Mark mark, Set<Long> ids) {
+    ids.stream().filter(this::exists).forEach(id -> mailboxes.get(id).mark(mark));
+    mark.keep(heads);
+    mark.keep(tombstones);
+    mark.keep(withNewEnvelopes);
+    mark.keep(changed);
+    mark.keep(accepted);
+    mark.keep(toDelete);
+    mark.keep(newTombstones);
+    mark.keep(forgotten);
+    RestanteException earlier = contradiction;
+    mark.restore(() -> contradiction = earlier);
+  }
+
+  @Override
+  public void write() {
+    if (contradiction != null) {
+      throw contradiction;
+    }
+    writeEnvelopes();
+    beans.envelopes().deleteTombstones(forgotten);
+    forgotten.clear();
+    beans.envelopes().insertTombstones(newTombstones.values());
+    newTombstones.clear();
+    List<Mailbox> modified = changed.stream().map(mailboxes::get).toList();
+    modified.stream().filter(Mailbox::needsFirstSequence).forEach(this::updateFirstSequence);
+    beans.mailboxes().saveCounters(modified);
+    changed.clear();
+    for (long id : withNewEnvelopes) {
+      Mailbox mailbox = mailboxes.get(id);
+      if (mailbox.hasWebhook()) {
+        work.add(mailbox.webhook(now()));
+      }
+      work.notifyConsumers(ResourceKind.MAILBOX.resource(id));
+    }
+  }
+
+  private void removePending(EnvelopeHead envelope) {
+    Mailbox mailbox = mailbox(envelope.mailboxId());
+    try {
+      mailbox.release(envelope);
+    } catch (RestanteException refusal) {
+      contradiction = refusal;
+      throw refusal;
+    }
+    changed.add(mailbox.id());
+    heads.remove(envelope.identity());
+    unchecked.remove(envelope.identity());
+    if (accepted.remove(envelope.identity()) == null) {
+      toDelete.add(envelope);
+    }
+  }
+
+  private void updateFirstSequence(Mailbox mailbox) {
+    mailbox.setFirstSequence(
+        beans
+            .pending()
+            .firstSequence(mailbox.id(), mailbox.firstSequence())
+            .orElse(mailbox.nextSequence()));
+  }
+
+  /** Deletes before it inserts, because a new envelope may have the identity of an expired one. */
+  private void writeEnvelopes() {
+    beans.envelopes().delete(toDelete);
+    toDelete.clear();
+    beans.envelopes().insert(accepted.values());
+    accepted.clear();
+  }
+}

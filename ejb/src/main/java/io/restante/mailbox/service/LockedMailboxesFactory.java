@@ -1,0 +1,68 @@
+package io.restante.mailbox.service;
+
+import io.restante.command.ParticipantFactory;
+import io.restante.command.UnitOfWork;
+import io.restante.mailbox.store.EnvelopeDecryption;
+import io.restante.mailbox.store.JpaEnvelopeStore;
+import io.restante.mailbox.store.JpaMailboxStore;
+import io.restante.mailbox.store.JpaPendingStore;
+import io.restante.mailbox.store.JpaQuarantineStore;
+import io.restante.mailbox.store.MailboxConfig;
+import io.restante.resource.ResourceKind;
+import jakarta.annotation.PostConstruct;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import org.jboss.logging.Logger;
+
+/** The factory that adds mailboxes to units of work, and has the beans that they need. */
+@ApplicationScoped
+class LockedMailboxesFactory implements ParticipantFactory {
+  // The category is released, so it differs from the name of the class.
+  private static final Logger LOG = Logger.getLogger("io.restante.mailbox.LockedMailboxesFactory");
+
+  @Inject private JpaMailboxStore mailboxes;
+  @Inject private JpaEnvelopeStore envelopes;
+  @Inject private JpaPendingStore pending;
+  @Inject private JpaQuarantineStore quarantine;
+  @Inject private EnvelopeDecryption decryption;
+  @Inject private MailboxConfig config;
+
+  @PostConstruct
+  void start() {
+    LOG.infof("Settings of mailboxes: %s.", config);
+  }
+
+  @Override
+  public ResourceKind kind() {
+    return ResourceKind.MAILBOX;
+  }
+
+  @Override
+  public LockedMailboxes join(UnitOfWork work) {
+    return new LockedMailboxes(this, work);
+  }
+
+  JpaMailboxStore mailboxes() {
+    return mailboxes;
+  }
+
+  JpaEnvelopeStore envelopes() {
+    return envelopes;
+  }
+
+  JpaPendingStore pending() {
+    return pending;
+  }
+
+  JpaQuarantineStore quarantine() {
+    return quarantine;
+  }
+
+  EnvelopeDecryption decryption() {
+    return decryption;
+  }
+
+  MailboxConfig config() {
+    return config;
+  }
+}

@@ -1,0 +1,25 @@
+package io.restante.mailbox.service;
+
+import io.restante.mailbox.MailboxAddress;
+import io.restante.mailbox.store.MailboxEntry;
+import io.restante.resource.ResourceDirectory;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+
+@ApplicationScoped
+class MailboxDirectory extends ResourceDirectory<MailboxAddress, MailboxEntry> {
+  @Inject private MailboxService mailboxes;
+
+  @Override
+  protected Optional<MailboxEntry> read(MailboxAddress address) {
+    return mailboxes.find(address);
+  }
+
+  @Override
+  protected List<MailboxEntry> read(Collection<Long> ids) {
+    return mailboxes.entries(ids);
+  }
+}

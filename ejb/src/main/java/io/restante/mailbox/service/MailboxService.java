@@ -1,0 +1,153 @@
+package io.restante.mailbox.service;
+
+import io.restante.access.Caller;
+import io.restante.access.Capability;
+import io.restante.access.service.AccessControl;
+import io.restante.audit.AuditEntry;
+import io.restante.audit.AuditTrail;
+import io.restante.command.CommandTransaction;
+import io.restante.error.ErrorCode;
+import io.restante.error.NotFoundException;
+import io.restante.error.RestanteException;
+import io.restante.identifier.Identifiers;
+import io.restante.mailbox.MailboxAddress;
+import io.restante.mailbox.MailboxSettings;
+import io.restante.mailbox.MailboxState;
+import io.restante.mailbox.store.JpaMailboxStore;
+import io.restante.mailbox.store.Mailbox;
+import io.restante.mailbox.store.MailboxConfig;
+import io.restante.mailbox.store.MailboxEntry;
+import io.restante.resource.Change;
+import io.restante.resource.DomainService;
+import jakarta.ejb.Stateless;
+import jakarta.ejb.TransactionAttribute;
+import jakarta.ejb.TransactionAttributeType;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * The administration of mailboxes. Each change locks the row of the mailbox. If two requests create
+ * the same mailbox at once, the second one violates the unique name. It is repeated, and finds the
+ * mailbox.
+ */
+@Stateless
+public class MailboxService {
+  private static final int SWEEP = 500;
+
+  @Inject private JpaMailboxStore store;
+  @Inject private DomainService domains;
+  @Inject private AccessControl access;
+  @Inject private AuditTrail audit;
+  @Inject private MailboxDirectory directory;
+  @Inject private CommandTransaction transaction;
+  @Inject private MailboxConfig config;
+  @Inject private Clock clock;
+
+  /**
+   * Creates or changes a mailbox.
+   *
+   * @param settings returns the new settings for the present ones, or for the defaults
+   */
+  public Change<MailboxState> put(
+      Caller caller, MailboxAddress address, Function<MailboxSettings, MailboxSettings> settings) {
+    access.require(caller, Capability.MAILBOX_MANAGE, address.domain(), address.resource());
+    Optional<Mailbox> present = lock(address);
+    MailboxSettings base = present.map(Mailbox::settings).orElseGet(MailboxSettings::defaults);
+    MailboxSettings wanted = settings.apply(config.within(base));
+    config.requireAllowed(wanted);
+    if (present.isPresent()) {
+      Mailbox mailbox = present.get();
+      mailbox.requireConsistent();
+      sweepExpired(mailbox);
+      mailbox.change(wanted);
+      directory.forget(address);
+      audit.record(entry(caller, "mailbox.change", address));
+      return Change.unchanged(mailbox.state(address));
+    }
+    Identifiers.requireNewName("mailbox", address.mailbox());
+    Mailbox mailbox =
+        new Mailbox(
+            domains.requireId(address.domain()), address.mailbox(), wanted, clock.instant());
+    store.add(mailbox);
+    directory.forget(address);
+    audit.record(entry(caller, "mailbox.create", address));
+    return Change.created(mailbox.state(address));
+  }
+
+  /** Returns the committed state of a mailbox. Reads outside the caller's transaction. */
+  @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
+  public MailboxState get(Caller caller, MailboxAddress address) {
+    access.require(caller, Capability.MAILBOX_MANAGE, address.domain(), address.resource());
+    return store
+        .findId(address)
+        .flatMap(store::read)
+        .map(mailbox -> mailbox.state(address))
+        .orElseThrow(NotFoundException::new);
+  }
+
+  /**
+   * Deletes a mailbox with its tombstones.
+   *
+   * @param force also deletes envelopes. Only for administrators of the domain
+   * @throws RestanteException CONFLICT if the mailbox has envelopes and {@code force} is false
+   */
+  public void delete(Caller caller, MailboxAddress address, boolean force) {
+    access.require(
+        caller,
+        force ? Capability.ADMIN : Capability.MAILBOX_MANAGE,
+        address.domain(),
+        address.resource());
+    Mailbox mailbox = lock(address).orElseThrow(NotFoundException::new);
+    if (!force) {
+      mailbox.requireConsistent();
+      sweepExpired(mailbox);
+      if (!mailbox.isEmpty()) {
+        throw new RestanteException(
+            ErrorCode.CONFLICT,
+            "The mailbox has envelopes. Finalize them, or delete the mailbox with force=true.");
+      }
+    }
+    store.deleteWithContent(mailbox);
+    directory.forget(address);
+    audit.record(entry(caller, force ? "mailbox.delete.force" : "mailbox.delete", address));
+  }
+
+  @TransactionAttribute(TransactionAttributeType.SUPPORTS)
+  public Optional<MailboxEntry> find(MailboxAddress address) {
+    return store.findEntry(address.domain(), address.mailbox());
+  }
+
+  /** Returns the entries of those mailboxes that exist. */
+  @TransactionAttribute(TransactionAttributeType.SUPPORTS)
+  public List<MailboxEntry> entries(Collection<Long> ids) {
+    return store.entries(ids);
+  }
+
+  private Optional<Mailbox> lock(MailboxAddress address) {
+    return store.lockToChange(address);
+  }
+
+  private void sweepExpired(Mailbox mailbox) {
+    transaction.runWithCaller(
+        new MailboxChange<>(
+            mailbox.id(),
+            mailboxes -> {
+              int swept;
+              do {
+                swept = mailboxes.sweepExpired(mailbox, SWEEP);
+              } while (swept == SWEEP);
+              do {
+                swept = mailboxes.sweepQuarantine(mailbox, SWEEP);
+              } while (swept == SWEEP);
+              return null;
+            }));
+  }
+
+  private static AuditEntry entry(Caller caller, String action, MailboxAddress address) {
+    return AuditEntry.of(caller.principalId(), action).in(address.domain()).on(address.resource());
+  }
+}

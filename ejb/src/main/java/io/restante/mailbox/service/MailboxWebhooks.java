@@ -1,0 +1,45 @@
+package io.restante.mailbox.service;
+
+import io.restante.error.NotFoundException;
+import io.restante.mailbox.MailboxAddress;
+import io.restante.mailbox.store.JpaMailboxStore;
+import io.restante.mailbox.store.Mailbox;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.Optional;
+
+/**
+ * The flag of each mailbox that says whether it has a webhook. It changes in the caller's
+ * transaction, which locks the row of the mailbox before the webhook. So a submit either sees the
+ * webhook, or was committed before the webhook existed.
+ */
+@ApplicationScoped
+public class MailboxWebhooks {
+  @Inject private JpaMailboxStore store;
+
+  /**
+   * Locks a mailbox and stores whether it has a webhook.
+   *
+   * @return the id of the mailbox
+   * @throws NotFoundException if there is no such mailbox
+   */
+  public long set(MailboxAddress address, boolean present) {
+    Mailbox mailbox = store.lockToChange(address).orElseThrow(NotFoundException::new);
+    mailbox.setWebhook(present);
+    return mailbox.id();
+  }
+
+  /**
+   * Returns the id of a mailbox, read without a lock.
+   *
+   * @throws NotFoundException if there is no such mailbox
+   */
+  public long requireId(MailboxAddress address) {
+    return store.requireId(address);
+  }
+
+  /** Returns the address of a mailbox if the mailbox exists, read without a lock. */
+  public Optional<MailboxAddress> address(long mailboxId) {
+    return store.address(mailboxId);
+  }
+}

@@ -1,0 +1,105 @@
+package io.restante.mailbox.service;
+
+import io.restante.access.Caller;
+import io.restante.audit.AuditEntry;
+import io.restante.command.Command;
+import io.restante.command.CommandTransaction;
+import io.restante.database.RefusedBeforeStart;
+import io.restante.database.TransactionRetry;
+import io.restante.installation.RefusedWhileRestored;
+import io.restante.mailbox.AcknowledgeResult;
+import io.restante.mailbox.DiscardReason;
+import io.restante.mailbox.DiscardReceipt;
+import io.restante.mailbox.EnvelopeIdentity;
+import io.restante.mailbox.EnvelopePage;
+import io.restante.mailbox.MailboxAddress;
+import io.restante.mailbox.Mailboxes;
+import io.restante.mailbox.PendingEnvelope;
+import io.restante.mailbox.PullQuery;
+import io.restante.mailbox.Submission;
+import io.restante.mailbox.SubmitReceipt;
+import io.restante.pipeline.Decision;
+import jakarta.ejb.Stateless;
+import jakarta.ejb.TransactionAttribute;
+import jakarta.ejb.TransactionAttributeType;
+import jakarta.inject.Inject;
+import jakarta.interceptor.Interceptors;
+import java.util.List;
+import java.util.Optional;
+import org.jboss.logging.MDC;
+
+/**
+ * The session bean for applications on the server. Its commands run in the caller's transaction,
+ * not in shared batches.
+ */
+@Stateless
+@TransactionAttribute(TransactionAttributeType.SUPPORTS)
+@Interceptors({RefusedBeforeStart.class, RefusedWhileRestored.class})
+public class MailboxesBean implements Mailboxes {
+  @Inject private EnvelopeCommands commands;
+  @Inject private CommandTransaction transaction;
+  @Inject private TransactionRetry retry;
+  @Inject private EnvelopeReader reader;
+
+  @Override
+  public SubmitReceipt submit(Caller caller, Submission submission) {
+    SubmitCommand command =
+        commands.submit(
+            caller,
+            (String) MDC.get(AuditEntry.REQUEST_ID),
+            List.of(Decision.of(submission)),
+            Optional.empty());
+    Decision<SubmitReceipt> decision = run(command).get(0);
+    if (decision.refusal() != null) {
+      throw decision.refusal();
+    }
+    return decision.result();
+  }
+
+  @Override
+  public EnvelopePage pull(Caller caller, PullQuery query) {
+    return reader.page(commands.requireReceiver(caller, query.mailbox()), query);
+  }
+
+  @Override
+  public long count(Caller caller, MailboxAddress mailbox, String sender) {
+    return reader.count(commands.requireReceiver(caller, mailbox), sender);
+  }
+
+  @Override
+  public List<AcknowledgeResult> acknowledge(
+      Caller caller, MailboxAddress mailbox, List<EnvelopeIdentity> identities) {
+    return run(
+        new AcknowledgeCommand(
+            mailbox,
+            commands.requireReceiver(caller, mailbox),
+            commands.requireItems(identities),
+            Optional.empty()));
+  }
+
+  @Override
+  public DiscardReceipt discard(
+      Caller caller, MailboxAddress mailbox, EnvelopeIdentity identity, DiscardReason reason) {
+    return run(
+        new DiscardCommand(
+            mailbox,
+            commands.requireReceiver(caller, mailbox),
+            identity,
+            reason,
+            Optional.empty()));
+  }
+
+  @Override
+  public List<PendingEnvelope> drain(Caller caller, MailboxAddress mailbox, int limit) {
+    return run(
+        new DrainCommand(
+            mailbox,
+            commands.requireReceiver(caller, mailbox),
+            PullQuery.requireLimit(limit),
+            Optional.empty()));
+  }
+
+  private <T> T run(Command<T> command) {
+    return retry.call(() -> transaction.runWithCaller(command));
+  }
+}

@@ -1,0 +1,196 @@
+package io.restante.mailbox.service;
+
+import io.restante.audit.AuditEntry;
+import io.restante.command.ItemOrder;
+import io.restante.command.ItemsCommand;
+import io.restante.command.UnitOfWork;
+import io.restante.error.ErrorCode;
+import io.restante.error.RestanteException;
+import io.restante.idempotency.StoredReplay;
+import io.restante.mailbox.Submission;
+import io.restante.mailbox.SubmitReceipt;
+import io.restante.mailbox.store.EnvelopeDraft;
+import io.restante.mailbox.store.EnvelopeHead;
+import io.restante.mailbox.store.Identity;
+import io.restante.mailbox.store.Mailbox;
+import io.restante.mailbox.store.StoredBody;
+import io.restante.mailbox.store.Tombstone;
+import io.restante.pipeline.Decision;
+import io.restante.pipeline.RequestSize;
+import io.restante.resource.ResourceId;
+import io.restante.resource.ResourceKind;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** A command that submits envelopes of one sender. Each has its own result. */
+record SubmitCommand(
+    String sender,
+    String requestId,
+    List<Item> items,
+    ItemOrder order,
+    Optional<StoredReplay<List<Decision<SubmitReceipt>>>> replay)
+    implements ItemsCommand<SubmitReceipt> {
+  private static final int OVERHEAD = 512;
+
+  /**
+   * One envelope.
+   *
+   * @param submission null if the envelope is refused
+   * @param body the body as it will be stored, or null if the envelope is refused
+   * @param acknowledgeTo the id of the mailbox that receives the acknowledgement, or null
+   * @param refusal why the envelope was refused before the transaction, or null
+   */
+  record Item(
+      long mailboxId,
+      Submission submission,
+      StoredBody body,
+      Long acknowledgeTo,
+      RestanteException refusal) {
+    static Item refused(RestanteException refusal) {
+      return new Item(0, null, null, null, refusal);
+    }
+
+    private boolean isUndecided() {
+      return refusal == null;
+    }
+
+    private long bytes() {
+      return isUndecided() ? OVERHEAD + body.memory() : OVERHEAD;
+    }
+  }
+
+  SubmitCommand inOrder(ItemOrder wanted) {
+    return new SubmitCommand(sender, requestId, items, wanted, replay);
+  }
+
+  @Override
+  public RequestSize size() {
+    return new RequestSize(items.size(), items.stream().mapToLong(Item::bytes).sum());
+  }
+
+  @Override
+  public Collection<ResourceId> resources() {
+    return items.stream()
+        .filter(Item::isUndecided)
+        .map(item -> ResourceKind.MAILBOX.resource(item.mailboxId()))
+        .toList();
+  }
+
+  @Override
+  public void announce(UnitOfWork work) {
+    LockedMailboxes mailboxes = LockedMailboxes.of(work);
+    items.stream()
+        .filter(Item::isUndecided)
+        .forEach(item -> mailboxes.expectNew(identity(item), item.body().length()));
+  }
+
+  @Override
+  public List<Decision<SubmitReceipt>> refusals() {
+    return order.decide(items, item -> Decision.refused(item.refusal()));
+  }
+
+  @Override
+  public List<Decision<SubmitReceipt>> execute(UnitOfWork work) {
+    LockedMailboxes mailboxes = LockedMailboxes.of(work);
+    List<Decision<SubmitReceipt>> outcome =
+        order.decide(items, item -> Decision.from(() -> decide(mailboxes, item)));
+    auditConflicts(outcome, work);
+    return outcome;
+  }
+
+  @Override
+  public boolean isDecided(List<Decision<SubmitReceipt>> outcome) {
+    return outcome.stream().allMatch(Decision::isFinal);
+  }
+
+  /**
+   * Audits each submit that uses a known messageId for another body. That is a mistake, or an
+   * attack.
+   */
+  private void auditConflicts(List<Decision<SubmitReceipt>> outcome, UnitOfWork work) {
+    IntStream.range(0, items.size())
+        .filter(i -> isConflict(outcome.get(i).refusal()))
+        .mapToObj(i -> items.get(i).submission().mailbox())
+        .map(
+            mailbox ->
+                AuditEntry.of(sender, "mailbox.submit")
+                    .in(mailbox.domain())
+                    .on(mailbox.resource())
+                    .withOutcome(ErrorCode.MESSAGE_ID_CONFLICT.name())
+                    .during(requestId))
+        .forEach(work::audit);
+  }
+
+  private static boolean isConflict(RestanteException refusal) {
+    return refusal != null && refusal.code() == ErrorCode.MESSAGE_ID_CONFLICT;
+  }
+
+  private SubmitReceipt decide(LockedMailboxes mailboxes, Item item) {
+    if (!item.isUndecided()) {
+      throw item.refusal();
+    }
+    Mailbox mailbox = mailboxes.mailbox(item.mailboxId());
+    mailbox.requireAcceptable(item.submission(), mailboxes.config());
+    Identity identity = identity(item);
+    Optional<EnvelopeHead> pending =
+        mailboxes.pending(identity).or(() -> mailboxes.quarantined(identity));
+    if (pending.isPresent()) {
+      EnvelopeHead head = pending.get();
+      requireSame(head.digest(), item);
+      return receipt(mailbox, head, true);
+    }
+    Optional<Tombstone> tombstone = mailboxes.tombstone(identity);
+    if (tombstone.isPresent()) {
+      requireSame(tombstone.get().digest(), item);
+      mailboxes.acknowledge(tombstone.get());
+      return receipt(mailbox, tombstone.get());
+    }
+    mailboxes.requireRoom(mailbox, item.body().length());
+    return receipt(
+        mailbox,
+        mailboxes.accept(
+            mailbox,
+            EnvelopeDraft.of(sender, item.submission(), item.body(), item.acknowledgeTo())),
+        false);
+  }
+
+  private Identity identity(Item item) {
+    return new Identity(item.mailboxId(), sender, item.submission().messageId());
+  }
+
+  private static void requireSame(byte[] digest, Item item) {
+    if (!item.body().digest().matches(digest)) {
+      throw new RestanteException(
+          ErrorCode.MESSAGE_ID_CONFLICT,
+          "You have used this messageId for another body. Use a new one.");
+    }
+  }
+
+  private static SubmitReceipt receipt(Mailbox mailbox, EnvelopeHead head, boolean duplicate) {
+    return new SubmitReceipt(
+        head.messageId(),
+        head.acceptedAt(),
+        head.expiresAt(),
+        duplicate,
+        mailbox.sendsAcknowledgements() ? SubmitReceipt.State.PENDING : null,
+        acknowledger(mailbox, head.sender(), head.acknowledgeTo()));
+  }
+
+  private static SubmitReceipt receipt(Mailbox mailbox, Tombstone tombstone) {
+    return new SubmitReceipt(
+        tombstone.identity().messageId(),
+        tombstone.acceptedAt(),
+        tombstone.expiresAt(),
+        true,
+        mailbox.sendsAcknowledgements() ? SubmitReceipt.State.FINALIZED : null,
+        acknowledger(mailbox, tombstone.identity().sender(), tombstone.acknowledgeTo()));
+  }
+
+  private static String acknowledger(Mailbox mailbox, String sender, Long acknowledgeTo) {
+    return acknowledgeTo != null && mailbox.sendsAcknowledgements()
+        ? mailbox.acknowledgerTo(sender)
+        : null;
+  }
+}

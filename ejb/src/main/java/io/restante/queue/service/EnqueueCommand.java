@@ -1,0 +1,190 @@
+package io.restante.queue.service;
+
+import io.restante.body.EncryptedBody;
+import io.restante.command.ItemOrder;
+import io.restante.command.ItemsCommand;
+import io.restante.command.UnitOfWork;
+import io.restante.error.ErrorCode;
+import io.restante.error.RestanteException;
+import io.restante.idempotency.StoredReplay;
+import io.restante.keys.KeyedDigest;
+import io.restante.pipeline.Decision;
+import io.restante.pipeline.RequestSize;
+import io.restante.queue.EnqueueReceipt;
+import io.restante.queue.QueueAddress;
+import io.restante.queue.message.MessageTerms;
+import io.restante.queue.message.QueueMessage;
+import io.restante.queue.store.QueueEntry;
+import io.restante.queue.store.SentId;
+import io.restante.resource.ResourceId;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * A command that sends messages. Each has its own result. A repeated message is a duplicate, also
+ * if the queue would refuse it now, for example because the queue is full. If a message is refused,
+ * all later messages with its ordering key are refused, so that none overtakes it.
+ *
+ * @param defaultKey the ordering key of messages without one, in queues that need one; or null
+ */
+record EnqueueCommand(
+    List<Item> items,
+    String defaultKey,
+    ItemOrder order,
+    Optional<StoredReplay<List<Decision<EnqueueReceipt>>>> replay)
+    implements ItemsCommand<EnqueueReceipt> {
+  private static final int OVERHEAD = 512;
+
+  /**
+   * One message.
+   *
+   * @param queue null if the message is refused
+   * @param producer the id of the principal, or null if the message is refused
+   * @param terms null if the message is refused
+   * @param body null if the message is refused
+   * @param orderingKey null if the message has none, or if it could not be read
+   * @param refusal why the message was refused before the transaction, or null
+   */
+  record Item(
+      QueueEntry queue,
+      String producer,
+      MessageTerms terms,
+      EncryptedBody body,
+      OrderingKey orderingKey,
+      RestanteException refusal) {
+    private boolean isUndecided() {
+      return refusal == null;
+    }
+
+    private SentId id() {
+      return new SentId(queue.id(), terms.messageId());
+    }
+
+    private long memory() {
+      return isUndecided() ? OVERHEAD + body.bytes().length : OVERHEAD;
+    }
+  }
+
+  /** An ordering key of a queue. */
+  record OrderingKey(QueueAddress queue, String key) {}
+
+  EnqueueCommand inOrder(ItemOrder wanted) {
+    return new EnqueueCommand(items, defaultKey, wanted, replay);
+  }
+
+  @Override
+  public Collection<ResourceId> resources() {
+    return items.stream().filter(Item::isUndecided).map(item -> item.queue().resource()).toList();
+  }
+
+  @Override
+  public RequestSize size() {
+    return new RequestSize(items.size(), items.stream().mapToLong(Item::memory).sum());
+  }
+
+  @Override
+  public void announce(UnitOfWork work) {
+    LockedQueues queues = LockedQueues.of(work);
+    List<Item> open = items.stream().filter(Item::isUndecided).toList();
+    for (Item item : open) {
+      queues.expect(item.queue());
+      queues.expectRoom(item.queue().id(), item.terms().bytes());
+    }
+    queues.expectIds(open.stream().map(Item::id).toList());
+  }
+
+  @Override
+  public List<Decision<EnqueueReceipt>> refusals() {
+    return order.decide(items, item -> Decision.refused(item.refusal()));
+  }
+
+  @Override
+  public List<Decision<EnqueueReceipt>> execute(UnitOfWork work) {
+    LockedQueues queues = LockedQueues.of(work);
+    Set<OrderingKey> refused = new HashSet<>();
+    return order.decide(items, item -> decide(queues, item, refused));
+  }
+
+  @Override
+  public boolean isDecided(List<Decision<EnqueueReceipt>> outcome) {
+    return outcome.stream().allMatch(Decision::isFinal);
+  }
+
+  private Decision<EnqueueReceipt> decide(
+      LockedQueues queues, Item item, Set<OrderingKey> refused) {
+    Decision<EnqueueReceipt> decision = Decision.from(() -> enqueue(queues, item, refused));
+    if (decision.refusal() != null && item.isUndecided() && queues.findDuplicates()) {
+      // A repeated message is a duplicate, even if the queue would refuse a new one.
+      decision = Decision.from(() -> enqueue(queues, item, refused));
+    }
+    if (decision.refusal() != null && item.orderingKey() != null) {
+      refused.add(item.orderingKey());
+    }
+    return decision;
+  }
+
+  private EnqueueReceipt enqueue(LockedQueues queues, Item item, Set<OrderingKey> refused) {
+    if (!item.isUndecided()) {
+      throw item.refusal();
+    }
+    LockedQueue queue = queues.queue(item.queue());
+    Optional<QueueMessage> earlier = queues.sent(item.id());
+    if (earlier.isPresent()) {
+      requireSame(queues, earlier.get(), item);
+      return receipt(earlier.get(), true);
+    }
+    if (refused.contains(item.orderingKey())) {
+      throw new RestanteException(
+          ErrorCode.CONFLICT,
+          "An earlier message with this ordering key was refused. Send both again.");
+    }
+    MessageTerms terms = item.terms().forQueue(queue.policy(), defaultKey);
+    terms.require(queue.policy(), queue.now());
+    QueueMessage message = queues.decide(() -> queue.enqueue(terms, item.body()));
+    queues.addSent(message);
+    return receipt(message, false);
+  }
+
+  private static void requireSame(LockedQueues queues, QueueMessage earlier, Item item) {
+    KeyedDigest digest = item.terms().digest();
+    if (digest.recognizes(earlier.contentHash()) || isEquivalent(queues, earlier, item)) {
+      return;
+    }
+    String why =
+        earlier.state().isTerminal()
+            ? "It is finished, so only identical text from the same principal is recognized."
+            : "Its content, origin or principal differs.";
+    throw new RestanteException(
+        ErrorCode.CONFLICT,
+        digest.whyUnrecognized(
+            earlier.contentHash(),
+            "A message with this messageId is stored. "
+                + why
+                + " If you have sent this message before, do not send it again. Only another message needs another messageId."));
+  }
+
+  /** Returns true if the same producer has stored the message in another spelling of its JSON. */
+  private static boolean isEquivalent(LockedQueues queues, QueueMessage earlier, Item item) {
+    return item.terms().origin() == null
+        && Objects.equals(item.terms().orderingKey(), earlier.orderingKey())
+        && queues
+            .changes()
+            .body(earlier)
+            .filter(
+                stored ->
+                    queues
+                        .beans()
+                        .encryption()
+                        .isEquivalent(earlier, stored, item.producer(), item.body()))
+            .isPresent();
+  }
+
+  private static EnqueueReceipt receipt(QueueMessage message, boolean duplicate) {
+    return new EnqueueReceipt(
+        message.messageId(), message.state(), message.enqueuedAt(), duplicate);
+  }
+}

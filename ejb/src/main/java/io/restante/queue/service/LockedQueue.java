@@ -1,0 +1,373 @@
+package io.restante.queue.service;
+
+import io.restante.body.EncryptedBody;
+import io.restante.command.Mark;
+import io.restante.error.NotFoundException;
+import io.restante.error.RestanteException;
+import io.restante.failure.FailureChanges;
+import io.restante.outbox.OutboxIntent;
+import io.restante.queue.DeliverySettlement;
+import io.restante.queue.MessageState;
+import io.restante.queue.QueuePolicy;
+import io.restante.queue.Settlement;
+import io.restante.queue.message.MessageTerms;
+import io.restante.queue.message.MessageVersion;
+import io.restante.queue.message.QueueCounterRow;
+import io.restante.queue.message.QueueMessage;
+import io.restante.queue.message.SearchStarts;
+import io.restante.queue.store.JpaQueueStore;
+import io.restante.queue.store.JpaTimerStore;
+import io.restante.queue.store.MessageChanges;
+import io.restante.queue.store.MessageIndex;
+import io.restante.queue.store.MessageRetention;
+import io.restante.queue.store.Queue;
+import io.restante.queue.store.QueueEntry;
+import io.restante.queue.store.ReadyMessages;
+import io.restante.queue.store.SentId;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A locked queue of a transaction. All changes of its messages go through this class. It updates
+ * the counters and the rows by which messages are found, and notifies consumers.
+ */
+public final class LockedQueue {
+  /**
+   * The most due timers that a send, a receive or a change of the queue handles at once. The
+   * batches of the timer task are larger.
+   */
+  public static final int SWEEP = 256;
+
+  private static final int MAX_SWEEPS = 20;
+
+  private final QueueEntry entry;
+  private final Queue queue;
+  private final QueueCounterRow counters;
+  private final QueuePolicy policy;
+  private final LockedQueuesFactory beans;
+  private final MessageChanges changes;
+  private final FailureChanges failures;
+  private final MessageIndex index;
+  private final MessageRetention retention;
+  private final QueueMemory memory;
+  private final QueueReceives receives;
+  private final Instant now;
+  private final List<OutboxIntent> intents = new ArrayList<>();
+  private final long inFlightBefore;
+  private final boolean wasAtLimit;
+  private boolean modified;
+  private boolean hasNewMessages;
+
+  LockedQueue(QueueEntry entry, JpaQueueStore.Locked locked, LockedQueues queues) {
+    this.entry = entry;
+    this.queue = locked.queue();
+    this.counters = locked.counters();
+    this.policy = queue.policy();
+    this.beans = queues.beans();
+    this.changes = queues.changes();
+    this.failures = queues.failures();
+    this.now = queues.now();
+    this.index = new MessageIndex(counters, policy, changes);
+    this.retention =
+        new MessageRetention(counters, index, changes, beans.config().finishedMaxAge(), now);
+    this.memory =
+        queues
+            .remembered(counters)
+            .orElseGet(() -> new QueueMemory(!index.isInArrivalOrder() || !counters.hasUnread()));
+    this.receives = new QueueReceives(this, beans, changes, queues.bodies(), memory);
+    this.inFlightBefore = counters.inFlightMessages();
+    this.wasAtLimit = !counters.hasRoomInFlight(policy.payloadLimitBytes(), policy);
+  }
+
+  /**
+   * Returns the entry that a command has read without a lock, with the present incarnation. After a
+   * restore, the node also forgets its outdated entry, so that it accepts the new tokens.
+   */
+  QueueEntry current(QueueEntry read) {
+    if (read.incarnation().equals(queue.incarnation())) {
+      return read;
+    }
+    beans.directory().forget(read.address());
+    return new QueueEntry(read.id(), read.address(), queue.incarnation());
+  }
+
+  /** Throws TOKEN_INVALID if a token was decrypted for an earlier incarnation of the queue. */
+  void requireIncarnation(QueueEntry ofToken) {
+    if (!current(ofToken).equals(ofToken)) {
+      throw DeliveryTokens.invalid();
+    }
+  }
+
+  QueuePolicy policy() {
+    return policy;
+  }
+
+  QueueCounterRow counters() {
+    return counters;
+  }
+
+  QueueReceives receives() {
+    return receives;
+  }
+
+  QueueMemory memory() {
+    return memory;
+  }
+
+  public Instant now() {
+    return now;
+  }
+
+  /** Returns true if the queue or its messages were changed. */
+  boolean isModified() {
+    return modified;
+  }
+
+  /**
+   * Returns true if the queue can lease messages that it could not lease before the transaction.
+   */
+  boolean canLeaseMore() {
+    return hasNewMessages || (wasAtLimit && counters.inFlightMessages() < inFlightBefore);
+  }
+
+  void mark(Mark mark) {
+    counters.mark(mark);
+    index.mark(mark);
+    mark.keep(intents);
+    boolean wasModified = modified;
+    boolean hadNewMessages = hasNewMessages;
+    mark.restore(
+        () -> {
+          modified = wasModified;
+          hasNewMessages = hadNewMessages;
+          memory.forget();
+        });
+  }
+
+  /** Completes the changes: heads of ordering keys, and the places where searches begin. */
+  void complete() {
+    updateHeads();
+    receives.complete();
+    if (canLeaseMore()) {
+      counters.addArrival();
+    }
+    counters.newStamp();
+  }
+
+  List<OutboxIntent> intents() {
+    return intents;
+  }
+
+  /**
+   * Requires that the queue is not paused.
+   *
+   * @throws RestanteException DISPATCH_PAUSED if it is
+   */
+  void requireRunning() {
+    queue.requireRunning();
+  }
+
+  /**
+   * Applies due transitions if the queue has no room for new messages. They remove expired
+   * messages.
+   */
+  void makeRoom(ReadyMessages.Amount needed) {
+    int sweeps = 0;
+    while (sweeps < MAX_SWEEPS
+        && !counters.hasRoom(needed.messages(), needed.bytes(), policy)
+        && sweep(SWEEP) == SWEEP) {
+      sweeps++;
+    }
+  }
+
+  /** Stores a message whose id is new. */
+  QueueMessage enqueue(MessageTerms terms, EncryptedBody body) {
+    QueueMessage message = QueueMessage.send(terms, policy, counters, now);
+    changes.add(message, body);
+    counters.count(null, message.state());
+    if (index.add(message)) {
+      hasNewMessages = true;
+      memory.add(message, body);
+    }
+    modified = true;
+    return message;
+  }
+
+  /** Settles a delivery. Returns the new state of its message. */
+  public MessageState settle(
+      QueueMessage message, long fence, Settlement settlement, DeliverySettlement how) {
+    QueueMessage settled =
+        switch (settlement) {
+          case ACK -> message.ack(fence, counters, now);
+          case NACK -> nack(message, fence, how);
+          case RENEW ->
+              message.renew(
+                  fence, policy.requireLease(how.leaseWithin(policy.maxLeaseSeconds())), now);
+          case RELEASE -> message.release(fence, counters, now);
+        };
+    return change(message, settled).state();
+  }
+
+  private QueueMessage nack(QueueMessage message, long fence, DeliverySettlement how) {
+    QueueMessage failed =
+        how.isFinal()
+            ? message.nackFinal(fence, how.reason(), policy, counters, now)
+            : message.nack(fence, how.reason(), policy, counters, beans.random(), now);
+    if (failed.state().isParked()) {
+      failures.store(failed.failure(), how.detail());
+      return failed;
+    }
+    return how.delay() == null ? failed : failed.retryAt(now.plusMillis(how.delay().toMillis()));
+  }
+
+  /** Releases a delivery of a forward that has not reached the target. Returns the new state. */
+  public MessageState releaseUndelivered(QueueMessage message, long fence) {
+    return change(message, message.release(fence, counters, now).undelivered()).state();
+  }
+
+  /** Acknowledges a delivery, and stores the digest of its atomic command. */
+  MessageState acknowledge(QueueMessage message, long fence, byte[] digest) {
+    return change(message, message.ack(fence, counters, now).withFinishedBy(digest)).state();
+  }
+
+  /**
+   * Applies due transitions.
+   *
+   * @param limit the greatest number of timers. There can be up to twice as many messages
+   * @return how many timers or messages there were. If it is less than the limit, no more are due
+   */
+  public int sweep(int limit) {
+    SearchStarts starts = counters.starts();
+    if (!starts.isDue(now)) {
+      return 0;
+    }
+    changes.write();
+    modified = true;
+    JpaTimerStore.Due due = beans.timers().take(entry.id(), starts.firstTimer(), now, limit);
+    starts.beginTimersAt(due.next());
+    for (QueueMessage read : due.messages()) {
+      QueueMessage message = changes.present(read);
+      if (message.state().isTerminal()) {
+        retention.timerFired(message);
+      } else {
+        applyDueTransition(message);
+      }
+    }
+    return due.complete() ? Math.min(due.messages().size(), limit - 1) : limit;
+  }
+
+  /** Deletes messages that were finished long ago. Returns how many rows it has read. */
+  public int prune(int limit) {
+    if (!retention.isDue()) {
+      return 0;
+    }
+    modified = true;
+    return retention.prune(beans.lists(), limit);
+  }
+
+  /** Applies the transition of a message, if one is due. */
+  void applyDueTransition(QueueMessage message) {
+    change(message, message.applyDueTransition(policy, counters, beans.random(), now));
+  }
+
+  /** Parks a message whose body is damaged. */
+  void parkDamaged(QueueMessage message) {
+    change(message, message.parkDamaged(policy, counters, now));
+  }
+
+  QueueMessage lease(QueueMessage message, ReceiveCommand receive, Duration length) {
+    QueueMessage leased = message.lease(receive.principalId(), length, counters, now);
+    return change(message, receive.forwards() ? leased.forwarded() : leased);
+  }
+
+  /**
+   * Returns a message by the id that its producer gave it.
+   *
+   * @throws NotFoundException if there is none
+   */
+  public QueueMessage require(String messageId) {
+    return find(messageId).orElseThrow(NotFoundException::new);
+  }
+
+  public Optional<QueueMessage> find(String messageId) {
+    changes.write();
+    return beans.messages().message(new SentId(entry.id(), messageId)).map(changes::present);
+  }
+
+  /** Redrives a parked message. */
+  public QueueMessage redrive(QueueMessage message, MessageVersion expected, Instant notBefore) {
+    return change(message, message.redrive(expected, notBefore, counters, now));
+  }
+
+  /** Redrives a parked message, unless it has expired. Returns true if it was redriven. */
+  public boolean redrive(QueueMessage read) {
+    QueueMessage message = changes.present(read);
+    if (message.isExpired(now)) {
+      return false;
+    }
+    redrive(message, message.version(), null);
+    return true;
+  }
+
+  public QueueMessage cancel(QueueMessage message, MessageVersion expected) {
+    return change(message, message.cancel(expected, counters, now));
+  }
+
+  /** Parks a message that has waited for room to be parked. */
+  public QueueMessage park(QueueMessage message, MessageVersion expected) {
+    return change(message, message.parkPending(expected, policy, counters, now));
+  }
+
+  /**
+   * Cancels a message if it is ready or scheduled and was sent up to a time. Returns true if it was
+   * cancelled.
+   */
+  public boolean purge(QueueMessage read, Instant before) {
+    QueueMessage message = changes.present(read);
+    boolean waits =
+        message.state() == MessageState.READY || message.state() == MessageState.SCHEDULED;
+    if (!waits || message.enqueuedAt().isAfter(before)) {
+      return false;
+    }
+    cancel(message, message.version());
+    return true;
+  }
+
+  /** Returns when the next transition may be due. */
+  Optional<Instant> nextDue() {
+    SearchStarts starts = counters.starts();
+    return Optional.ofNullable(starts.isDue(now) ? now : starts.firstTimer());
+  }
+
+  /** Makes the first message of each changed ordering key available. */
+  void updateHeads() {
+    hasNewMessages |= index.updateHeads(beans.places());
+  }
+
+  /** Records a changed message. A new dead letter also gets a reference in the broker. */
+  private QueueMessage change(QueueMessage before, QueueMessage after) {
+    if (before.version().equals(after.version())) {
+      return after;
+    }
+    changes.change(after);
+    counters.count(before.state(), after.state());
+    if (before.state().isParked() && !after.state().isParked()) {
+      failures.delete(entry.id(), after.sequence());
+    }
+    memory.change(after);
+    if (before.state() == MessageState.READY && !receives.hasBegun()) {
+      memory.forgetUnread();
+    }
+    hasNewMessages |= index.change(before, after);
+    modified = true;
+    if (after.state() == MessageState.DEAD_LETTERED) {
+      intents.add(DeadMessage.reference(entry, after).intent(now));
+    } else if (after.state().isTerminal()) {
+      retention.finished(after);
+    }
+    return after;
+  }
+}

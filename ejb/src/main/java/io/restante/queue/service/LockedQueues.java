@@ -1,0 +1,304 @@
+package io.restante.queue.service;
+
+import io.restante.command.Mark;
+import io.restante.command.Participant;
+import io.restante.command.UnitOfWork;
+import io.restante.error.ErrorCode;
+import io.restante.error.NotFoundException;
+import io.restante.error.RestanteException;
+import io.restante.failure.FailureChanges;
+import io.restante.queue.message.ContradictionException;
+import io.restante.queue.message.MessageKey;
+import io.restante.queue.message.QueueCounterRow;
+import io.restante.queue.message.QueueMessage;
+import io.restante.queue.store.JpaQueueStore;
+import io.restante.queue.store.MessageBodies;
+import io.restante.queue.store.MessageChanges;
+import io.restante.queue.store.QueueEntry;
+import io.restante.queue.store.ReadyMessages.Amount;
+import io.restante.queue.store.SentId;
+import io.restante.resource.ResourceId;
+import io.restante.resource.ResourceKind;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+
+/**
+ * The queues that a transaction has locked, and the messages that its commands need. Each command
+ * changes them, so that later commands of the transaction see its changes.
+ */
+public final class LockedQueues implements Participant {
+  private final LockedQueuesFactory beans;
+  private final UnitOfWork work;
+  private final MessageChanges changes;
+  private final MessageBodies bodies;
+  private final FailureChanges failures;
+  private final Map<Long, LockedQueue> queues = new TreeMap<>();
+  private final Map<Long, QueueEntry> entries = new HashMap<>();
+  private final Set<SentId> expectedIds = new HashSet<>();
+  private final Set<MessageKey> expectedMessages = new HashSet<>();
+  private final Set<QueueReceipt.Key> expectedReceipts = new HashSet<>();
+  private final Map<Long, Amount> neededRooms = new HashMap<>();
+  private final List<ReceiveCommand> receives = new ArrayList<>();
+  private final Map<SentId, MessageKey> sent = new HashMap<>();
+  private boolean knowsSent;
+  private final Map<QueueReceipt.Key, QueueReceipt> receipts = new HashMap<>();
+  private final List<QueueReceipt> newReceipts = new ArrayList<>();
+  private List<JpaQueueStore.Locked> locked = List.of();
+  private ContradictionException contradiction;
+
+  LockedQueues(LockedQueuesFactory beans, UnitOfWork work) {
+    this.beans = beans;
+    this.work = work;
+    this.changes = new MessageChanges(beans.messages(), beans.places(), beans.timers());
+    this.failures = new FailureChanges(beans.failures());
+    this.bodies = new MessageBodies(beans.messages()::bodies);
+  }
+
+  /** Returns the queues of a unit of work. */
+  public static LockedQueues of(UnitOfWork work) {
+    return work.participant(ResourceKind.QUEUE, LockedQueues.class);
+  }
+
+  /** Announces a queue that a command locks. */
+  public void expect(QueueEntry queue) {
+    entries.put(queue.id(), queue);
+  }
+
+  /** Announces ids of new messages. */
+  void expectIds(Collection<SentId> ids) {
+    expectedIds.addAll(ids);
+  }
+
+  /** Announces the size of a new message. */
+  void expectRoom(long queueId, long bytes) {
+    neededRooms.merge(queueId, new Amount(1, bytes), Amount::plus);
+  }
+
+  /** Announces messages that a command settles. */
+  public void expectMessages(Collection<MessageKey> keys) {
+    expectedMessages.addAll(keys);
+  }
+
+  /** Announces a receive, so that the messages for all receives are read at once. */
+  void expectReceive(ReceiveCommand receive) {
+    receives.add(receive);
+    receive.receipt().ifPresent(expectedReceipts::add);
+  }
+
+  @Override
+  public Set<Long> lock(SortedSet<Long> ids, boolean waiting) {
+    locked = beans.queues().lock(ids, waiting);
+    return waiting
+        ? Set.of()
+        : Participant.skipped(
+            ids,
+            locked.stream().map(queue -> queue.counters().queueId()),
+            beans.queues()::existing);
+  }
+
+  @Override
+  public void read() {
+    for (JpaQueueStore.Locked queue : locked) {
+      long id = queue.counters().queueId();
+      queues.put(id, new LockedQueue(entries.get(id), queue, this));
+    }
+    if (!work.mayInsertUnchecked()) {
+      findDuplicates();
+    }
+    beans.messages().messages(notRemembered()).forEach(changes::present);
+    beans
+        .receipts()
+        .find(expectedReceipts)
+        .forEach(receipt -> receipts.put(receipt.key(), receipt));
+    for (ReceiveCommand receive : receives) {
+      if (receive.receipt().flatMap(this::receipt).isEmpty()) {
+        find(receive.queue()).ifPresent(queue -> queue.receives().expect(receive.request()));
+      }
+    }
+    neededRooms.forEach(this::makeRoom);
+  }
+
+  /** Makes room for the new messages before the first command, which must not write. */
+  private void makeRoom(long queueId, Amount needed) {
+    LockedQueue queue = queues.get(queueId);
+    if (queue != null && !queue.counters().isInconsistent()) {
+      queue.makeRoom(needed);
+    }
+  }
+
+  /** Adds the expected messages that this node remembers. Returns the keys of the others. */
+  private List<MessageKey> notRemembered() {
+    List<MessageKey> others = new ArrayList<>();
+    for (MessageKey key : expectedMessages) {
+      Optional.ofNullable(queues.get(key.queueId()))
+          .flatMap(queue -> queue.memory().leased(key))
+          .ifPresentOrElse(changes::present, () -> others.add(key));
+    }
+    return others;
+  }
+
+  /** Returns what this node remembers of a locked queue. */
+  Optional<QueueMemory> remembered(QueueCounterRow counters) {
+    return work.isRemembering()
+        ? beans
+            .memories()
+            .take(
+                ResourceKind.QUEUE.resource(counters.queueId()),
+                counters.stamp(),
+                QueueMemory.class)
+        : Optional.empty();
+  }
+
+  /** Returns when the queues were locked. */
+  Instant now() {
+    return work.now();
+  }
+
+  MessageChanges changes() {
+    return changes;
+  }
+
+  FailureChanges failures() {
+    return failures;
+  }
+
+  MessageBodies bodies() {
+    return bodies;
+  }
+
+  LockedQueuesFactory beans() {
+    return beans;
+  }
+
+  /**
+   * Returns a locked queue.
+   *
+   * @throws NotFoundException if the queue was deleted
+   * @throws RestanteException RECOVERY_REQUIRED if its counters are inconsistent
+   */
+  public LockedQueue queue(QueueEntry entry) {
+    LockedQueue queue = queues.get(entry.id());
+    if (queue == null) {
+      throw new NotFoundException();
+    }
+    queue.counters().requireConsistent();
+    return queue;
+  }
+
+  /** Returns a locked queue, unless it was deleted. Its counters may be inconsistent. */
+  Optional<LockedQueue> find(QueueEntry entry) {
+    return Optional.ofNullable(queues.get(entry.id()));
+  }
+
+  /**
+   * Reads the earlier messages with the announced ids, unless this transaction has read them. The
+   * first run of a batch reads them only if it must refuse a message. If it stores a message whose
+   * id is taken, the insert fails, and the batch is repeated.
+   */
+  @Override
+  public boolean findDuplicates() {
+    if (knowsSent) {
+      return false;
+    }
+    knowsSent = true;
+    List<QueueMessage> earlier = beans.messages().sent(expectedIds);
+    earlier.forEach(message -> addSent(changes.present(message)));
+    return !earlier.isEmpty();
+  }
+
+  /** Returns the earlier message with an announced id, as far as this transaction knows it. */
+  Optional<QueueMessage> sent(SentId id) {
+    return Optional.ofNullable(sent.get(id)).flatMap(changes::find);
+  }
+
+  void addSent(QueueMessage message) {
+    sent.put(new SentId(message.key().queueId(), message.messageId()), message.key());
+  }
+
+  /** Returns a message that was announced, with the changes of this transaction. */
+  Optional<QueueMessage> message(MessageKey key) {
+    return changes.find(key);
+  }
+
+  /** Returns the announced message of a delivery, or throws STALE_LEASE if it was deleted. */
+  public QueueMessage requireDelivered(MessageKey key) {
+    return message(key)
+        .orElseThrow(
+            () ->
+                new RestanteException(
+                    ErrorCode.STALE_LEASE, "The message does not exist any more."));
+  }
+
+  Optional<QueueReceipt> receipt(QueueReceipt.Key key) {
+    return Optional.ofNullable(receipts.get(key));
+  }
+
+  void store(QueueReceipt receipt) {
+    receipts.put(receipt.key(), receipt);
+    newReceipts.add(receipt);
+  }
+
+  /**
+   * Runs a decision. If it meets inconsistent counters, the transaction cannot be committed,
+   * because the decision may have changed something.
+   */
+  public <T> T decide(Supplier<T> decision) {
+    try {
+      return decision.get();
+    } catch (ContradictionException met) {
+      contradiction = met;
+      throw met;
+    }
+  }
+
+  @Override
+  public void mark(Mark mark, Set<Long> ids) {
+    ids.stream().filter(queues::containsKey).forEach(id -> queues.get(id).mark(mark));
+    changes.mark(mark);
+    failures.mark(mark);
+    mark.keep(sent);
+    boolean knewSent = knowsSent;
+    ContradictionException earlier = contradiction;
+    mark.restore(
+        () -> {
+          knowsSent = knewSent;
+          contradiction = earlier;
+        });
+  }
+
+  @Override
+  public void write() {
+    if (contradiction != null) {
+      throw contradiction;
+    }
+    List<LockedQueue> modified = queues.values().stream().filter(LockedQueue::isModified).toList();
+    modified.forEach(LockedQueue::complete);
+    changes.write();
+    failures.write();
+    beans.queues().saveCounters(modified.stream().map(LockedQueue::counters).toList());
+    beans.receipts().insert(newReceipts);
+    newReceipts.clear();
+    modified.forEach(queue -> queue.intents().forEach(work::add));
+    queues.forEach(
+        (id, queue) -> {
+          ResourceId resource = ResourceKind.QUEUE.resource(id);
+          if (queue.canLeaseMore()) {
+            work.notifyConsumers(resource);
+          }
+          if (work.isRemembering()) {
+            queue.memory().stamp(queue.counters().stamp());
+            work.afterCommit(() -> beans.memories().put(resource, queue.memory()));
+          }
+        });
+  }
+}

@@ -1,0 +1,259 @@
+package io.restante.queue.service;
+
+import io.restante.access.Caller;
+import io.restante.access.Capability;
+import io.restante.access.service.AccessControl;
+import io.restante.body.EncryptedBody;
+import io.restante.body.MessageBody;
+import io.restante.body.WideInput;
+import io.restante.command.ItemOrder;
+import io.restante.command.ItemsCommand;
+import io.restante.error.ErrorCode;
+import io.restante.error.NotFoundException;
+import io.restante.error.RestanteException;
+import io.restante.error.ValidationFailedException;
+import io.restante.idempotency.StoredReplay;
+import io.restante.pipeline.Decision;
+import io.restante.queue.Delivery;
+import io.restante.queue.DeliveryPage;
+import io.restante.queue.DeliverySettlement;
+import io.restante.queue.EnqueueReceipt;
+import io.restante.queue.MessageState;
+import io.restante.queue.OutgoingMessage;
+import io.restante.queue.QueueAddress;
+import io.restante.queue.QueuePolicy;
+import io.restante.queue.ReceiveRequest;
+import io.restante.queue.Settlement;
+import io.restante.queue.message.Leased;
+import io.restante.queue.message.MessageTerms;
+import io.restante.queue.message.QueueMessage;
+import io.restante.queue.store.JpaQueueStore;
+import io.restante.queue.store.MessageEncryption;
+import io.restante.queue.store.QueueEntry;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * The factory of commands for queues. It does everything that needs no lock: it checks grants and
+ * limits, finds the queues, encrypts and hashes the bodies, and decrypts the tokens.
+ */
+@ApplicationScoped
+public class QueueCommands {
+  static final int MAX_ITEMS = 100;
+
+  @Inject private AccessControl access;
+  @Inject private WideInput wide;
+  @Inject private QueueDirectory directory;
+  @Inject private MessageEncryption encryption;
+  @Inject private DeliveryTokens tokens;
+  @Inject private JpaQueueStore store;
+  @Inject private Clock clock;
+
+  /** Returns a command that sends messages. */
+  public ItemsCommand<EnqueueReceipt> enqueue(
+      Caller caller, List<Decision<OutgoingMessage>> messages) {
+    return enqueue(caller, messages, Optional.empty());
+  }
+
+  /**
+   * Returns a command that sends a message.
+   *
+   * @param defaultKey its ordering key if it has none and the queue needs one
+   */
+  public ItemsCommand<EnqueueReceipt> enqueue(
+      Caller caller, OutgoingMessage message, String defaultKey) {
+    return new EnqueueCommand(
+        List.of(item(caller, Decision.of(message), new HashMap<>())),
+        defaultKey,
+        ItemOrder.NONE,
+        Optional.empty());
+  }
+
+  /**
+   * Requires that grants and settings allow a message. Takes no lock, and ignores whether there is
+   * room.
+   */
+  public void requireAcceptable(Caller caller, OutgoingMessage message, String defaultKey) {
+    EnqueueCommand.Item item = item(caller, Decision.of(message), new HashMap<>());
+    if (item.refusal() != null) {
+      throw item.refusal();
+    }
+    QueuePolicy policy = store.read(item.queue()).orElseThrow(NotFoundException::new).policy();
+    item.terms().forQueue(policy, defaultKey).require(policy, clock.instant());
+  }
+
+  /**
+   * Returns the member of an atomic command that acknowledges a delivery.
+   *
+   * @param requestHash the hash of the whole request. It needs no key: the request has the token,
+   *     which cannot be guessed
+   */
+  public AtomicAcknowledgement acknowledge(
+      Caller caller, QueueAddress address, DeliverySettlement delivery, byte[] requestHash) {
+    SettleCommand settle =
+        settle(caller, address, Settlement.ACK, List.of(Decision.of(delivery)), Optional.empty());
+    SettleCommand.Item item = settle.items().get(0);
+    if (item.refusal() != null) {
+      throw item.refusal();
+    }
+    return new AtomicAcknowledgement(settle.queue(), item.token(), requestHash);
+  }
+
+  EnqueueCommand enqueue(
+      Caller caller,
+      List<Decision<OutgoingMessage>> messages,
+      Optional<StoredReplay<List<Decision<EnqueueReceipt>>>> replay) {
+    requireItems(messages);
+    Map<QueueAddress, Decision<QueueEntry>> targets = new HashMap<>();
+    return new EnqueueCommand(
+        messages.stream().map(message -> item(caller, message, targets)).toList(),
+        null,
+        ItemOrder.NONE,
+        replay);
+  }
+
+  ReceiveCommand receive(Caller caller, QueueAddress queue, ReceiveRequest request, boolean waits) {
+    return new ReceiveCommand(requireConsumer(caller, queue), caller.principalId(), request, waits);
+  }
+
+  SettleCommand settle(
+      Caller caller,
+      QueueAddress address,
+      Settlement settlement,
+      List<Decision<DeliverySettlement>> deliveries,
+      Optional<StoredReplay<List<Decision<MessageState>>>> replay) {
+    requireItems(deliveries);
+    QueueEntry queue = requireConsumer(caller, address);
+    List<SettleCommand.Item> items = items(caller, queue, deliveries);
+    if (hasInvalidToken(items)) {
+      // After a restore, another node may have issued the token before this one knows the new
+      // incarnation.
+      directory.forget(address);
+      queue = directory.require(address);
+      items = items(caller, queue, deliveries);
+    }
+    return new SettleCommand(queue, settlement, items, replay);
+  }
+
+  private List<SettleCommand.Item> items(
+      Caller caller, QueueEntry queue, List<Decision<DeliverySettlement>> deliveries) {
+    return deliveries.stream().map(delivery -> item(caller, queue, delivery)).toList();
+  }
+
+  private static boolean hasInvalidToken(List<SettleCommand.Item> items) {
+    return items.stream()
+        .map(SettleCommand.Item::refusal)
+        .filter(Objects::nonNull)
+        .anyMatch(refusal -> refusal.code() == ErrorCode.TOKEN_INVALID);
+  }
+
+  /** Returns the deliveries for the consumer, with their tokens. */
+  DeliveryPage<Delivery> deliveries(ReceiveCommand command, ReceiveCommand.Received received) {
+    return DeliveryPage.of(
+        received.leased().stream()
+            .map(leased -> delivery(received.queue(), command.principalId(), leased))
+            .toList(),
+        received.page().neededBytes(),
+        command.request(),
+        received.maxLeaseSeconds());
+  }
+
+  private Delivery delivery(QueueEntry queue, String principalId, Leased leased) {
+    QueueMessage message = leased.message();
+    return new Delivery(
+        message.messageId(),
+        leased.body().payload(),
+        leased.body().headers(),
+        message.orderingKey(),
+        tokens.encrypt(queue, principalId, message),
+        message.fence(),
+        message.attempts(),
+        message.dueAt(),
+        message.generation());
+  }
+
+  /** Requires that the caller may consume from the queue. */
+  QueueEntry requireConsumer(Caller caller, QueueAddress queue) {
+    access.require(caller, Capability.QUEUE_CONSUME, queue.domain(), queue.resource());
+    return directory.require(queue);
+  }
+
+  private static <T> void requireItems(List<T> items) {
+    if (items.size() > MAX_ITEMS) {
+      throw new ValidationFailedException("items", "must have at most " + MAX_ITEMS + " elements");
+    }
+  }
+
+  /**
+   * Checks a message and encrypts its body.
+   *
+   * @param targets the results for the queues that the request sends to. Each queue is looked up
+   *     once, and each refusal is audited once
+   */
+  private EnqueueCommand.Item item(
+      Caller caller,
+      Decision<OutgoingMessage> wanted,
+      Map<QueueAddress, Decision<QueueEntry>> targets) {
+    if (wanted.refusal() != null) {
+      return refused(null, wanted.refusal());
+    }
+    OutgoingMessage message = wanted.result();
+    EnqueueCommand.OrderingKey key =
+        message.orderingKey() == null
+            ? null
+            : new EnqueueCommand.OrderingKey(message.queue(), message.orderingKey());
+    Decision<QueueEntry> target =
+        targets
+            .computeIfAbsent(
+                message.queue(), queue -> Decision.from(() -> requireProducer(caller, queue)))
+            .then(
+                queue -> {
+                  wide.require(message.payload(), message.messageId(), message.orderingKey());
+                  return queue;
+                });
+    if (target.refusal() != null) {
+      return refused(key, target.refusal());
+    }
+    QueueEntry queue = target.result();
+    byte[] clear = new MessageBody(message.payload(), message.headers()).bytes();
+    EncryptedBody body = encryption.encrypt(queue.id(), message.messageId(), clear);
+    MessageTerms terms =
+        new MessageTerms(
+            message.messageId(),
+            encryption.digest(queue.id(), caller.principalId(), message, clear),
+            clear.length,
+            message.orderingKey(),
+            message.notBefore(),
+            message.expiresAt(),
+            message.origin());
+    return new EnqueueCommand.Item(queue, caller.principalId(), terms, body, key, null);
+  }
+
+  private static EnqueueCommand.Item refused(
+      EnqueueCommand.OrderingKey key, RestanteException refusal) {
+    return new EnqueueCommand.Item(null, null, null, null, key, refusal);
+  }
+
+  private SettleCommand.Item item(
+      Caller caller, QueueEntry queue, Decision<DeliverySettlement> wanted) {
+    if (wanted.refusal() != null) {
+      return SettleCommand.Item.refused(wanted.refusal());
+    }
+    Decision<DeliveryTokens.Content> token =
+        Decision.from(() -> tokens.decrypt(queue, caller.principalId(), wanted.result().token()));
+    return token.refusal() == null
+        ? new SettleCommand.Item(token.result(), wanted.result(), null)
+        : SettleCommand.Item.refused(token.refusal());
+  }
+
+  private QueueEntry requireProducer(Caller caller, QueueAddress queue) {
+    access.require(caller, Capability.QUEUE_ENQUEUE, queue.domain(), queue.resource());
+    return directory.require(queue);
+  }
+}

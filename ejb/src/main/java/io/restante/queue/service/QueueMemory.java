@@ -1,0 +1,124 @@
+package io.restante.queue.service;
+
+import io.restante.body.EncryptedBody;
+import io.restante.command.RememberedStates;
+import io.restante.queue.MessageState;
+import io.restante.queue.message.MessageKey;
+import io.restante.queue.message.QueueMessage;
+import io.restante.queue.store.MessageBodies;
+import io.restante.queue.store.ReadyMessages;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What this node remembers of a queue: the next messages in the order of arrival, with their
+ * encrypted bodies, and the leased messages. One transaction at a time uses it, while it has locked
+ * the queue.
+ */
+final class QueueMemory implements RememberedStates.State {
+  private static final long MOST_BODY_BYTES = 1 << 20;
+  private static final int MOST_LEASED = 10_000;
+  private static final int MESSAGE_BYTES = 500;
+
+  private final Map<MessageKey, QueueMessage> leased = new HashMap<>();
+  private List<Known> unread = new ArrayList<>();
+  private Long next;
+  private boolean knowsUnread;
+  private long bodyBytes;
+  private long stamp;
+
+  /** A message with its body. */
+  private record Known(QueueMessage message, EncryptedBody body) {}
+
+  /**
+   * @param empty whether no message is to be leased in the order of arrival
+   */
+  QueueMemory(boolean empty) {
+    this.knowsUnread = empty;
+  }
+
+  @Override
+  public long stamp() {
+    return stamp;
+  }
+
+  @Override
+  public long bytes() {
+    return bodyBytes + (long) MESSAGE_BYTES * (unread.size() + leased.size());
+  }
+
+  /** Returns a message that is leased. */
+  Optional<QueueMessage> leased(MessageKey key) {
+    return Optional.ofNullable(leased.get(key));
+  }
+
+  /** Includes a new message that is leased in the order of arrival. */
+  void add(QueueMessage message, EncryptedBody body) {
+    if (knowsUnread && next == null) {
+      if (bodyBytes + message.bytes() <= MOST_BODY_BYTES) {
+        unread.add(new Known(message, body));
+        bodyBytes += message.bytes();
+      } else {
+        next = message.sequence();
+      }
+    }
+  }
+
+  /** Includes a changed message. */
+  void change(QueueMessage message) {
+    if (message.state() == MessageState.LEASED && leased.size() < MOST_LEASED) {
+      leased.put(message.key(), message);
+    } else {
+      leased.remove(message.key());
+    }
+  }
+
+  /** Forgets the messages in the order of arrival, because one of them may have changed. */
+  void forgetUnread() {
+    knowsUnread = false;
+    unread = new ArrayList<>();
+    bodyBytes = 0;
+  }
+
+  /** Forgets everything. */
+  void forget() {
+    forgetUnread();
+    leased.clear();
+  }
+
+  boolean knowsUnread() {
+    return knowsUnread;
+  }
+
+  /** Passes the messages in the order of arrival to the receives of a transaction. */
+  void giveUnread(ReadyMessages ready, MessageBodies bodies, Long firstReady) {
+    unread.forEach(known -> bodies.hold(known.message(), known.body()));
+    ready.beginAt(unread.stream().map(Known::message).toList(), next, firstReady);
+  }
+
+  /** Takes back the messages that the receives of the transaction have left. */
+  void takeUnread(ReadyMessages ready, MessageBodies bodies) {
+    forgetUnread();
+    knowsUnread = true;
+    next = null;
+    for (QueueMessage message : ready.leftUnread()) {
+      Optional<EncryptedBody> body = bodies.find(message);
+      if (body.isPresent()) {
+        add(message, body.get());
+      }
+      if (body.isEmpty() || next != null) {
+        next = message.sequence();
+        return;
+      }
+    }
+    next = ready.unreadFrom();
+  }
+
+  /** Prepares the memory for the commit of the transaction. */
+  void stamp(long value) {
+    stamp = value;
+  }
+}

@@ -1,0 +1,48 @@
+package io.restante.queue.service;
+
+import io.restante.queue.QueueAddress;
+import io.restante.queue.store.JpaQueueStore;
+import io.restante.queue.store.MessageRetention;
+import io.restante.queue.store.QueueEntry;
+import jakarta.ejb.Stateless;
+import jakarta.ejb.TransactionAttribute;
+import jakarta.ejb.TransactionAttributeType;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A reader of queues that takes no locks. It reads outside the caller's transaction, so it sees
+ * only what is committed.
+ */
+@Stateless
+@TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
+public class QueueReader {
+  @Inject private JpaQueueStore store;
+  @Inject private QueueConfig config;
+  @Inject private Clock clock;
+
+  public Optional<QueueEntry> find(QueueAddress address) {
+    return store.find(address);
+  }
+
+  /**
+   * Returns queues with due transitions, or with messages to delete. Queues with inconsistent
+   * counters are left out.
+   *
+   * @param after the last id of the page before, or 0
+   */
+  public List<Long> withDue(long after, int most) {
+    Instant now = clock.instant();
+    return store.queuesWithDue(
+        now, MessageRetention.sentBy(now, config.finishedMaxAge()), after, most);
+  }
+
+  /** Returns the entries of those queues that exist. */
+  public List<QueueEntry> entries(Collection<Long> ids) {
+    return ids.isEmpty() ? List.of() : store.entries(ids);
+  }
+}

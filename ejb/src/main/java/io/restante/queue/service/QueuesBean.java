@@ -1,0 +1,83 @@
+package io.restante.queue.service;
+
+import io.restante.access.Caller;
+import io.restante.body.JsonText;
+import io.restante.command.Command;
+import io.restante.command.CommandTransaction;
+import io.restante.database.RefusedBeforeStart;
+import io.restante.database.TransactionRetry;
+import io.restante.installation.RefusedWhileRestored;
+import io.restante.pipeline.Decision;
+import io.restante.queue.Delivery;
+import io.restante.queue.DeliveryPage;
+import io.restante.queue.DeliverySettlement;
+import io.restante.queue.EnqueueReceipt;
+import io.restante.queue.MessageState;
+import io.restante.queue.OutgoingMessage;
+import io.restante.queue.QueueAddress;
+import io.restante.queue.QueueState;
+import io.restante.queue.Queues;
+import io.restante.queue.ReceiveRequest;
+import io.restante.queue.Settlement;
+import io.restante.queue.administration.QueueAdministration;
+import jakarta.ejb.Stateless;
+import jakarta.ejb.TransactionAttribute;
+import jakarta.ejb.TransactionAttributeType;
+import jakarta.inject.Inject;
+import jakarta.interceptor.Interceptors;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The session bean for applications on the server. Its commands run in the caller's transaction,
+ * not in shared batches.
+ */
+@Stateless
+@TransactionAttribute(TransactionAttributeType.SUPPORTS)
+@Interceptors({RefusedBeforeStart.class, RefusedWhileRestored.class})
+public class QueuesBean implements Queues {
+  @Inject private QueueCommands commands;
+  @Inject private CommandTransaction transaction;
+  @Inject private TransactionRetry retry;
+  @Inject private QueueAdministration administration;
+
+  @Override
+  public EnqueueReceipt enqueue(Caller caller, OutgoingMessage message) {
+    JsonText.require("payload", message.payload());
+    return only(run(commands.enqueue(caller, List.of(Decision.of(message)), Optional.empty())));
+  }
+
+  @Override
+  public List<Delivery> receive(Caller caller, QueueAddress queue, ReceiveRequest request) {
+    return receivePage(caller, queue, request).deliveries();
+  }
+
+  @Override
+  public DeliveryPage<Delivery> receivePage(
+      Caller caller, QueueAddress queue, ReceiveRequest request) {
+    ReceiveCommand command = commands.receive(caller, queue, request, false);
+    return commands.deliveries(command, run(command));
+  }
+
+  @Override
+  public MessageState settle(
+      Caller caller, QueueAddress queue, Settlement settlement, DeliverySettlement delivery) {
+    return only(
+        run(
+            commands.settle(
+                caller, queue, settlement, List.of(Decision.of(delivery)), Optional.empty())));
+  }
+
+  @Override
+  public QueueState state(Caller caller, QueueAddress queue) {
+    return retry.call(() -> administration.get(caller, queue));
+  }
+
+  private <T> T run(Command<T> command) {
+    return retry.call(() -> transaction.runWithCaller(command));
+  }
+
+  private static <T> T only(List<Decision<T>> decisions) {
+    return decisions.get(0).require();
+  }
+}

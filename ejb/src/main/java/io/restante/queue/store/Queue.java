@@ -1,0 +1,269 @@
+package io.restante.queue.store;
+
+import io.restante.database.Row;
+import io.restante.error.ErrorCode;
+import io.restante.error.RestanteException;
+import io.restante.queue.ParkedHead;
+import io.restante.queue.QueueAddress;
+import io.restante.queue.QueueOrdering;
+import io.restante.queue.QueuePolicy;
+import io.restante.queue.QueueState;
+import io.restante.queue.RetryJitter;
+import io.restante.queue.message.QueueCounterRow;
+import jakarta.persistence.Column;
+import jakarta.persistence.Entity;
+import jakarta.persistence.EnumType;
+import jakarta.persistence.Enumerated;
+import jakarta.persistence.GeneratedValue;
+import jakarta.persistence.GenerationType;
+import jakarta.persistence.Id;
+import jakarta.persistence.Table;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.IntSupplier;
+
+/** A queue and its policy. It changes only under the lock of its {@link QueueCounterRow}. */
+@Entity
+@Table(name = "queue")
+public class Queue {
+  public static final List<String> COLUMNS =
+      List.of(
+          "id",
+          "domain_id",
+          "name",
+          "incarnation",
+          "created_at",
+          "paused",
+          "max_attempts",
+          "max_stored_messages",
+          "max_stored_bytes",
+          "max_in_flight_messages",
+          "max_in_flight_bytes",
+          "max_lease_seconds",
+          "retry_base_millis",
+          "retry_max_millis",
+          "retry_factor",
+          "retry_jitter",
+          "max_dead_letter_messages",
+          "max_dead_letter_bytes",
+          "ordering",
+          "parked_head",
+          "payload_limit_bytes");
+
+  /** The Retry-After of requests to a paused queue. */
+  private static final Duration PAUSED_RETRY_AFTER = Duration.ofSeconds(30);
+
+  @Id
+  @GeneratedValue(strategy = GenerationType.IDENTITY)
+  private long id;
+
+  @Column(name = "domain_id", updatable = false)
+  private long domainId;
+
+  @Column(updatable = false)
+  private String name;
+
+  /** Delivery tokens are valid for one incarnation. */
+  private String incarnation;
+
+  @Column(name = "max_attempts")
+  private int maxAttempts;
+
+  @Column(name = "max_stored_messages")
+  private long maxStoredMessages;
+
+  @Column(name = "max_stored_bytes")
+  private long maxStoredBytes;
+
+  @Column(name = "max_in_flight_messages")
+  private long maxInFlightMessages;
+
+  @Column(name = "max_in_flight_bytes")
+  private long maxInFlightBytes;
+
+  @Column(name = "max_lease_seconds")
+  private int maxLeaseSeconds;
+
+  @Column(name = "retry_base_millis")
+  private long retryBaseMillis;
+
+  @Column(name = "retry_max_millis")
+  private long retryMaxMillis;
+
+  @Column(name = "retry_factor")
+  private double retryFactor;
+
+  @Enumerated(EnumType.STRING)
+  @Column(name = "retry_jitter")
+  private RetryJitter retryJitter;
+
+  @Column(name = "max_dead_letter_messages")
+  private Long maxDeadLetterMessages;
+
+  @Column(name = "max_dead_letter_bytes")
+  private Long maxDeadLetterBytes;
+
+  @Enumerated(EnumType.STRING)
+  private QueueOrdering ordering;
+
+  @Enumerated(EnumType.STRING)
+  @Column(name = "parked_head")
+  private ParkedHead parkedHead;
+
+  @Column(name = "payload_limit_bytes")
+  private int payloadLimitBytes;
+
+  private boolean paused;
+
+  @Column(name = "created_at", updatable = false)
+  private Instant createdAt;
+
+  protected Queue() {}
+
+  public Queue(long domainId, String name, QueuePolicy policy, Instant createdAt) {
+    this.domainId = domainId;
+    this.name = name;
+    this.incarnation = UUID.randomUUID().toString();
+    this.createdAt = createdAt;
+    apply(policy);
+  }
+
+  /** Reads a queue from the next columns of a row: {@link #COLUMNS}. */
+  public Queue(Row row) throws SQLException {
+    id = row.number();
+    domainId = row.number();
+    name = row.text();
+    incarnation = row.text();
+    createdAt = row.instant();
+    paused = row.flag();
+    maxAttempts = row.integer();
+    maxStoredMessages = row.number();
+    maxStoredBytes = row.number();
+    maxInFlightMessages = row.number();
+    maxInFlightBytes = row.number();
+    maxLeaseSeconds = row.integer();
+    retryBaseMillis = row.number();
+    retryMaxMillis = row.number();
+    retryFactor = row.real();
+    retryJitter = RetryJitter.valueOf(row.text());
+    maxDeadLetterMessages = row.numberOrNull();
+    maxDeadLetterBytes = row.numberOrNull();
+    ordering = QueueOrdering.valueOf(row.text());
+    parkedHead = ParkedHead.valueOf(row.text());
+    payloadLimitBytes = row.integer();
+  }
+
+  public long id() {
+    return id;
+  }
+
+  public String incarnation() {
+    return incarnation;
+  }
+
+  /**
+   * Returns the policy. If it was stored before a rule for policies existed, it gets the nearest
+   * values that the rule allows. So the queue stores no message that could never be leased, and
+   * each delay ends.
+   */
+  public QueuePolicy policy() {
+    return new QueuePolicy(
+        maxAttempts,
+        maxStoredMessages,
+        maxStoredBytes,
+        maxInFlightMessages,
+        maxInFlightBytes,
+        maxLeaseSeconds,
+        Math.min(retryBaseMillis, QueuePolicy.LONGEST_RETRY_MILLIS),
+        Math.min(retryMaxMillis, QueuePolicy.LONGEST_RETRY_MILLIS),
+        retryFactor,
+        retryJitter,
+        maxDeadLetterMessages,
+        maxDeadLetterBytes,
+        ordering,
+        parkedHead,
+        (int) Math.min(payloadLimitBytes, Math.min(maxStoredBytes, maxInFlightBytes)));
+  }
+
+  /**
+   * Changes the policy.
+   *
+   * @param largest returns the size of the largest unfinished message. It is called only if a
+   *     message may be larger than the new limit of messages in flight
+   * @throws RestanteException CONFLICT if the order of messages would change, or if a message could
+   *     never be leased
+   */
+  public void change(QueuePolicy wanted, QueueCounterRow counters, IntSupplier largest) {
+    policy().requireChangeable(wanted, counters.isEmpty());
+    long most = wanted.maxInFlightBytes();
+    if (most < maxInFlightBytes
+        && most < Math.min(QueuePolicy.LARGEST_PAYLOAD, counters.storedBytes())) {
+      requireDeliverable(largest.getAsInt(), most);
+    }
+    apply(wanted);
+  }
+
+  public void pause() {
+    paused = true;
+  }
+
+  public void resume() {
+    paused = false;
+  }
+
+  /**
+   * Requires that the queue is not paused.
+   *
+   * @throws RestanteException DISPATCH_PAUSED if it is
+   */
+  public void requireRunning() {
+    if (paused) {
+      throw new RestanteException(
+          ErrorCode.DISPATCH_PAUSED,
+          "The queue is paused. Repeat the request later.",
+          PAUSED_RETRY_AFTER);
+    }
+  }
+
+  public QueueState state(QueueAddress address, QueueCounterRow counters) {
+    return new QueueState(
+        address,
+        policy(),
+        paused,
+        counters.isInconsistent(),
+        counters.counters(),
+        createdAt,
+        counters.backlog());
+  }
+
+  private static void requireDeliverable(int bytes, long most) {
+    if (bytes > most) {
+      throw new RestanteException(
+          ErrorCode.CONFLICT,
+          "The queue has a message of "
+              + bytes
+              + " bytes that could never be leased. maxInFlightBytes must not be less.");
+    }
+  }
+
+  private void apply(QueuePolicy policy) {
+    maxAttempts = policy.maxAttempts();
+    maxStoredMessages = policy.maxStoredMessages();
+    maxStoredBytes = policy.maxStoredBytes();
+    maxInFlightMessages = policy.maxInFlightMessages();
+    maxInFlightBytes = policy.maxInFlightBytes();
+    maxLeaseSeconds = policy.maxLeaseSeconds();
+    retryBaseMillis = policy.retryBaseMillis();
+    retryMaxMillis = policy.retryMaxMillis();
+    retryFactor = policy.retryFactor();
+    retryJitter = policy.retryJitter();
+    maxDeadLetterMessages = policy.maxDeadLetterMessages();
+    maxDeadLetterBytes = policy.maxDeadLetterBytes();
+    ordering = policy.ordering();
+    parkedHead = policy.parkedHead();
+    payloadLimitBytes = policy.payloadLimitBytes();
+  }
+}

@@ -1,0 +1,114 @@
+package io.restante.record.service;
+
+import io.restante.access.Caller;
+import io.restante.access.Capability;
+import io.restante.access.service.AccessControl;
+import io.restante.audit.AuditEntry;
+import io.restante.audit.AuditTrail;
+import io.restante.error.ErrorCode;
+import io.restante.error.NotFoundException;
+import io.restante.error.RestanteException;
+import io.restante.identifier.Identifiers;
+import io.restante.record.CollectionAddress;
+import io.restante.record.store.CollectionRow;
+import io.restante.record.store.CollectionSettings;
+import io.restante.record.store.JpaCollectionStore;
+import io.restante.record.store.JpaRecordStore;
+import io.restante.record.store.RecordKey;
+import io.restante.resource.Change;
+import io.restante.resource.DomainService;
+import io.restante.resource.NameRange;
+import jakarta.ejb.Stateless;
+import jakarta.ejb.TransactionAttribute;
+import jakarta.ejb.TransactionAttributeType;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/**
+ * The administration of collections. Each change locks the collection, and is one commit with its
+ * audit record. If two requests create the same collection at once, the second one violates the
+ * unique name. It is repeated, and finds the collection.
+ */
+@Stateless
+public class CollectionAdministration {
+  @Inject private JpaCollectionStore store;
+  @Inject private JpaRecordStore records;
+  @Inject private CollectionDirectory directory;
+  @Inject private DomainService domains;
+  @Inject private AccessControl access;
+  @Inject private AuditTrail audit;
+  @Inject private Clock clock;
+
+  /**
+   * Creates or changes a collection.
+   *
+   * @param settings returns the new settings for the present ones, or for the default
+   */
+  public Change<CollectionRow> put(
+      Caller caller, CollectionAddress address, UnaryOperator<CollectionSettings> settings) {
+    require(caller, Capability.RECORD_MANAGE, address);
+    Optional<CollectionRow> present = lock(address);
+    if (present.isPresent()) {
+      present.get().requireConsistent();
+      store.change(present.get().id(), settings.apply(present.get().settings()));
+      record(caller, "collection.change", address);
+    } else {
+      Identifiers.requireNewName("collection", address.collection());
+      store.add(
+          domains.requireId(address.domain()),
+          address.collection(),
+          settings.apply(CollectionSettings.DEFAULT),
+          clock.instant());
+      directory.forget(address);
+      record(caller, "collection.create", address);
+    }
+    return new Change<>(store.find(address).orElseThrow(), present.isEmpty());
+  }
+
+  @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
+  public CollectionRow get(Caller caller, CollectionAddress address) {
+    require(caller, Capability.RECORD_MANAGE, address);
+    return store.find(address).orElseThrow(NotFoundException::new);
+  }
+
+  /**
+   * Deletes a collection.
+   *
+   * @param force also deletes a collection with records. Needs the grant {@code admin}
+   */
+  public void delete(Caller caller, CollectionAddress address, boolean force) {
+    require(caller, force ? Capability.ADMIN : Capability.RECORD_MANAGE, address);
+    CollectionRow collection = lock(address).orElseThrow(NotFoundException::new);
+    if (!force) {
+      requireEmpty(collection);
+    }
+    store.delete(collection.id());
+    directory.forget(address);
+    record(caller, force ? "collection.delete.force" : "collection.delete", address);
+  }
+
+  /** Reads the rows, because the counters include expired records. */
+  private void requireEmpty(CollectionRow collection) {
+    collection.requireConsistent();
+    if (!records.page(new RecordKey(collection.id(), ""), NameRange.ALL, 1).isEmpty()) {
+      throw new RestanteException(
+          ErrorCode.CONFLICT,
+          "The collection has records. Delete them, or delete the collection with force=true.");
+    }
+  }
+
+  private Optional<CollectionRow> lock(CollectionAddress address) {
+    return store.find(address).flatMap(found -> store.lock(found.id()));
+  }
+
+  private void require(Caller caller, Capability wanted, CollectionAddress address) {
+    access.require(caller, wanted, address.domain(), address.resource());
+  }
+
+  private void record(Caller caller, String action, CollectionAddress address) {
+    audit.record(
+        AuditEntry.of(caller.principalId(), action).in(address.domain()).on(address.resource()));
+  }
+}

@@ -1,0 +1,60 @@
+package io.restante.record.service;
+
+import io.restante.record.CollectionAddress;
+import io.restante.record.StoredRecord;
+import io.restante.record.store.CollectionRow;
+import io.restante.record.store.JpaCollectionStore;
+import io.restante.record.store.JpaRecordStore;
+import io.restante.record.store.RecordEncryption;
+import io.restante.record.store.RecordKey;
+import io.restante.record.store.RecordRow;
+import io.restante.resource.NameRange;
+import jakarta.ejb.Stateless;
+import jakarta.ejb.TransactionAttribute;
+import jakarta.ejb.TransactionAttributeType;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+
+/** Reads collections and records without locks. Callers have checked the grants. */
+@Stateless
+@TransactionAttribute(TransactionAttributeType.SUPPORTS)
+public class RecordReader {
+  @Inject private JpaCollectionStore collections;
+  @Inject private JpaRecordStore records;
+  @Inject private RecordEncryption encryption;
+  @Inject private Clock clock;
+
+  /** Returns a record, unless it has expired. */
+  public Optional<StoredRecord> get(RecordKey id) {
+    return records
+        .find(id)
+        .filter(found -> !found.row().isExpired(clock.instant()))
+        .map(
+            found ->
+                new StoredRecord(
+                    id.key(),
+                    found.row().revision(),
+                    found.row().updatedAt(),
+                    found.row().expiresAt(),
+                    encryption.decrypt(found)));
+  }
+
+  public List<RecordRow> page(RecordKey after, NameRange keys, int limit) {
+    return records.page(after, keys, limit);
+  }
+
+  public Optional<CollectionRow> collection(CollectionAddress address) {
+    return collections.find(address);
+  }
+
+  public List<Long> existing(Collection<Long> ids) {
+    return collections.existing(ids);
+  }
+
+  public List<Long> withExpired(long after, int limit) {
+    return collections.withExpired(after, clock.instant(), limit);
+  }
+}

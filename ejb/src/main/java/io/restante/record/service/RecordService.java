@@ -1,0 +1,122 @@
+package io.restante.record.service;
+
+import io.restante.access.Caller;
+import io.restante.access.Capability;
+import io.restante.access.service.AccessControl;
+import io.restante.body.WideInput;
+import io.restante.command.CommandBus;
+import io.restante.command.ItemsCommand;
+import io.restante.idempotency.Answer;
+import io.restante.idempotency.Replay;
+import io.restante.idempotency.StoredReplay;
+import io.restante.identifier.Ids;
+import io.restante.pipeline.Decision;
+import io.restante.record.CollectionAddress;
+import io.restante.record.RecordAddress;
+import io.restante.record.StoredRecord;
+import io.restante.record.store.RecordEncryption;
+import io.restante.record.store.RecordKey;
+import io.restante.record.store.RecordRow;
+import io.restante.resource.Change;
+import io.restante.resource.Cursors;
+import io.restante.resource.NameRange;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * The operations on records. Before a write, it does everything that needs no lock: it checks the
+ * grant, finds the collection, and encrypts the value.
+ */
+@ApplicationScoped
+public class RecordService {
+  @Inject private AccessControl access;
+  @Inject private WideInput wide;
+  @Inject private CollectionDirectory directory;
+  @Inject private RecordEncryption encryption;
+  @Inject private RecordReader reader;
+  @Inject private Cursors cursors;
+  @Inject private CommandBus bus;
+
+  /** A page of records. {@code nextCursor} continues after them. */
+  public record Page(List<RecordRow> records, boolean hasMore, String nextCursor) {}
+
+  /**
+   * The request for a page.
+   *
+   * @param prefix empty for all keys
+   * @param cursor null for the first page
+   */
+  public record Query(CollectionAddress collection, String prefix, String cursor, int limit) {
+    public Query {
+      if (!prefix.isEmpty()) {
+        Ids.require("prefix", prefix);
+      }
+    }
+  }
+
+  /** Changes a record for a remote caller. The stage completes after the commit. */
+  public CompletionStage<Answer<List<Decision<Change<Long>>>>> change(
+      Caller caller, RecordChange change, Optional<Replay<List<Decision<Change<Long>>>>> replay) {
+    String resource = change.record().collection().resource();
+    return bus.run(command(caller, change, replay.map(how -> how.on(resource, false))));
+  }
+
+  /**
+   * Returns a command that changes a record. Its result has the new revision, or null if it writes
+   * no value.
+   */
+  public ItemsCommand<Change<Long>> command(Caller caller, RecordChange change) {
+    return command(caller, change, Optional.empty());
+  }
+
+  private RecordCommand command(
+      Caller caller,
+      RecordChange change,
+      Optional<StoredReplay<List<Decision<Change<Long>>>>> replay) {
+    RecordKey id = require(caller, change.capability(), change.record());
+    if (change.value() != null) {
+      wide.require(change.value(), id.key());
+    }
+    return new RecordCommand(
+        id,
+        change.value() == null ? null : encryption.encrypt(id, change.value()),
+        change.delete(),
+        change.options(),
+        replay);
+  }
+
+  public InboxEntry inboxEntry(Caller caller, RecordAddress record, byte[] inputHash) {
+    RecordKey id = require(caller, Capability.RECORD_WRITE, record);
+    wide.require(null, id.key());
+    return new InboxEntry(id, inputHash, encryption);
+  }
+
+  public Optional<StoredRecord> get(Caller caller, RecordAddress record) {
+    return reader.get(require(caller, Capability.RECORD_READ, record));
+  }
+
+  /** Returns records without their values, in the order of their keys. */
+  public Page list(Caller caller, Query query) {
+    long id = require(caller, Capability.RECORD_READ, query.collection());
+    String list = "records " + id + " " + query.prefix();
+    String after = query.cursor() == null ? "" : cursors.decryptText(list, query.cursor());
+    List<RecordRow> rows =
+        reader.page(
+            new RecordKey(id, after), NameRange.startingWith(query.prefix()), query.limit() + 1);
+    List<RecordRow> page = rows.stream().limit(query.limit()).toList();
+    String last = page.isEmpty() ? after : page.get(page.size() - 1).id().key();
+    return new Page(page, rows.size() > page.size(), cursors.encryptText(list, last));
+  }
+
+  private RecordKey require(Caller caller, Capability wanted, RecordAddress record) {
+    return new RecordKey(require(caller, wanted, record.collection()), record.key());
+  }
+
+  private long require(Caller caller, Capability wanted, CollectionAddress collection) {
+    access.require(caller, wanted, collection.domain(), collection.resource());
+    return directory.require(collection).id();
+  }
+}

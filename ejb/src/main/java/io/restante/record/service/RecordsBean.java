@@ -1,0 +1,55 @@
+package io.restante.record.service;
+
+import io.restante.access.Caller;
+import io.restante.body.JsonText;
+import io.restante.command.AllItems;
+import io.restante.command.CommandTransaction;
+import io.restante.database.RefusedBeforeStart;
+import io.restante.database.TransactionRetry;
+import io.restante.installation.RefusedWhileRestored;
+import io.restante.record.RecordAddress;
+import io.restante.record.Records;
+import io.restante.record.StoredRecord;
+import io.restante.record.WriteOptions;
+import io.restante.resource.Change;
+import jakarta.ejb.Stateless;
+import jakarta.ejb.TransactionAttribute;
+import jakarta.ejb.TransactionAttributeType;
+import jakarta.inject.Inject;
+import jakarta.interceptor.Interceptors;
+import java.util.Optional;
+
+/**
+ * The session bean for applications on the server. Its commands run in the caller's transaction,
+ * not in shared batches.
+ */
+@Stateless
+@TransactionAttribute(TransactionAttributeType.SUPPORTS)
+@Interceptors({RefusedBeforeStart.class, RefusedWhileRestored.class})
+public class RecordsBean implements Records {
+  @Inject private RecordService records;
+  @Inject private CommandTransaction transaction;
+  @Inject private TransactionRetry retry;
+
+  @Override
+  public Optional<StoredRecord> get(Caller caller, RecordAddress record) {
+    return retry.call(() -> records.get(caller, record));
+  }
+
+  @Override
+  public long put(Caller caller, RecordAddress record, String value, WriteOptions options) {
+    RecordChange change = RecordChange.put(record, value, options);
+    JsonText.require("value", value);
+    return run(caller, change).state();
+  }
+
+  @Override
+  public void delete(Caller caller, RecordAddress record, Long ifRevision) {
+    run(caller, RecordChange.deletion(record, ifRevision));
+  }
+
+  private Change<Long> run(Caller caller, RecordChange change) {
+    AllItems<Change<Long>> command = new AllItems<>(records.command(caller, change));
+    return retry.call(() -> transaction.runWithCaller(command)).get(0);
+  }
+}

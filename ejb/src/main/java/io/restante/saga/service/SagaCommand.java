@@ -1,0 +1,61 @@
+package io.restante.saga.service;
+
+import io.restante.command.SingleItem;
+import io.restante.command.UnitOfWork;
+import io.restante.idempotency.StoredReplay;
+import io.restante.pipeline.Decision;
+import io.restante.pipeline.RequestSize;
+import io.restante.resource.ResourceId;
+import io.restante.resource.ResourceKind;
+import io.restante.saga.SagaAddress;
+import io.restante.saga.SagaState;
+import io.restante.saga.SagaStatus;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A command that runs a {@link SagaRequest}.
+ *
+ * @param undo the undo items of a cancellation, as they were read at {@code ifRevision}
+ */
+record SagaCommand(
+    long id,
+    SagaAddress address,
+    long domainId,
+    long ifRevision,
+    SagaState next,
+    SagaContent content,
+    SagaItems undo,
+    Optional<StoredReplay<List<Decision<SagaStatus>>>> replay)
+    implements SingleItem<SagaStatus> {
+  @Override
+  public Collection<ResourceId> resources() {
+    return Stream.concat(undo.targets().stream(), Stream.of(ResourceKind.SAGA.resource(id)))
+        .toList();
+  }
+
+  @Override
+  public RequestSize size() {
+    return undo.size().plus(new RequestSize(content.steps().size(), content.bytes()));
+  }
+
+  @Override
+  public void announce(UnitOfWork work) {
+    LockedSagas.of(work).expect(id, domainId);
+    undo.announce(work);
+  }
+
+  @Override
+  public SagaStatus decide(UnitOfWork work) {
+    LockedSagas sagas = LockedSagas.of(work);
+    SagaRow before = sagas.find(id).orElseGet(() -> SagaRow.absent(address));
+    before.requireChangeable(address, ifRevision);
+    SagaContent.Applied applied = content.applyTo(before, sagas.steps(id), work.now());
+    SagaRow after = before.become(next, applied.deadline(), work.now());
+    undo.send(work);
+    sagas.change(after, applied.parts());
+    return after.status();
+  }
+}

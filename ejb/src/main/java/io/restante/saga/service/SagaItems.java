@@ -1,0 +1,57 @@
+package io.restante.saga.service;
+
+import io.restante.command.Command;
+import io.restante.command.Mark;
+import io.restante.command.UnitOfWork;
+import io.restante.error.ErrorCode;
+import io.restante.error.RestanteException;
+import io.restante.pipeline.RequestSize;
+import io.restante.resource.ResourceId;
+import java.util.List;
+
+/**
+ * The items that a transition sends, all or none.
+ *
+ * @param refusal why they could not be prepared, or null
+ */
+record SagaItems(List<Command<Boolean>> sends, RestanteException refusal) {
+  static final SagaItems NONE = new SagaItems(List.of(), null);
+
+  List<ResourceId> targets() {
+    return sends.stream().flatMap(send -> send.resources().stream()).toList();
+  }
+
+  RequestSize size() {
+    return sends.stream().map(Command::size).reduce(Command.ONE, RequestSize::plus);
+  }
+
+  void announce(UnitOfWork work) {
+    sends.forEach(send -> send.announce(work));
+  }
+
+  /** Sends all items, or throws the first refusal. */
+  void send(UnitOfWork work) {
+    if (refusal != null) {
+      throw refusal;
+    }
+    if (sends.isEmpty()) {
+      return;
+    }
+    // An insert that is undone would not show that its id is taken.
+    work.findDuplicates();
+    Mark mark = work.mark(targets());
+    try {
+      for (Command<Boolean> send : sends) {
+        if (!send.execute(work)) {
+          throw new RestanteException(
+              ErrorCode.CONFLICT,
+              "A target already knows the id of a message of this saga. Nothing was sent."
+                  + " Do not use the name of an earlier saga.");
+        }
+      }
+    } catch (RestanteException refused) {
+      mark.returnTo();
+      throw refused;
+    }
+  }
+}

@@ -1,7 +1,0 @@
-/**
- * Topics: publish, read, purge and retention.
- *
- * <p>Commands change {@link io.restante.topic.LockedTopics}: the topics that a transaction has
- * locked, and their new events. Reads take no locks.
- */
-package io.restante.topic;

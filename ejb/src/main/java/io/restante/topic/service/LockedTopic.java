@@ -1,0 +1,110 @@
+package io.restante.topic.service;
+
+import io.restante.command.Mark;
+import io.restante.error.ErrorCode;
+import io.restante.error.RestanteException;
+import io.restante.error.ValidationFailedException;
+import io.restante.topic.OutgoingEvent;
+import io.restante.topic.TopicSettings;
+import io.restante.topic.store.Cut;
+import io.restante.topic.store.EventTotals;
+import io.restante.topic.store.FilterHeaders;
+import io.restante.topic.store.JpaTopicStore;
+import io.restante.topic.store.Topic;
+import io.restante.topic.store.TopicCounters;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+
+/** A locked topic of a transaction, with the changes of its commands. */
+final class LockedTopic {
+  private final Topic topic;
+  private final TopicSettings settings;
+  private final FilterHeaders filterHeaders;
+  private TopicCounters counters;
+
+  /** The cuts that may make room for a new event, the shortest first. */
+  private List<Cut> droppable = List.of();
+
+  /** The first position as the database has it. */
+  private long writtenFirst;
+
+  LockedTopic(JpaTopicStore.Locked locked) {
+    this.topic = locked.topic();
+    this.settings = topic.settings();
+    this.filterHeaders = topic.filterHeaders();
+    this.counters = locked.counters();
+    this.writtenFirst = counters.firstPosition();
+  }
+
+  TopicSettings settings() {
+    return settings;
+  }
+
+  FilterHeaders filterHeaders() {
+    return filterHeaders;
+  }
+
+  TopicCounters counters() {
+    return counters;
+  }
+
+  void mark(Mark mark) {
+    TopicCounters marked = counters;
+    long markedFirst = writtenFirst;
+    mark.restore(
+        () -> {
+          counters = marked;
+          writtenFirst = markedFirst;
+        });
+  }
+
+  /** Allows these cuts if a new event needs their room. */
+  void allowToDrop(List<Cut> cuts) {
+    droppable = cuts;
+  }
+
+  /** Keeps the latest of the events that were dropped since the last call. */
+  void keepLatest(Cuts cuts) {
+    cuts.keepLatest(writtenFirst, counters, settings);
+    writtenFirst = counters.firstPosition();
+  }
+
+  /**
+   * Requires that the topic accepts events.
+   *
+   * @throws RestanteException DISPATCH_PAUSED, or REVISION_CONFLICT if it has another generation
+   */
+  void requireAccepting(OutgoingEvent.Expected expected) {
+    topic.requireRunning();
+    counters.requireGeneration(expected.generation());
+  }
+
+  /**
+   * Assigns the next position to an event of this size.
+   *
+   * @throws ValidationFailedException if the event is too large
+   * @throws RestanteException RESOURCE_EXHAUSTED if there is no room for it
+   */
+  EventTotals add(int bytes, Instant now) {
+    topic.requireSize(bytes);
+    TopicCounters before = counters.hasRoom(1, bytes, settings) ? counters : makeRoom(bytes);
+    long position = before.nextPosition();
+    counters = before.publish(bytes, now);
+    return new EventTotals(
+        position, counters.totalEvents(), counters.totalBytes(), counters.lastPublishedAt());
+  }
+
+  private TopicCounters makeRoom(int bytes) {
+    return droppable.stream()
+        .map(counters::cut)
+        .filter(after -> after.hasRoom(1, bytes, settings))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new RestanteException(
+                    ErrorCode.RESOURCE_EXHAUSTED,
+                    "The topic is full. Repeat the request later.",
+                    Duration.ofSeconds(1)));
+  }
+}

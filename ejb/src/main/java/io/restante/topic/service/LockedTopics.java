@@ -1,0 +1,225 @@
+package io.restante.topic.service;
+
+import io.restante.body.EncryptedBody;
+import io.restante.command.Mark;
+import io.restante.command.Participant;
+import io.restante.command.UnitOfWork;
+import io.restante.error.NotFoundException;
+import io.restante.error.RestanteException;
+import io.restante.resource.ResourceKind;
+import io.restante.topic.TopicSettings;
+import io.restante.topic.WhenFull;
+import io.restante.topic.store.EventEncryption;
+import io.restante.topic.store.EventId;
+import io.restante.topic.store.EventTotals;
+import io.restante.topic.store.JpaEventStore;
+import io.restante.topic.store.JpaTopicStore;
+import io.restante.topic.store.StoredEvent;
+import io.restante.topic.store.TopicCounters;
+import io.restante.topic.store.TopicEntry;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeMap;
+
+/**
+ * The topics that a transaction has locked, and the events that its commands publish. Later
+ * commands of the transaction see the events of earlier ones.
+ */
+public final class LockedTopics implements Participant {
+
+  private final JpaTopicStore store;
+  private final JpaEventStore events;
+  private final Cuts cuts;
+  private final EventEncryption encryption;
+  private final UnitOfWork work;
+  private final Map<Long, LockedTopic> topics = new TreeMap<>();
+  private final List<EventDraft> announced = new ArrayList<>();
+  private final Map<EventId, StoredEvent> published = new HashMap<>();
+  private final Map<EventId, Long> lastOfKeys = new HashMap<>();
+  private final Map<StoredEvent, EncryptedBody> added = new LinkedHashMap<>();
+  private List<JpaTopicStore.Locked> locked = List.of();
+  private boolean knowsPublished;
+
+  /** The number of the transaction, for all events that it publishes. */
+  private long transaction;
+
+  LockedTopics(
+      JpaTopicStore store,
+      JpaEventStore events,
+      Cuts cuts,
+      EventEncryption encryption,
+      UnitOfWork work) {
+    this.encryption = encryption;
+    this.store = store;
+    this.events = events;
+    this.cuts = cuts;
+    this.work = work;
+  }
+
+  /** Returns the topics of a unit of work. */
+  static LockedTopics of(UnitOfWork work) {
+    return work.participant(ResourceKind.TOPIC, LockedTopics.class);
+  }
+
+  /** Announces an event that a command will publish. */
+  void expect(EventDraft event) {
+    announced.add(event);
+  }
+
+  @Override
+  public Set<Long> lock(SortedSet<Long> ids, boolean waiting) {
+    locked = store.lock(ids, waiting);
+
+    // The last number was drawn after all topics were locked.
+    transaction = locked.isEmpty() ? 0 : locked.get(locked.size() - 1).transaction();
+    return waiting
+        ? Set.of()
+        : Participant.skipped(
+            ids, locked.stream().map(topic -> topic.counters().topicId()), store::existing);
+  }
+
+  @Override
+  public void read() {
+    locked.forEach(topic -> topics.put(topic.counters().topicId(), new LockedTopic(topic)));
+    if (!work.mayInsertUnchecked()) {
+      findDuplicates();
+    }
+    lastOfKeys.putAll(
+        events.lastOfKeys(
+            announced.stream()
+                .filter(event -> event.expected().keyPosition() != null)
+                .map(EventDraft::keyOfTopic)
+                .distinct()
+                .toList()));
+    topics.values().forEach(this::findDroppable);
+  }
+
+  /**
+   * Finds the oldest events of a topic that may drop them, if the announced events do not fit. They
+   * are removed only if an event that is stored needs their room.
+   */
+  private void findDroppable(LockedTopic topic) {
+    TopicCounters counters = topic.counters();
+    TopicSettings settings = topic.settings();
+    if (settings.whenFull() != WhenFull.DROP_OLDEST) {
+      return;
+    }
+    List<EventDraft> expected =
+        announced.stream().filter(event -> event.topic().id() == counters.topicId()).toList();
+    long bytes = expected.stream().mapToLong(EventDraft::bytes).sum();
+    if (!counters.hasRoom(expected.size(), bytes, settings)) {
+      topic.allowToDrop(cuts.forRoom(counters, settings, expected.size(), bytes));
+    }
+  }
+
+  /**
+   * Returns a locked topic.
+   *
+   * @throws NotFoundException if the topic was deleted
+   * @throws RestanteException RECOVERY_REQUIRED if its counters are inconsistent
+   */
+  LockedTopic topic(TopicEntry entry) {
+    LockedTopic topic = topics.get(entry.id());
+    if (topic == null) {
+      throw new NotFoundException();
+    }
+    topic.counters().requireConsistent();
+    return topic;
+  }
+
+  /**
+   * Reads the earlier events with the announced ids, unless this transaction has read them. The
+   * first run of a batch reads them only if it must refuse an event. If it stores an event whose id
+   * is taken, the insert fails, and the batch is repeated.
+   */
+  @Override
+  public boolean findDuplicates() {
+    if (knowsPublished) {
+      return false;
+    }
+    knowsPublished = true;
+    List<StoredEvent> earlier =
+        events.published(announced.stream().map(EventDraft::id).distinct().toList());
+    earlier.forEach(event -> published.put(new EventId(event.topicId(), event.eventId()), event));
+    return !earlier.isEmpty();
+  }
+
+  /** Returns the earlier event with this id, as far as this transaction knows it. */
+  Optional<StoredEvent> published(EventId id) {
+    return Optional.ofNullable(published.get(id));
+  }
+
+  /** Returns true if an event repeats an earlier one in another spelling of its JSON. */
+  boolean isEquivalent(StoredEvent earlier, EventDraft event) {
+    if (!earlier.type().equals(event.type()) || !Objects.equals(earlier.key(), event.key())) {
+      return false;
+    }
+    EncryptedBody stored =
+        added.containsKey(earlier)
+            ? added.get(earlier)
+            : events.bodies(earlier.topicId(), List.of(earlier.position())).get(earlier.position());
+    return stored != null && encryption.isEquivalent(earlier, stored, event.body());
+  }
+
+  /** Returns the position of the last retained event of an announced key, or 0 if there is none. */
+  long lastOfKey(EventDraft event) {
+    long last = Optional.ofNullable(lastOfKeys.get(event.keyOfTopic())).orElse(0L);
+    return last < topics.get(event.topic().id()).counters().firstPosition() ? 0 : last;
+  }
+
+  /** Stores an event whose id is new. */
+  StoredEvent publish(EventDraft event) {
+    LockedTopic topic = topics.get(event.topic().id());
+    EventTotals totals = topic.add(event.bytes(), work.now());
+    StoredEvent stored =
+        new StoredEvent(
+            event.topic().id(),
+            event.eventId(),
+            event.digest().toBytes(),
+            event.type(),
+            event.key(),
+            event.bytes(),
+            totals,
+            transaction,
+            event.nullPayload(),
+            topic.filterHeaders().select(event.headers()));
+    published.put(event.id(), stored);
+    if (event.key() != null) {
+      lastOfKeys.put(event.keyOfTopic(), stored.position());
+    }
+    added.put(stored, event.body());
+    return stored;
+  }
+
+  @Override
+  public void mark(Mark mark, Set<Long> ids) {
+    mark.keep(published);
+    mark.keep(lastOfKeys);
+    mark.keep(added);
+    boolean knew = knowsPublished;
+    mark.restore(() -> knowsPublished = knew);
+    topics.forEach(
+        (id, topic) -> {
+          if (ids.contains(id)) {
+            topic.mark(mark);
+          }
+        });
+  }
+
+  @Override
+  public void write() {
+    events.insert(added);
+    List<Long> changed = added.keySet().stream().map(StoredEvent::topicId).distinct().toList();
+    changed.forEach(id -> topics.get(id).keepLatest(cuts));
+    store.save(changed.stream().map(id -> topics.get(id).counters()).toList());
+    changed.forEach(id -> work.notifyConsumers(ResourceKind.TOPIC.resource(id)));
+    added.clear();
+  }
+}

@@ -1,0 +1,29 @@
+package io.restante.topic.service;
+
+import io.restante.command.ParticipantFactory;
+import io.restante.command.UnitOfWork;
+import io.restante.resource.ResourceKind;
+import io.restante.topic.store.EventEncryption;
+import io.restante.topic.store.JpaEventStore;
+import io.restante.topic.store.JpaTopicStore;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+
+/** The factory that adds topics to units of work. */
+@ApplicationScoped
+class LockedTopicsFactory implements ParticipantFactory {
+  @Inject private JpaTopicStore topics;
+  @Inject private JpaEventStore events;
+  @Inject private Cuts cuts;
+  @Inject private EventEncryption encryption;
+
+  @Override
+  public ResourceKind kind() {
+    return ResourceKind.TOPIC;
+  }
+
+  @Override
+  public LockedTopics join(UnitOfWork work) {
+    return new LockedTopics(topics, events, cuts, encryption, work);
+  }
+}

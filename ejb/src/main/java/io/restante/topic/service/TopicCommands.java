@@ -1,0 +1,144 @@
+package io.restante.topic.service;
+
+import io.restante.access.Caller;
+import io.restante.access.Capability;
+import io.restante.access.service.AccessControl;
+import io.restante.body.WideInput;
+import io.restante.command.ItemOrder;
+import io.restante.command.ItemsCommand;
+import io.restante.error.NotFoundException;
+import io.restante.error.ValidationFailedException;
+import io.restante.idempotency.StoredReplay;
+import io.restante.pipeline.Decision;
+import io.restante.topic.EventDetails;
+import io.restante.topic.OutgoingEvent;
+import io.restante.topic.PublishReceipt;
+import io.restante.topic.TopicAddress;
+import io.restante.topic.store.EventContent;
+import io.restante.topic.store.EventEncryption;
+import io.restante.topic.store.JpaTopicStore;
+import io.restante.topic.store.TopicEntry;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The factory of commands for topics. It does everything that needs no lock: it checks grants,
+ * finds the topics, and encrypts and hashes the events.
+ */
+@ApplicationScoped
+public class TopicCommands {
+  private static final int MAX_ITEMS = 100;
+
+  @Inject private AccessControl access;
+  @Inject private WideInput wide;
+  @Inject private TopicDirectory directory;
+  @Inject private EventEncryption encryption;
+  @Inject private JpaTopicStore store;
+
+  /**
+   * Returns a command that publishes events.
+   *
+   * @param events the valid events, and the refusals of the others
+   */
+  public ItemsCommand<PublishReceipt> publish(
+      Caller caller,
+      List<Decision<OutgoingEvent>> events,
+      Optional<StoredReplay<List<Decision<PublishReceipt>>>> replay) {
+    return publish(caller, events, ItemOrder.NONE, replay);
+  }
+
+  PublishCommand publish(
+      Caller caller,
+      List<Decision<OutgoingEvent>> events,
+      ItemOrder order,
+      Optional<StoredReplay<List<Decision<PublishReceipt>>>> replay) {
+    if (events.size() > MAX_ITEMS) {
+      throw new ValidationFailedException("items", "must have at most " + MAX_ITEMS + " elements");
+    }
+    Map<TopicAddress, Decision<TopicEntry>> topics = new HashMap<>();
+    return new PublishCommand(
+        events.stream()
+            .map(
+                event ->
+                    event.refusal() == null
+                        ? draft(caller, event.result(), topics)
+                        : Decision.<EventDraft>refused(event.refusal()))
+            .toList(),
+        order,
+        replay);
+  }
+
+  /**
+   * Requires that grants and settings allow an event. Takes no lock, and ignores whether there is
+   * room.
+   */
+  public void requireAcceptable(Caller caller, OutgoingEvent event) {
+    EventDraft draft = draft(caller, event, new HashMap<>()).require();
+    store.topic(draft.topic().id()).orElseThrow(NotFoundException::new).requireSize(draft.bytes());
+  }
+
+  /** Requires that the caller may read the topic. */
+  TopicEntry requireReader(Caller caller, TopicAddress topic) {
+    access.require(caller, Capability.TOPIC_READ, topic.domain(), topic.resource());
+    return directory.require(topic);
+  }
+
+  /**
+   * Checks and encrypts an event.
+   *
+   * @param topics the results for the topics of the request. Each topic is looked up once, and each
+   *     refusal is audited once
+   */
+  private Decision<EventDraft> draft(
+      Caller caller, OutgoingEvent event, Map<TopicAddress, Decision<TopicEntry>> topics) {
+    Decision<TopicEntry> topic =
+        topics
+            .computeIfAbsent(
+                event.topic(), address -> Decision.from(() -> requireProducer(caller, address)))
+            .then(
+                entry -> {
+                  requireReadable(event);
+                  return entry;
+                });
+    if (topic.refusal() != null) {
+      return Decision.refused(topic.refusal());
+    }
+    EventEncryption.Encrypted encrypted = encryption.encrypt(topic.result().id(), event);
+    return Decision.of(
+        new EventDraft(
+            topic.result(),
+            event.eventId(),
+            event.type(),
+            event.key(),
+            encrypted.bytes(),
+            event.payload().strip().equals("null"),
+            event.headers(),
+            encrypted.digest(),
+            encrypted.body(),
+            event.expected()));
+  }
+
+  /** Requires that all nodes can read an event. */
+  private void requireReadable(OutgoingEvent event) {
+    EventDetails details = event.details();
+    wide.require(
+        event.payload(),
+        event.eventId(),
+        event.type(),
+        event.key(),
+        details.correlationId(),
+        details.causationId());
+    if (EventContent.needsLongLength(event)) {
+      wide.requireFor("CloudEvents with more than 30 KiB of formatted JSON in data_base64");
+    }
+  }
+
+  private TopicEntry requireProducer(Caller caller, TopicAddress topic) {
+    access.require(caller, Capability.TOPIC_PUBLISH, topic.domain(), topic.resource());
+    return directory.require(topic);
+  }
+}

@@ -1,0 +1,25 @@
+package io.restante.topic.service;
+
+import io.restante.resource.ResourceDirectory;
+import io.restante.topic.TopicAddress;
+import io.restante.topic.store.TopicEntry;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+
+@ApplicationScoped
+public class TopicDirectory extends ResourceDirectory<TopicAddress, TopicEntry> {
+  @Inject private TopicReader reader;
+
+  @Override
+  protected Optional<TopicEntry> read(TopicAddress address) {
+    return reader.find(address);
+  }
+
+  @Override
+  protected List<TopicEntry> read(Collection<Long> ids) {
+    return reader.entries(ids);
+  }
+}

@@ -1,0 +1,245 @@
+package io.restante.topic.service;
+
+import io.restante.body.EncryptedBody;
+import io.restante.body.PageMemory;
+import io.restante.error.ErrorCode;
+import io.restante.error.NotFoundException;
+import io.restante.error.RestanteException;
+import io.restante.pipeline.Decision;
+import io.restante.topic.EventPage;
+import io.restante.topic.EventQuery;
+import io.restante.topic.PublishedEvent;
+import io.restante.topic.TopicAddress;
+import io.restante.topic.store.EventEncryption;
+import io.restante.topic.store.EventTotals;
+import io.restante.topic.store.JpaEventStore;
+import io.restante.topic.store.JpaTopicStore;
+import io.restante.topic.store.TopicCounters;
+import io.restante.topic.store.TopicEntry;
+import jakarta.ejb.Stateless;
+import jakarta.ejb.TransactionAttribute;
+import jakarta.ejb.TransactionAttributeType;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * A reader of topics that takes no locks. It reads in the caller's transaction, if there is one.
+ *
+ * <p>A page reads twice: first the end of the topic, then, with a newer snapshot, the events before
+ * it. All of these were committed before the second read began, so the reader misses none (ADR 2).
+ *
+ * <p>Between the two reads, events may be removed and their rows deleted. So if a position or a
+ * body is missing, the reader reads the first position of the topic again.
+ *
+ * <p>A page ends before a retained event that the second read did not see. This happens if a proxy
+ * sends the read to a replica, or if a row is lost.
+ */
+@Stateless
+@TransactionAttribute(TransactionAttributeType.SUPPORTS)
+public class TopicReader {
+  private static final int ATTEMPTS = 3;
+
+  @Inject private JpaTopicStore topics;
+  @Inject private JpaEventStore events;
+  @Inject private EventEncryption encryption;
+  @Inject private PageMemory memory;
+
+  @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
+  public Optional<TopicEntry> find(TopicAddress address) {
+    return topics.find(address);
+  }
+
+  /** Returns the entries of those topics that exist. */
+  @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
+  public List<TopicEntry> entries(Collection<Long> ids) {
+    return ids.isEmpty() ? List.of() : topics.entries(ids);
+  }
+
+  /**
+   * Returns a page of events.
+   *
+   * @throws NotFoundException if the topic was deleted
+   * @throws RestanteException HISTORY_UNAVAILABLE if events after the given position were removed
+   */
+  public EventPage page(TopicEntry entry, EventQuery query) {
+    return page(entry, query, PageMemory.LARGEST_PAGE);
+  }
+
+  /** Returns a page that has at most {@code maxBytes}, or a single larger event. */
+  public EventPage page(TopicEntry entry, EventQuery query, int maxBytes) {
+    // A read without a position begins with the events that are left, so it can try again.
+    for (int attempt = 1; query.after() == null && attempt < ATTEMPTS; attempt++) {
+      try {
+        return pageAsOf(counters(entry.id()), query, maxBytes);
+      } catch (RestanteException e) {
+        if (e.code() != ErrorCode.HISTORY_UNAVAILABLE) {
+          throw e;
+        }
+      }
+    }
+    return pageAsOf(counters(entry.id()), query, maxBytes);
+  }
+
+  /**
+   * Returns a page of the events that the counters show as retained. Succeeds also if they were
+   * removed since then, as long as their rows exist.
+   */
+  public EventPage pageAsOf(TopicCounters topic, EventQuery query, int maxBytes) {
+    long id = topic.topicId();
+    topic.requireGeneration(query.expectedGeneration());
+    long first = first(topic, query);
+    JpaEventStore.Range range =
+        events.examined(
+            new JpaEventStore.Range(id, first, topic.nextPosition(), query.type(), query.key()));
+    int rows = query.limit() + 1;
+    JpaEventStore.Slice slice = events.read(range, rows, PageMemory.FREE / rows);
+    if (slice.end() == first && first < range.end()) {
+      throw unseen(id, first);
+    }
+    List<JpaEventStore.Found> found = slice.found();
+    List<PublishedEvent> taken =
+        decrypt(id, cut(found.subList(0, Math.min(found.size(), query.limit())), maxBytes));
+    long position =
+        taken.size() == found.size() ? slice.end() - 1 : taken.get(taken.size() - 1).position();
+    if (taken.size() < position - first + 1) {
+      requireRetained(id, first);
+    }
+    return new EventPage(
+        taken,
+        position,
+        position < topic.nextPosition() - 1,
+        topic.firstPosition(),
+        topic.nextPosition() - 1,
+        topic.generation());
+  }
+
+  /**
+   * Returns the event at a position.
+   *
+   * @throws NotFoundException if the topic was deleted, or no event has this position
+   * @throws RestanteException HISTORY_UNAVAILABLE if the event was removed
+   */
+  public PublishedEvent event(TopicEntry entry, long position) {
+    TopicCounters topic = counters(entry.id());
+    topic.requireEvent("position", position);
+    JpaEventStore.Range range =
+        new JpaEventStore.Range(entry.id(), position, position + 1, null, null);
+    JpaEventStore.Slice slice = events.read(range, 1, PageMemory.FREE);
+    if (slice.end() == position) {
+      throw unseen(entry.id(), position);
+    }
+    List<PublishedEvent> found = decrypt(entry.id(), slice.found());
+    if (found.isEmpty()) {
+      requireRetained(entry.id(), position);
+      throw new NotFoundException();
+    }
+    return found.get(0);
+  }
+
+  /** Requires that the topic still exists, and that a position was not removed during the read. */
+  private void requireRetained(long topicId, long position) {
+    counters(topicId).requireRetained(position);
+  }
+
+  private TopicCounters counters(long topicId) {
+    return topics.counters(topicId).orElseThrow(NotFoundException::new);
+  }
+
+  /** Returns the refusal for an event that a read did not see. Throws another if it was removed. */
+  private RestanteException unseen(long topicId, long position) {
+    requireRetained(topicId, position);
+    return new RestanteException(
+        ErrorCode.UNAVAILABLE,
+        ("The database did not return the event at position %d. Repeat the request."
+                + " If this lasts, an administrator must check the topic.")
+            .formatted(position),
+        Duration.ofSeconds(1));
+  }
+
+  /** Returns the position at which a page begins. */
+  private long first(TopicCounters topic, EventQuery query) {
+    if (query.from() != null) {
+      return firstFrom(topic, query.from());
+    }
+    if (query.after() == null) {
+      return topic.firstPosition();
+    }
+    topic.requireAfter(query.after());
+    return query.after() + 1;
+  }
+
+  /** Returns the position of the first event that was not published before a time. */
+  private long firstFrom(TopicCounters topic, Instant from) {
+    long id = topic.topicId();
+    Predicate<EventTotals> isWanted = event -> !event.publishedAt().isBefore(from);
+    long first =
+        events
+            .first(id, topic.firstPosition(), topic.nextPosition(), isWanted)
+            .map(event -> Math.min(event.position(), topic.nextPosition()))
+            .orElse(topic.nextPosition());
+
+    // The search passes rows that it does not see. So the event before the result must be older.
+    Optional<EventTotals> before =
+        events.lastUpTo(id, first - 1).filter(event -> event.position() >= topic.firstPosition());
+    long next = before.map(event -> event.position() + 1).orElse(topic.firstPosition());
+    if (before.filter(isWanted).isPresent() || !events.isGap(id, next, first)) {
+      throw unseen(id, next);
+    }
+    return first;
+  }
+
+  /** Returns the first events, as many as fit into a page. */
+  static List<JpaEventStore.Found> cut(List<JpaEventStore.Found> found) {
+    return cut(found, PageMemory.LARGEST_PAGE);
+  }
+
+  private static List<JpaEventStore.Found> cut(List<JpaEventStore.Found> found, int maxBytes) {
+    long bytes = 0;
+    for (int i = 0; i < found.size(); i++) {
+      bytes += found.get(i).event().bytes();
+      if (i > 0 && bytes > maxBytes) {
+        return found.subList(0, i);
+      }
+    }
+    return found;
+  }
+
+  /**
+   * Decrypts events. Reads the bodies that were too large for the first read. The result ends
+   * before a damaged event, unless that is the first one.
+   *
+   * @throws RestanteException STORAGE_DAMAGED if the first event is damaged
+   */
+  private List<PublishedEvent> decrypt(long topicId, List<JpaEventStore.Found> found) {
+    List<JpaEventStore.Found> large = found.stream().filter(each -> each.body() == null).toList();
+    return memory.read(
+        large.stream().mapToLong(each -> each.event().bytes()).sum(),
+        () -> {
+          Map<Long, EncryptedBody> bodies =
+              events.bodies(topicId, large.stream().map(each -> each.event().position()).toList());
+          List<PublishedEvent> decrypted = new ArrayList<>();
+          for (JpaEventStore.Found each : found) {
+            EncryptedBody body =
+                each.body() == null ? bodies.get(each.event().position()) : each.body();
+            Decision<PublishedEvent> event =
+                Decision.from(() -> encryption.decrypt(each.event(), body));
+            if (event.refusal() != null && decrypted.isEmpty()) {
+              requireRetained(topicId, each.event().position());
+              throw event.refusal();
+            }
+            if (event.refusal() != null) {
+              break;
+            }
+            decrypted.add(event.result());
+          }
+          return decrypted;
+        });
+  }
+}

@@ -1,0 +1,111 @@
+package io.restante.topic.service;
+
+import io.restante.access.Caller;
+import io.restante.command.CommandBus;
+import io.restante.command.ItemOrder;
+import io.restante.command.ItemsCommand;
+import io.restante.idempotency.Answer;
+import io.restante.idempotency.Replay;
+import io.restante.notification.LongPolls;
+import io.restante.pipeline.Decision;
+import io.restante.resource.ResourceId;
+import io.restante.topic.EventPage;
+import io.restante.topic.EventQuery;
+import io.restante.topic.OutgoingEvent;
+import io.restante.topic.PublishReceipt;
+import io.restante.topic.PublishedEvent;
+import io.restante.topic.TopicAddress;
+import io.restante.topic.store.TopicEntry;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** The operations on events for remote callers. A publish is answered after its commit. */
+@ApplicationScoped
+public class TopicService {
+  @Inject private TopicCommands commands;
+  @Inject private TopicReader reader;
+  @Inject private CommandBus bus;
+  @Inject private LongPolls polls;
+
+  /**
+   * Publishes events. Each has its own result.
+   *
+   * @param events the valid events, and the refusals of the others
+   * @param replay how the answer is stored for retries
+   */
+  public CompletionStage<Answer<List<Decision<PublishReceipt>>>> publish(
+      Caller caller,
+      List<Decision<OutgoingEvent>> events,
+      ItemOrder order,
+      Optional<Replay<List<Decision<PublishReceipt>>>> replay) {
+    ItemsCommand<PublishReceipt> command =
+        commands.publish(caller, events, order, replay.map(how -> how.on(resource(events), false)));
+    return command.resources().isEmpty()
+        ? CompletableFuture.completedStage(Answer.fresh(command.refusals(), null))
+        : bus.run(command);
+  }
+
+  /**
+   * Returns a page of events. If there are none after the given position, the request waits up to
+   * {@code wait}, without a thread or a connection.
+   */
+  public CompletionStage<EventPage> read(
+      Caller caller, TopicAddress topic, EventQuery query, Duration wait) {
+    return polls.run(new Read(caller, topic, query), wait);
+  }
+
+  public PublishedEvent event(Caller caller, TopicAddress topic, long position) {
+    return reader.event(commands.requireReader(caller, topic), position);
+  }
+
+  /**
+   * Returns the id of a topic. A new topic with the same name gets another id.
+   *
+   * @throws io.restante.error.NotFoundException if there is no such topic, or the caller may not
+   *     read it
+   */
+  public long requireReader(Caller caller, TopicAddress topic) {
+    return commands.requireReader(caller, topic).id();
+  }
+
+  /** A read that is repeated until the page has events. */
+  private final class Read implements LongPolls.Poll<EventPage> {
+    private final Caller caller;
+    private final TopicAddress address;
+    private EventQuery query;
+    private TopicEntry topic;
+
+    private Read(Caller caller, TopicAddress address, EventQuery query) {
+      this.caller = caller;
+      this.address = address;
+      this.query = query;
+    }
+
+    @Override
+    public ResourceId resource() {
+      topic = commands.requireReader(caller, address);
+      return topic.resource();
+    }
+
+    /** Reads after the events that earlier attempts have examined, unless they began at a time. */
+    @Override
+    public LongPolls.Attempt<EventPage> read(ResourceId resource) {
+      EventPage page = reader.page(topic, query);
+      if (query.from() == null) {
+        query = query.continueAfter(page.position());
+      }
+      return new LongPolls.Attempt<>(
+          page, !page.events().isEmpty() || page.hasMore(), page.lastPosition() + 1);
+    }
+  }
+
+  private static String resource(List<Decision<OutgoingEvent>> events) {
+    OutgoingEvent single = events.size() == 1 ? events.get(0).result() : null;
+    return single == null ? "topics" : single.topic().resource();
+  }
+}

@@ -1,0 +1,93 @@
+package io.restante.topic.service;
+
+import io.restante.access.Caller;
+import io.restante.body.JsonText;
+import io.restante.command.AllItems;
+import io.restante.command.CommandTransaction;
+import io.restante.command.DeferredCommands;
+import io.restante.database.RefusedBeforeStart;
+import io.restante.database.TransactionRetry;
+import io.restante.installation.RefusedWhileRestored;
+import io.restante.pipeline.Decision;
+import io.restante.queue.DeliveryPage;
+import io.restante.queue.DeliverySettlement;
+import io.restante.queue.MessageState;
+import io.restante.queue.ReceiveRequest;
+import io.restante.queue.Settlement;
+import io.restante.topic.EventDelivery;
+import io.restante.topic.EventPage;
+import io.restante.topic.EventQuery;
+import io.restante.topic.GroupAddress;
+import io.restante.topic.OutgoingEvent;
+import io.restante.topic.PublishReceipt;
+import io.restante.topic.TopicAddress;
+import io.restante.topic.Topics;
+import io.restante.topic.group.GroupService;
+import jakarta.ejb.Stateless;
+import jakarta.ejb.TransactionAttribute;
+import jakarta.ejb.TransactionAttributeType;
+import jakarta.inject.Inject;
+import jakarta.interceptor.Interceptors;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The session bean for applications on the server. Its commands run in the caller's transaction,
+ * not in shared batches.
+ */
+@Stateless
+@TransactionAttribute(TransactionAttributeType.SUPPORTS)
+@Interceptors({RefusedBeforeStart.class, RefusedWhileRestored.class})
+public class TopicsBean implements Topics {
+  @Inject private TopicCommands commands;
+  @Inject private TopicReader reader;
+  @Inject private GroupService groups;
+  @Inject private CommandTransaction transaction;
+  @Inject private TransactionRetry retry;
+  @Inject private DeferredCommands deferred;
+
+  @Override
+  public List<PublishReceipt> publish(Caller caller, List<OutgoingEvent> events) {
+    AllItems<PublishReceipt> command = command(caller, events);
+    return events.isEmpty() ? List.of() : retry.call(() -> transaction.runWithCaller(command));
+  }
+
+  @Override
+  @TransactionAttribute(TransactionAttributeType.MANDATORY)
+  public void publishAtCommit(Caller caller, List<OutgoingEvent> events) {
+    if (!events.isEmpty()) {
+      deferred.add(command(caller, events));
+    }
+  }
+
+  @Override
+  public EventPage read(Caller caller, TopicAddress topic, EventQuery query) {
+    return retry.call(() -> reader.page(commands.requireReader(caller, topic), query));
+  }
+
+  @Override
+  public List<EventDelivery> receive(Caller caller, GroupAddress group, ReceiveRequest request) {
+    return receivePage(caller, group, request).deliveries();
+  }
+
+  @Override
+  public DeliveryPage<EventDelivery> receivePage(
+      Caller caller, GroupAddress group, ReceiveRequest request) {
+    return retry.call(() -> groups.receiveWithCaller(caller, group, request));
+  }
+
+  @Override
+  public MessageState settle(
+      Caller caller, GroupAddress group, Settlement settlement, DeliverySettlement delivery) {
+    return retry.call(() -> groups.settleWithCaller(caller, group, settlement, delivery));
+  }
+
+  private AllItems<PublishReceipt> command(Caller caller, List<OutgoingEvent> events) {
+    events.forEach(event -> JsonText.require("payload", event.payload()));
+    AllItems<PublishReceipt> command =
+        new AllItems<>(
+            commands.publish(caller, events.stream().map(Decision::of).toList(), Optional.empty()));
+    command.requireNotRefused();
+    return command;
+  }
+}
