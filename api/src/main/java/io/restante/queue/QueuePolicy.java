@@ -80,14 +80,14 @@ public record QueuePolicy(
           ParkedHead.CONTINUE,
           256 << 10);
 
-  private static final int MOST_ATTEMPTS = 1_000;
+  private static final int MAX_ATTEMPTS = 1_000;
   private static final int LONGEST_LEASE = 43_200;
 
   /**
    * @throws ValidationFailedException if a field is out of bounds, or contradicts another one
    */
   public QueuePolicy {
-    requireWithin("maxAttempts", maxAttempts, 1, MOST_ATTEMPTS);
+    requireWithin("maxAttempts", maxAttempts, 1, MAX_ATTEMPTS);
     requireWithin("maxStoredMessages", maxStoredMessages, 1, Long.MAX_VALUE);
     requireWithin("maxStoredBytes", maxStoredBytes, 1, Long.MAX_VALUE);
     requireWithin("maxInFlightMessages", maxInFlightMessages, 1, Long.MAX_VALUE);
@@ -173,13 +173,11 @@ public record QueuePolicy(
     return retry().randomDelay(attempts, random);
   }
 
-  private static void requireWithin(String field, long value, long least, long most) {
-    if (value < least || value > most) {
+  private static void requireWithin(String field, long value, long min, long max) {
+    if (value < min || value > max) {
       throw new ValidationFailedException(
           field,
-          most == Long.MAX_VALUE
-              ? "must be at least " + least
-              : "must be " + least + " to " + most);
+          max == Long.MAX_VALUE ? "must be at least " + min : "must be " + min + " to " + max);
     }
   }
 

@@ -15,7 +15,7 @@ import java.util.List;
  * @param deadline replaces the earlier deadline. Null for none
  */
 public record SagaChange(String data, List<Step> steps, Deadline deadline) {
-  private static final int MOST_STEPS = 16;
+  private static final int MAX_STEPS = 16;
 
   /**
    * @throws ValidationFailedException if there are no data, too many steps, or two with one name
@@ -25,10 +25,10 @@ public record SagaChange(String data, List<Step> steps, Deadline deadline) {
       throw new ValidationFailedException("data", "is required");
     }
     steps = List.copyOf(steps);
-    if (steps.size() > MOST_STEPS
+    if (steps.size() > MAX_STEPS
         || steps.stream().map(Step::step).distinct().count() < steps.size()) {
       throw new ValidationFailedException(
-          "steps", "must be at most " + MOST_STEPS + ", with different names");
+          "steps", "must be at most " + MAX_STEPS + ", with different names");
     }
   }
 

@@ -26,8 +26,8 @@ public record EventFilter(
   /** The greatest length of a pattern for the value of a header, in characters. */
   public static final int LONGEST_HEADER_PATTERN = 128;
 
-  private static final int MOST = 128;
-  private static final int MOST_OF_HEADER = 16;
+  private static final int MAX_PATTERNS = 128;
+  private static final int MAX_OF_HEADER = 16;
   private static final String ANY = "*";
 
   /**
@@ -81,8 +81,8 @@ public record EventFilter(
     if (patterns == null) {
       return List.of();
     }
-    if (patterns.size() > MOST) {
-      throw new ValidationFailedException(field, "must have at most " + MOST + " patterns");
+    if (patterns.size() > MAX_PATTERNS) {
+      throw new ValidationFailedException(field, "must have at most " + MAX_PATTERNS + " patterns");
     }
     for (String pattern : patterns) {
       String stem =
@@ -103,9 +103,9 @@ public record EventFilter(
     Map<String, List<String>> valid = new TreeMap<>();
     for (String name : TopicSettings.requireHeaderNames(field, headers.keySet())) {
       List<String> patterns = headers.get(name);
-      if (patterns == null || patterns.isEmpty() || patterns.size() > MOST_OF_HEADER) {
+      if (patterns == null || patterns.isEmpty() || patterns.size() > MAX_OF_HEADER) {
         throw new ValidationFailedException(
-            field, "must have 1 to " + MOST_OF_HEADER + " patterns for each name");
+            field, "must have 1 to " + MAX_OF_HEADER + " patterns for each name");
       }
       for (String pattern : patterns) {
         if (pattern == null || pattern.length() > LONGEST_HEADER_PATTERN) {

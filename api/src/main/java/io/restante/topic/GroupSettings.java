@@ -78,9 +78,9 @@ public record GroupSettings(
     return length;
   }
 
-  private static void requireWithin(String field, int value, int most) {
-    if (value < 1 || value > most) {
-      throw new ValidationFailedException(field, "must be 1 to " + most);
+  private static void requireWithin(String field, int value, int limit) {
+    if (value < 1 || value > limit) {
+      throw new ValidationFailedException(field, "must be 1 to " + limit);
     }
   }
 }

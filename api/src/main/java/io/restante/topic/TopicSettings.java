@@ -40,8 +40,8 @@ public record TopicSettings(
           100_000, 1L << 30, 256 << 10, WhenFull.REFUSE, 0, 0, 1_000, false, List.of());
 
   private static final int LARGEST_PAYLOAD = 1 << 20;
-  private static final int MOST_GROUPS = 100_000;
-  private static final int MOST_HEADERS = 8;
+  private static final int MAX_GROUPS = 100_000;
+  private static final int MAX_HEADERS = 8;
   private static final long SHORTEST = 60;
 
   /** 100 years. */
@@ -63,13 +63,13 @@ public record TopicSettings(
         "is %d and must be at most maxBytes, which is %d".formatted(payloadLimitBytes, maxBytes));
     requireSeconds("retainSeconds", retainSeconds);
     requireSeconds("pinSeconds", pinSeconds);
-    require(maxGroups >= 1 && maxGroups <= MOST_GROUPS, "maxGroups", "must be 1 to " + MOST_GROUPS);
+    require(maxGroups >= 1 && maxGroups <= MAX_GROUPS, "maxGroups", "must be 1 to " + MAX_GROUPS);
     filterHeaders = requireHeaderNames("filterHeaders", filterHeaders);
   }
 
   /** Returns the names of headers for filters, sorted, if they are valid. */
   static List<String> requireHeaderNames(String field, Collection<String> names) {
-    require(names.size() <= MOST_HEADERS, field, "must have at most " + MOST_HEADERS + " names");
+    require(names.size() <= MAX_HEADERS, field, "must have at most " + MAX_HEADERS + " names");
     return names.stream()
         .map(name -> Identifiers.require(field, name))
         .distinct()

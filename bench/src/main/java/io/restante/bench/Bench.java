@@ -241,8 +241,8 @@ public final class Bench {
     for (int stored : form.stored()) {
       grown("envelope", stored, "%,d pending".formatted(stored));
     }
-    int most = form.stored()[form.stored().length - 1];
-    grown("tombstone", most, "%,d tombstones".formatted(most));
+    int limit = form.stored()[form.stored().length - 1];
+    grown("tombstone", limit, "%,d tombstones".formatted(limit));
   }
 
   private void grown(String table, int rows, String state) {

@@ -31,8 +31,8 @@ import org.jboss.logging.MDC;
 /** Runs atomic commands. The caller needs the grants of all members. */
 @ApplicationScoped
 public class AtomicService {
-  private static final int MOST_SAGA_BYTES = 8 << 20;
-  private static final int MOST_SAGA_UNITS = 2_000;
+  private static final int MAX_SAGA_BYTES = 8 << 20;
+  private static final int MAX_SAGA_UNITS = 2_000;
 
   @Inject private QueueCommands queues;
   @Inject private GroupCommands groups;
@@ -107,7 +107,7 @@ public class AtomicService {
           member.then(request -> sagas.of(caller, request, Optional.empty()));
       parts.add(part);
       size = part.refusal() == null ? size.plus(part.result().size()) : size;
-      if (size.bytes() > MOST_SAGA_BYTES || size.units() > MOST_SAGA_UNITS) {
+      if (size.bytes() > MAX_SAGA_BYTES || size.units() > MAX_SAGA_UNITS) {
         throw new ValidationFailedException(
             "sagas", "must have at most 8 MiB and 2,000 elements, with their steps and undo items");
       }

@@ -6,7 +6,7 @@ import io.restante.dispatch.DispatchGate;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.idempotency.Answer;
-import io.restante.idempotency.JpaIdempotencyStore;
+import io.restante.idempotency.IdempotencyStore;
 import io.restante.idempotency.StoredReplay;
 import io.restante.notification.Arrivals;
 import io.restante.outbox.Outbox;
@@ -42,7 +42,7 @@ import java.util.stream.IntStream;
 public class CommandTransaction {
   private final Map<ResourceKind, ParticipantFactory> factories = new EnumMap<>(ResourceKind.class);
 
-  @Inject private JpaIdempotencyStore idempotency;
+  @Inject private IdempotencyStore idempotency;
   @Inject private Outbox outbox;
   @Inject private AuditTrail audit;
   @Inject private Arrivals arrivals;
@@ -61,7 +61,7 @@ public class CommandTransaction {
   @TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
   public List<Decision<Answer<?>>> run(
       List<Command<?>> commands, BatchTransaction.Attempt attempt) {
-    JpaIdempotencyStore.KeptAnswers kept =
+    IdempotencyStore.KeptAnswers kept =
         idempotency.find(
             commands.stream()
                 .flatMap(command -> command.replay().stream())
@@ -117,7 +117,7 @@ public class CommandTransaction {
 
   /** Runs phase by phase. Returns the decisions in the order of the commands. */
   private static List<Decision<Answer<?>>> execute(
-      List<Command<?>> commands, UnitOfWork work, JpaIdempotencyStore.KeptAnswers kept) {
+      List<Command<?>> commands, UnitOfWork work, IdempotencyStore.KeptAnswers kept) {
     @SuppressWarnings({"unchecked", "rawtypes"}) // Filled below, with elements of this type.
     Decision<Answer<?>>[] decisions = new Decision[commands.size()];
     for (Command.Phase phase : Command.Phase.values()) {
@@ -129,7 +129,7 @@ public class CommandTransaction {
   }
 
   private static Decision<Answer<?>> execute(
-      Command<?> command, UnitOfWork work, JpaIdempotencyStore.KeptAnswers kept) {
+      Command<?> command, UnitOfWork work, IdempotencyStore.KeptAnswers kept) {
     Optional<ResourceId> lockedByOthers = work.lockedByOthers(command.resources());
     if (lockedByOthers.isEmpty()) {
       return Decision.from(() -> answer(command, work, kept));
@@ -143,7 +143,7 @@ public class CommandTransaction {
   }
 
   private static <T> Answer<T> answer(
-      Command<T> command, UnitOfWork work, JpaIdempotencyStore.KeptAnswers kept) {
+      Command<T> command, UnitOfWork work, IdempotencyStore.KeptAnswers kept) {
     return kept.answer(command.replay(), () -> command.execute(work), command::isDecided);
   }
 

@@ -11,8 +11,8 @@ import java.util.Optional;
 /** Compares many resources, each by its own statement, and marks the inconsistent ones. */
 @ApplicationScoped
 public class ConsistencyCheck {
-  private static final int MOST_RESOURCES = 100;
-  private static final long MOST_ROWS = 200_000;
+  private static final int MAX_RESOURCES = 100;
+  private static final long MAX_ROWS = 200_000;
 
   @Inject private ConsistencyTransaction transaction;
   @Inject private TransactionRetry retry;
@@ -36,13 +36,13 @@ public class ConsistencyCheck {
    */
   public <F extends ResourceTotals<F>> Batch<F> run(
       CountedResources<F> resources, String domain, NameRange names, long after) {
-    List<Long> ids = transaction.ids(resources, domain, names, after, MOST_RESOURCES);
+    List<Long> ids = transaction.ids(resources, domain, names, after, MAX_RESOURCES);
     List<Comparison<F>> found = new ArrayList<>();
     long position = after;
     long checked = 0;
     long rows = 0;
     for (long id : ids) {
-      if (rows >= MOST_ROWS) {
+      if (rows >= MAX_ROWS) {
         return new Batch<>(checked, found, position, true);
       }
       Optional<Comparison<F>> compared = transaction.compare(resources, id);
@@ -54,7 +54,7 @@ public class ConsistencyCheck {
       position = id;
       checked++;
     }
-    return new Batch<>(checked, found, position, ids.size() == MOST_RESOURCES);
+    return new Batch<>(checked, found, position, ids.size() == MAX_RESOURCES);
   }
 
   /** Compares one resource under its lock, and marks it if it is inconsistent. */

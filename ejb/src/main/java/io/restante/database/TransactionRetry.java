@@ -87,8 +87,8 @@ public class TransactionRetry {
 
   /** Waits for a short random time, so that two transactions do not collide again. */
   public static void pause(int run) {
-    long most = Math.min(MAX_PAUSE.toNanos(), Duration.ofMillis(2).toNanos() << run);
-    LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(most));
+    long limit = Math.min(MAX_PAUSE.toNanos(), Duration.ofMillis(2).toNanos() << run);
+    LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(limit));
   }
 
   private boolean isInCallersTransaction() {

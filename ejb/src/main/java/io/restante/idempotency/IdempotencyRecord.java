@@ -60,7 +60,7 @@ class IdempotencyRecord {
         encrypted && response != null ? Keys.encryptionKey(response).orElse(null) : null;
   }
 
-  /** Sets the parameters of the insert of {@link JpaIdempotencyStore}. */
+  /** Sets the parameters of the insert of {@link IdempotencyStore}. */
   void bindTo(PreparedStatement row) throws SQLException {
     row.setBytes(1, keyHash);
     row.setBytes(2, fingerprint);

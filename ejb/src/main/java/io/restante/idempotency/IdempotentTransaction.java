@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 @Stateless
 @TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
 public class IdempotentTransaction {
-  @Inject private JpaIdempotencyStore store;
+  @Inject private IdempotencyStore store;
 
   /**
    * Returns the stored answer of an earlier run. If there is none, runs the work and stores its
@@ -23,7 +23,7 @@ public class IdempotentTransaction {
       return Answer.fresh(null, work.get());
     }
     IdempotencyKey key = write.key().get();
-    JpaIdempotencyStore.KeptAnswers kept = store.find(List.of(key));
+    IdempotencyStore.KeptAnswers kept = store.find(List.of(key));
     Optional<StoredAnswer> earlier = kept.replay(key);
     if (earlier.isPresent()) {
       return Answer.replayed(earlier.get());

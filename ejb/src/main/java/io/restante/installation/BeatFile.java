@@ -21,7 +21,7 @@ import org.jboss.logging.Logger;
 final class BeatFile {
   private static final Logger LOG = Logger.getLogger(BeatFile.class);
   private static final Pattern LINE = Pattern.compile("((\\S+) (\\d{1,18}) (true|false)) (\\d+)\n");
-  private static final int MOST_BYTES = 200;
+  private static final int MAX_BYTES = 200;
 
   private final Path file;
   private boolean failing;
@@ -33,7 +33,7 @@ final class BeatFile {
   /** Returns {@link Beat#NONE} if the file is missing or damaged. */
   Beat read() {
     try (InputStream content = Files.newInputStream(file)) {
-      Matcher line = LINE.matcher(new String(content.readNBytes(MOST_BYTES), ISO_8859_1));
+      Matcher line = LINE.matcher(new String(content.readNBytes(MAX_BYTES), ISO_8859_1));
       if (line.matches() && checksum(line.group(1)).equals(line.group(5))) {
         return new Beat(
             line.group(2), Long.parseLong(line.group(3)), Boolean.parseBoolean(line.group(4)));

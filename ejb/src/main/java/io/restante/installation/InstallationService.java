@@ -37,7 +37,7 @@ public class InstallationService {
   /** The migration that nodes need to obey a pause. */
   private static final int MIGRATION = 17;
 
-  @Inject private JpaInstallationStore store;
+  @Inject private InstallationStore store;
   @Inject private DispatchGate gate;
   @Inject private ConsistencyTransaction resources;
   @Inject private MixedVersions versions;

@@ -22,7 +22,7 @@ record JwksLocation(String text) {
   private static final String ALLOWED = "a readable file or an https URL";
   private static final Set<String> THIS_MACHINE = Set.of("localhost", "127.0.0.1", "[::1]");
   private static final int TIMEOUT_MILLIS = 2_000;
-  private static final int MOST_BYTES = 512 << 10;
+  private static final int MAX_BYTES = 512 << 10;
   private static final Duration FILE_AGE = Duration.ofSeconds(10);
   private static final Duration URL_AGE = Duration.ofMinutes(5);
 
@@ -54,14 +54,14 @@ record JwksLocation(String text) {
     get.setConnectTimeout(TIMEOUT_MILLIS);
     get.setReadTimeout(TIMEOUT_MILLIS);
     get.setRetries(0);
-    get.setResponseBodySizeLimit(MOST_BYTES);
+    get.setResponseBodySizeLimit(MAX_BYTES);
     return get.get(text).getBody();
   }
 
   private String readFile() throws IOException {
     Path file = Path.of(text);
-    if (Files.size(file) > MOST_BYTES) {
-      throw new IOException("The file of keys is larger than " + MOST_BYTES + " bytes.");
+    if (Files.size(file) > MAX_BYTES) {
+      throw new IOException("The file of keys is larger than " + MAX_BYTES + " bytes.");
     }
     return Files.readString(file);
   }

@@ -37,9 +37,9 @@ public class JwtVerifier {
   private static final Pattern FORM = Pattern.compile("[\\w-]+\\.[\\w-]+\\.[\\w-]+");
 
   /** A token with 200 groups has about 11 KiB. The listeners accept 32 KiB of headers. */
-  private static final int MOST = 16 << 10;
+  private static final int MAX_LENGTH = 16 << 10;
 
-  private static final int MOST_SUBJECT = 255;
+  private static final int MAX_SUBJECT = 255;
 
   /**
    * Later expiry times are replaced by this one, because an {@link Instant} cannot have every time.
@@ -69,7 +69,9 @@ public class JwtVerifier {
   /** Returns the subject of a token, if it is valid now and from the configured provider. */
   public Optional<VerifiedSubject> verify(String token) {
     JwtConfig provider = config.get();
-    if (provider.issuer().isEmpty() || token.length() > MOST || !FORM.matcher(token).matches()) {
+    if (provider.issuer().isEmpty()
+        || token.length() > MAX_LENGTH
+        || !FORM.matcher(token).matches()) {
       return Optional.empty();
     }
     try {
@@ -127,7 +129,7 @@ public class JwtVerifier {
   private Optional<VerifiedSubject> verified(JwtConfig provider, JwtClaims claims)
       throws MalformedClaimException {
     String subject = claims.getSubject();
-    if (subject.isBlank() || subject.length() > MOST_SUBJECT) {
+    if (subject.isBlank() || subject.length() > MAX_SUBJECT) {
       return Optional.empty();
     }
     long seconds =

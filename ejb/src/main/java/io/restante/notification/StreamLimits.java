@@ -43,12 +43,12 @@ public class StreamLimits {
    *     reached
    */
   public synchronized void enter(String principalId) {
-    StreamConfig most = config();
+    StreamConfig limit = config();
     int own = open.getOrDefault(principalId, 0);
-    if (own >= most.perPrincipal() || all >= most.perNode()) {
+    if (own >= limit.perPrincipal() || all >= limit.perNode()) {
       throw new RestanteException(
           ErrorCode.RESOURCE_EXHAUSTED,
-          own >= most.perPrincipal()
+          own >= limit.perPrincipal()
               ? "This principal has too many open event streams. Close one and try again."
               : "This node has too many open event streams. Try again later.",
           FULL);

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 /** Redrives dead outbox events of all types. */
 @ApplicationScoped
 class EventRedriver implements Redriver {
-  @Inject private JpaOutboxStore store;
+  @Inject private OutboxStore store;
   @Inject private Clock clock;
 
   @Override

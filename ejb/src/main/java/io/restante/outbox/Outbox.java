@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
  */
 @ApplicationScoped
 public class Outbox {
-  @Inject private JpaOutboxStore store;
+  @Inject private OutboxStore store;
   @Inject private OutboxDispatch dispatch;
 
   @Resource(lookup = "java:comp/TransactionSynchronizationRegistry")

@@ -17,7 +17,7 @@ import java.util.EnumSet;
 public class OutboxAdministration {
   private static final int DEAD = 100;
 
-  @Inject private JpaOutboxStore store;
+  @Inject private OutboxStore store;
   @Inject private Outbox outbox;
   @Inject private AccessControl access;
   @Inject private AuditTrail audit;

@@ -69,13 +69,13 @@ public class OutboxDispatch {
     }
     try (EventPublisher publisher = broker.open()) {
       for (EventType type : due) {
-        BoundedSweep.run(most -> publish(publisher, type, most), BATCHES);
+        BoundedSweep.run(limit -> publish(publisher, type, limit), BATCHES);
       }
     }
   }
 
-  private int publish(EventPublisher publisher, EventType type, int most) {
-    List<DueEvent> claimed = gate.isRunning() ? events.claim(type, most) : List.of();
+  private int publish(EventPublisher publisher, EventType type, int limit) {
+    List<DueEvent> claimed = gate.isRunning() ? events.claim(type, limit) : List.of();
     if (!claimed.isEmpty()) {
       Set<Long> published = publisher.publish(claimed);
       List<Long> refused = new ArrayList<>(claimed.stream().map(DueEvent::id).toList());

@@ -223,9 +223,9 @@ class OutboxEvent {
    * are not tried together. The wanted time is limited to between one second and five minutes.
    */
   private static Duration pause(Duration wanted) {
-    long most =
+    long limit =
         Math.max(SHORTEST_PAUSE.toMillis(), Math.min(LONGEST_PAUSE.toMillis(), wanted.toMillis()));
-    return Duration.ofMillis(ThreadLocalRandom.current().nextLong(most / 2, most + 1));
+    return Duration.ofMillis(ThreadLocalRandom.current().nextLong(limit / 2, limit + 1));
   }
 
   private void finish(State end, Instant now) {

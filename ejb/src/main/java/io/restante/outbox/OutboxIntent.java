@@ -36,7 +36,7 @@ public record OutboxIntent(
     return coalesceKey != null && keys.contains(coalesceKey);
   }
 
-  /** Sets the parameters of {@link JpaOutboxStore#insert}. */
+  /** Sets the parameters of {@link OutboxStore#insert}. */
   void bindTo(PreparedStatement row) throws SQLException {
     row.setString(1, type.name());
     row.setShort(2, VERSION);

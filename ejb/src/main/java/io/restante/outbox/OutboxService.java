@@ -30,7 +30,7 @@ public class OutboxService {
    */
   private static final int WINDOW = 5_000;
 
-  @Inject private JpaOutboxStore store;
+  @Inject private OutboxStore store;
   @Inject private Outbox outbox;
   @Inject @Any private Instance<SubjectNames> subjects;
   @Inject private OutboxConfig config;
@@ -49,8 +49,8 @@ public class OutboxService {
    */
   public List<DueEvent> claim(EventType type, int limit) {
     Instant now = clock.instant();
-    int most = Math.min(limit, WINDOW - store.published(type, now, WINDOW));
-    List<OutboxEvent> due = store.lockDue(OutboxEvent.State.PENDING, type, now, Math.max(0, most));
+    int max = Math.min(limit, WINDOW - store.published(type, now, WINDOW));
+    List<OutboxEvent> due = store.lockDue(OutboxEvent.State.PENDING, type, now, Math.max(0, max));
     due.forEach(event -> event.claim(now));
     return due.stream().map(OutboxEvent::due).toList();
   }

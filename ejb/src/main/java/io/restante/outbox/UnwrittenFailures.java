@@ -13,14 +13,14 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 @ApplicationScoped
 class UnwrittenFailures {
-  private static final int MOST = 10_000;
+  private static final int MAX_FAILURES = 10_000;
 
   private final Set<Long> eventIds = ConcurrentHashMap.newKeySet();
 
   @Inject private OutboxService events;
 
   void add(long eventId) {
-    if (eventIds.size() < MOST) {
+    if (eventIds.size() < MAX_FAILURES) {
       eventIds.add(eventId);
     }
   }

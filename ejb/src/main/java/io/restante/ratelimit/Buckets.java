@@ -13,16 +13,16 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * The token buckets of one limit: one for each caller, and at most {@value #MOST}.
+ * The token buckets of one limit: one for each caller, and at most {@value #MAX_CALLERS}.
  *
  * <p>A new caller gets a full bucket. A bucket is removed when it was not used for two hours,
  * because it is full again. If there are too many buckets, the least used ones are removed.
  *
  * <p>Each limit has its own buckets. So requests from many addresses cannot remove the buckets of
- * principals. To remove these, an attacker would need {@value #MOST} principals.
+ * principals. To remove these, an attacker would need {@value #MAX_CALLERS} principals.
  */
 final class Buckets {
-  static final int MOST = 50_000;
+  static final int MAX_CALLERS = 50_000;
 
   private final TimeMeter meter;
   private final Cache<String, Entry> entries;
@@ -34,7 +34,7 @@ final class Buckets {
     meter = new Meter(nanos);
     entries =
         Caffeine.newBuilder()
-            .maximumSize(MOST)
+            .maximumSize(MAX_CALLERS)
             .expireAfterAccess(Duration.ofMinutes(2 * RateConfig.MINUTES_TO_FULL))
             .ticker(nanos::getAsLong)
             .build();

@@ -13,7 +13,7 @@ import java.util.Optional;
 record RateConfig(Map<RateLimit, Rate> rates) {
   private static final String PREFIX = "restante.ratelimit.";
   private static final String UNLIMITED = "unlimited";
-  private static final long MOST = 100_000_000;
+  private static final long MAX_RATE = 100_000_000;
 
   /**
    * The longest time in which a bucket becomes full. It limits the burst, so that an unused bucket
@@ -42,14 +42,14 @@ record RateConfig(Map<RateLimit, Rate> rates) {
     if (settings.text(perMinute).filter(UNLIMITED::equals).isPresent()) {
       return Optional.empty();
     }
-    long rate = settings.number(perMinute, limit.standard().perMinute(), 1, MOST);
-    long mostBurst = Math.min(MOST, rate * MINUTES_TO_FULL);
+    long rate = settings.number(perMinute, limit.standard().perMinute(), 1, MAX_RATE);
+    long maxBurst = Math.min(MAX_RATE, rate * MINUTES_TO_FULL);
     long burst =
         settings.number(
             PREFIX + limit.text() + ".burst",
-            Math.min(limit.standard().burst(), mostBurst),
+            Math.min(limit.standard().burst(), maxBurst),
             1,
-            mostBurst);
+            maxBurst);
     return Optional.of(new Rate(rate, burst));
   }
 

@@ -6,7 +6,8 @@ public record Change<T>(T state, boolean created) {
     return new Change<>(state, true);
   }
 
-  public static <T> Change<T> unchanged(T state) {
+  /** Returns the state of a resource that existed before. The request may have changed it. */
+  public static <T> Change<T> existing(T state) {
     return new Change<>(state, false);
   }
 }

@@ -35,7 +35,7 @@ public class DomainService {
     access.requireAdministrator(caller, "domain.create");
     Optional<Domain> present = find(name);
     if (present.isPresent()) {
-      return Change.unchanged(present.get().state());
+      return Change.existing(present.get().state());
     }
     Identifiers.requireNewName("domain", name);
     Domain made = new Domain(name, clock.instant());

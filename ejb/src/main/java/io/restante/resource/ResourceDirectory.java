@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
  * @param <E> the entry
  */
 public abstract class ResourceDirectory<A, E extends ResourceDirectory.Entry> {
-  private static final int MOST = 100_000;
+  private static final int MAX_ENTRIES = 100_000;
   private static final int COMPARED = 1_000;
 
   /** The cached data of a resource. */
@@ -37,7 +37,10 @@ public abstract class ResourceDirectory<A, E extends ResourceDirectory.Entry> {
   private TransactionSynchronizationRegistry transaction;
 
   private final Cache<A, E> entries =
-      Caffeine.newBuilder().maximumSize(MOST).expireAfterAccess(Duration.ofMinutes(5)).build();
+      Caffeine.newBuilder()
+          .maximumSize(MAX_ENTRIES)
+          .expireAfterAccess(Duration.ofMinutes(5))
+          .build();
 
   /** Reads the entry of a resource that exists. */
   protected abstract Optional<E> read(A address);

@@ -28,7 +28,7 @@ public class RetentionBatchTransaction {
   /** The clocks of nodes may differ. A preview that can still be confirmed must not expire. */
   private static final Duration GRACE = Duration.ofMinutes(1);
 
-  @Inject private JpaRetentionChangeStore store;
+  @Inject private RetentionChangeStore store;
   @Inject private EnvelopeCutter cutter;
   @Inject private AuditTrail audit;
   @Inject private Clock clock;

@@ -29,7 +29,7 @@ import java.util.List;
  */
 @Stateless
 public class RetentionChangeService {
-  @Inject private JpaRetentionChangeStore store;
+  @Inject private RetentionChangeStore store;
   @Inject private Confirmations confirmations;
   @Inject private RetentionRunner runner;
   @Inject private EnvelopeCutter cutter;

@@ -84,9 +84,9 @@ final class BatchScheduler {
     return hasRoom(ofPeer, THREADS_OF_INSTALLATION, BYTES_OF_INSTALLATION);
   }
 
-  private static boolean hasRoom(List<Slot> used, int mostThreads, long mostBytes) {
-    return used.size() < mostThreads
-        && used.stream().mapToLong(slot -> slot.bytes).sum() + SourceQueue.BATCH_BYTES <= mostBytes;
+  private static boolean hasRoom(List<Slot> used, int maxThreads, long maxBytes) {
+    return used.size() < maxThreads
+        && used.stream().mapToLong(slot -> slot.bytes).sum() + SourceQueue.BATCH_BYTES <= maxBytes;
   }
 
   private void run(Slot slot) {

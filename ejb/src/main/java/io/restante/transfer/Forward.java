@@ -20,7 +20,7 @@ import java.util.List;
 public class Forward {
   private static final Duration FIRST_WAIT = Duration.ofSeconds(1);
   private static final Duration LONGEST_WAIT = Duration.ofMinutes(5);
-  private static final int MOST_DOUBLINGS = 9;
+  private static final int MAX_DOUBLINGS = 9;
   private static final Duration TRIAL = Duration.ofSeconds(60);
   private static final Duration ACCEPTED_PRECISION = Duration.ofSeconds(10);
 
@@ -171,7 +171,7 @@ public class Forward {
   private void backOff(SendResult failure, Instant now) {
     Duration wait =
         failure.retryAfter() == null
-            ? FIRST_WAIT.multipliedBy(1L << Math.min(failures, MOST_DOUBLINGS))
+            ? FIRST_WAIT.multipliedBy(1L << Math.min(failures, MAX_DOUBLINGS))
             : Collections.max(List.of(FIRST_WAIT, failure.retryAfter()));
     nextAt = now.plus(Collections.min(List.of(wait, LONGEST_WAIT)));
     failingSince = isFailing() ? failingSince : now;

@@ -9,8 +9,8 @@ import io.restante.error.NotFoundException;
 import io.restante.error.ValidationFailedException;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.QueueOrdering;
-import io.restante.queue.store.JpaQueueStore;
 import io.restante.queue.store.QueueEntry;
+import io.restante.queue.store.QueueStore;
 import io.restante.resource.Change;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
@@ -22,8 +22,8 @@ import java.util.Optional;
 /** Sets, shows and deletes forwards. Each change commits together with its audit entry. */
 @Stateless
 public class ForwardAdministration {
-  @Inject private JpaForwardStore store;
-  @Inject private JpaQueueStore queues;
+  @Inject private ForwardStore store;
+  @Inject private QueueStore queues;
   @Inject private Peers peers;
   @Inject private AccessControl access;
   @Inject private AuditTrail audit;

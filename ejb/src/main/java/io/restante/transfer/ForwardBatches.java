@@ -26,7 +26,7 @@ import java.util.Optional;
  */
 @ApplicationScoped
 class ForwardBatches {
-  @Inject private JpaForwardStore store;
+  @Inject private ForwardStore store;
   @Inject private SourceCommands commands;
   @Inject private AccessControl access;
   @Inject private LocalTarget local;
@@ -68,11 +68,11 @@ class ForwardBatches {
         result = BatchResult.of(List.of(SendResult.released(ErrorCode.FORBIDDEN.name(), null)));
         return Optional.empty();
       }
-      int most = size.messages();
-      Received received = commands.receive(source.receive(most));
+      int limit = size.messages();
+      Received received = commands.receive(source.receive(limit));
       List<Leased> batch = received.leased();
       long bytes = batch.stream().mapToLong(leased -> leased.message().bytes()).sum();
-      loop.received(bytes, batch.size() == most || bytes > SourceQueue.BATCH_BYTES / 2);
+      loop.received(bytes, batch.size() == limit || bytes > SourceQueue.BATCH_BYTES / 2);
       if (!batch.isEmpty()) {
         result = forward(source, batch, size);
       } else if (begun.isFailing() && !received.postponed() && !store.hasLeases(source.entry())) {

@@ -19,7 +19,7 @@ import java.util.function.Consumer;
  * {@link Forwarders} starts the next one.
  */
 final class Forwarder {
-  private static final int MOST_LOOPS = 4;
+  private static final int MAX_LOOPS = 4;
   private static final Duration LONGEST_WAIT = Duration.ofSeconds(20);
 
   private final long queueId;
@@ -54,8 +54,8 @@ final class Forwarder {
     threads = batch -> {};
   }
 
-  private void addLoop(int most) {
-    if (loops.getAndUpdate(running -> running < most ? running + 1 : running) < most) {
+  private void addLoop(int limit) {
+    if (loops.getAndUpdate(running -> running < limit ? running + 1 : running) < limit) {
       submit();
     }
   }
@@ -90,7 +90,7 @@ final class Forwarder {
           (bytes, full) -> {
             slot.shrinkTo(bytes);
             if (full) {
-              addLoop(MOST_LOOPS);
+              addLoop(MAX_LOOPS);
             }
           });
     } catch (RuntimeException | Error failure) {

@@ -46,7 +46,7 @@ public class Forwarders {
   private ExecutorService threads;
   private BatchScheduler scheduler;
 
-  @Inject private JpaForwardStore store;
+  @Inject private ForwardStore store;
   @Inject private ForwardBatches batches;
   @Inject private Peers peers;
   @Inject private Arrivals arrivals;

@@ -33,7 +33,7 @@ import org.apache.hc.core5.io.CloseMode;
 /** Sends batches to another installation, over its REST API. */
 final class PeerClient {
   /** Enough for 100 problem documents. */
-  private static final int MOST_BYTES = 256 << 10;
+  private static final int MAX_BYTES = 256 << 10;
 
   private final Peer peer;
   private final CloseableHttpClient http;
@@ -90,8 +90,8 @@ final class PeerClient {
   private static List<SendResult> read(ClassicHttpResponse response, List<OutgoingMessage> messages)
       throws IOException {
     HttpEntity entity = response.getEntity();
-    byte[] bytes = entity == null ? new byte[0] : entity.getContent().readNBytes(MOST_BYTES);
-    if (bytes.length == MOST_BYTES) {
+    byte[] bytes = entity == null ? new byte[0] : entity.getContent().readNBytes(MAX_BYTES);
+    if (bytes.length == MAX_BYTES) {
       throw new MessageConstraintException("The answer is too large.");
     }
     response.close();

@@ -10,7 +10,7 @@ import java.util.List;
 /** Encrypts registered webhooks with the current key. */
 @ApplicationScoped
 class EncryptedWebhooks implements EncryptedTable {
-  @Inject private JpaWebhookStore store;
+  @Inject private WebhookStore store;
   @Inject private Keys keys;
 
   @Override

@@ -31,8 +31,8 @@ final class WebhookClient implements Closeable {
   /** The time limit for the whole call. */
   private static final Duration LIMIT = Duration.ofSeconds(10);
 
-  private static final int MOST_ADDRESSES = 2;
-  private static final int MOST_BYTES = 4 << 10;
+  private static final int MAX_ADDRESSES = 2;
+  private static final int MAX_BYTES = 4 << 10;
 
   private final Alarm alarm;
   private final CloseableHttpClient http;
@@ -67,7 +67,7 @@ final class WebhookClient implements Closeable {
       long eventId) {
     String body = "{\"mailbox\":\"" + mailbox + "\"}";
     WebhookOutcome outcome = null;
-    for (InetAddress address : addresses.subList(0, Math.min(MOST_ADDRESSES, addresses.size()))) {
+    for (InetAddress address : addresses.subList(0, Math.min(MAX_ADDRESSES, addresses.size()))) {
       HttpPost request = request(target, body, timestamp, eventId);
       outcome = send(target(target.url(), address), request);
       if (!HttpFailure.CONNECT_FAILED.name().equals(outcome.code())) {
@@ -96,7 +96,7 @@ final class WebhookClient implements Closeable {
    */
   private static void discard(ClassicHttpResponse response, HttpPost request) throws IOException {
     HttpEntity answer = response.getEntity();
-    if (answer != null && answer.getContent().readNBytes(MOST_BYTES).length == MOST_BYTES) {
+    if (answer != null && answer.getContent().readNBytes(MAX_BYTES).length == MAX_BYTES) {
       request.abort();
     } else {
       response.close();

@@ -27,7 +27,7 @@ import java.util.TreeSet;
 @Stateless
 @TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
 public class WebhookDelivery {
-  @Inject private JpaWebhookStore store;
+  @Inject private WebhookStore store;
   @Inject private MailboxWebhooks mailboxes;
   @Inject private AccessControl access;
   @Inject private Outbox outbox;

@@ -28,9 +28,9 @@ import java.util.function.LongSupplier;
  */
 final class WebhookLanes {
   static final int AT_ONCE = 4;
-  static final int MOST_OF_HOST = 1_000;
-  static final int MOST = 10_000;
-  static final int MOST_HOSTS = 1_000;
+  static final int MAX_OF_HOST = 1_000;
+  static final int MAX_CALLS = 10_000;
+  static final int MAX_HOSTS = 1_000;
   static final int FAILURES = 3;
   static final Duration REST = Duration.ofSeconds(10);
 
@@ -75,7 +75,7 @@ final class WebhookLanes {
     String refusal = null;
     boolean start = false;
     synchronized (this) {
-      if (lanes.size() >= MOST_HOSTS) {
+      if (lanes.size() >= MAX_HOSTS) {
         lanes.values().removeIf(Lane::isIdle);
       }
       Lane lane = lanes.computeIfAbsent(host, h -> new Lane());
@@ -168,7 +168,7 @@ final class WebhookLanes {
       if (rests()) {
         return RESTS;
       }
-      boolean full = waiting.size() >= MOST_OF_HOST || WebhookLanes.this.waiting >= MOST;
+      boolean full = waiting.size() >= MAX_OF_HOST || WebhookLanes.this.waiting >= MAX_CALLS;
       return full ? BUSY : null;
     }
 

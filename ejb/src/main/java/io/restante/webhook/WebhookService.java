@@ -27,7 +27,7 @@ import java.util.Optional;
  */
 @Stateless
 public class WebhookService {
-  @Inject private JpaWebhookStore store;
+  @Inject private WebhookStore store;
   @Inject private MailboxWebhooks mailboxes;
   @Inject private WebhookCalls calls;
   @Inject private AccessControl access;

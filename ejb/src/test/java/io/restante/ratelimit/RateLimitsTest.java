@@ -174,10 +174,10 @@ class RateLimitsTest {
     RateLimits limits = limits();
     take(limits, "anna", 1);
 
-    IntStream.range(0, 4 * Buckets.MOST)
+    IntStream.range(0, 4 * Buckets.MAX_CALLERS)
         .forEach(i -> limits.take(RateLimit.ADDRESS, "address " + i));
 
-    assertThat(callers(RateLimit.ADDRESS)).isLessThanOrEqualTo(Buckets.MOST).isPositive();
+    assertThat(callers(RateLimit.ADDRESS)).isLessThanOrEqualTo(Buckets.MAX_CALLERS).isPositive();
     assertThat(callers(RateLimit.READ)).isEqualTo(1);
     assertThat(refusal(limits, "anna")).isPositive();
   }

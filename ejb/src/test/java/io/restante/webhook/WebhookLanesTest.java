@@ -143,15 +143,15 @@ class WebhookLanesTest {
 
   @Test
   void callsAboveTheLimitAreRefused() {
-    for (long mailbox = 1; mailbox <= WebhookLanes.MOST_OF_HOST + 5; mailbox++) {
+    for (long mailbox = 1; mailbox <= WebhookLanes.MAX_OF_HOST + 5; mailbox++) {
       lanes.add("host", mailbox, mailbox);
     }
     lanes.add("host", 1, 99_999);
 
     assertThat(refused).hasSize(5).allMatch(r -> r.endsWith(WebhookLanes.BUSY));
-    assertThat(lanes.waiting()).isEqualTo(WebhookLanes.MOST_OF_HOST);
+    assertThat(lanes.waiting()).isEqualTo(WebhookLanes.MAX_OF_HOST);
     runAll();
-    assertThat(sent).hasSize(WebhookLanes.MOST_OF_HOST);
+    assertThat(sent).hasSize(WebhookLanes.MAX_OF_HOST);
     assertThat(covered).containsExactly("1 99999");
     assertThat(lanes.waiting()).isZero();
   }

@@ -37,7 +37,7 @@ class ReleasedNamesTest {
       Pattern.compile("java:[\\w./]+|RESTANTE_\\w+|(?<=jms-queue=)[\\w.]+(?=:add)");
 
   /** The code joins some names, such as {@code "restante_" + kind + "_inconsistent"}. */
-  private static final int MOST_PARTS = 4;
+  private static final int MAX_PARTS = 4;
 
   private static final Set<String> TEXTS = new HashSet<>();
 
@@ -98,7 +98,7 @@ class ReleasedNamesTest {
       // The exporter adds this end to the name of a counter.
       return true;
     }
-    return isJoined(name, line.matches("(metric|setting|audit) .*") ? MOST_PARTS : 1);
+    return isJoined(name, line.matches("(metric|setting|audit) .*") ? MAX_PARTS : 1);
   }
 
   private static boolean implementsInterface(String bean, String simpleName) {

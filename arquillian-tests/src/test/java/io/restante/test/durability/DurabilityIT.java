@@ -52,7 +52,7 @@ class DurabilityIT {
   private static final Duration OUTAGE = Duration.ofSeconds(Soak.size(3, 60));
 
   /** There are a few kinds of failures, and each is logged every ten seconds. */
-  private static final int MOST_LINES_A_SECOND = 5;
+  private static final int MAX_LINES_A_SECOND = 5;
 
   /** The short form shares the machine. A stop that hangs is ended after a minute. */
   private static final Duration LONGEST_STOP = Duration.ofSeconds(Soak.size(40, 10));
@@ -137,7 +137,7 @@ class DurabilityIT {
     long seconds = 1 + Duration.ofNanos(System.nanoTime() - begin).toSeconds();
     assertThat(log.lines())
         .noneMatch(line -> line.startsWith("\tat "))
-        .hasSizeLessThan((int) (MOST_LINES_A_SECOND * seconds));
+        .hasSizeLessThan((int) (MAX_LINES_A_SECOND * seconds));
     assertThat(own.node(0).pid()).isEqualTo(pid);
   }
 

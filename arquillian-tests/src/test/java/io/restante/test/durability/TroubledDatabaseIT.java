@@ -42,7 +42,7 @@ class TroubledDatabaseIT {
   private static final Duration LIMIT = Duration.ofMinutes(1);
 
   /** The limit for the log while thousands of requests are refused. */
-  private static final int MOST_LINES_IN_TEN_SECONDS = 60;
+  private static final int MAX_LINES_IN_TEN_SECONDS = 60;
 
   private static final String QUOTED = "quoted-by-the-database";
 
@@ -263,7 +263,7 @@ class TroubledDatabaseIT {
   static void assertQuiet(ServerLog log) {
     List<String> lines = log.lines();
     long tens = 1 + log.age().toSeconds() / 10;
-    assertThat(lines).hasSizeLessThan((int) (MOST_LINES_IN_TEN_SECONDS * tens));
+    assertThat(lines).hasSizeLessThan((int) (MAX_LINES_IN_TEN_SECONDS * tens));
     assertThat(lines).noneMatch(line -> line.startsWith("\tat "));
     assertThat(lines).anyMatch(line -> line.contains("failed: database error"));
   }

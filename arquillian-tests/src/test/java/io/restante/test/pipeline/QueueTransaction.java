@@ -60,7 +60,7 @@ enum QueueTransaction {
   RUN_JOB(
       new Beginning(
           "io.restante.queue.administration.RedriveTransaction",
-          "step(io.restante.queue.administration.JpaRedriveStore$Due)",
+          "step(io.restante.queue.administration.RedriveStore$Due)",
           "TRUE"),
       stock -> List.of(job()),
       Map.of("parked", "READY")),

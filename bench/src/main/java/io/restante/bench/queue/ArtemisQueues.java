@@ -66,8 +66,8 @@ final class ArtemisQueues implements QueueSystem {
     }
 
     @Override
-    public int receiveAndAck(int most) {
-      if (most != 1) {
+    public int receiveAndAck(int limit) {
+      if (limit != 1) {
         throw new IllegalArgumentException("This system receives one message at a time.");
       }
       try {

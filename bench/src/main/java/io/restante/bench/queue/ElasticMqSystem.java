@@ -136,8 +136,8 @@ public final class ElasticMqSystem implements QueueSystem, AutoCloseable {
     }
 
     @Override
-    public int receiveAndAck(int most) {
-      if (most != 1) {
+    public int receiveAndAck(int limit) {
+      if (limit != 1) {
         throw new IllegalArgumentException("This system receives one message at a time.");
       }
       connection.expect(200, "POST", path, FORM, RECEIVE);

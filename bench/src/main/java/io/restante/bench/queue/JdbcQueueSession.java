@@ -36,8 +36,8 @@ abstract class JdbcQueueSession implements QueueSession {
   }
 
   @Override
-  public final int receiveAndAck(int most) {
-    if (most != 1) {
+  public final int receiveAndAck(int limit) {
+    if (limit != 1) {
       throw new IllegalArgumentException("This system receives one message at a time.");
     }
     try {

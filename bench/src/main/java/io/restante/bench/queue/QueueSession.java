@@ -9,10 +9,10 @@ interface QueueSession extends AutoCloseable {
    * Receives messages, which no other session gets, and acknowledges them. The acknowledgement is
    * durable when this method returns.
    *
-   * @param most the greatest number of messages
+   * @param limit the greatest number of messages
    * @return the number of messages, 0 if the queue is empty
    */
-  int receiveAndAck(int most);
+  int receiveAndAck(int limit);
 
   @Override
   void close();

@@ -149,8 +149,8 @@ public final class RestQueues implements QueueSystem {
       }
 
       @Override
-      public int receiveAndAck(int most) {
-        received = session.take(most, terms.get(), received);
+      public int receiveAndAck(int limit) {
+        received = session.take(limit, terms.get(), received);
         return received.size();
       }
 
@@ -181,8 +181,8 @@ public final class RestQueues implements QueueSystem {
       }
 
       @Override
-      public int receiveAndAck(int most) {
-        return session.receiveAndAck(most);
+      public int receiveAndAck(int limit) {
+        return session.receiveAndAck(limit);
       }
 
       @Override
@@ -317,8 +317,8 @@ public final class RestQueues implements QueueSystem {
     }
 
     @Override
-    public int receiveAndAck(int most) {
-      List<String> tokens = take(most, "");
+    public int receiveAndAck(int limit) {
+      List<String> tokens = take(limit, "");
       if (!tokens.isEmpty()) {
         acknowledge(tokens);
       }
@@ -326,20 +326,20 @@ public final class RestQueues implements QueueSystem {
     }
 
     /** Acknowledges deliveries and receives messages. Returns their tokens. */
-    List<String> take(int most, String terms, List<String> acks) {
+    List<String> take(int limit, String terms, List<String> acks) {
       if (acks.isEmpty()) {
-        return take(most, terms);
+        return take(limit, terms);
       }
-      List<String> tokens = take(most, terms + ",\"ack\":[\"" + String.join("\",\"", acks) + "\"]");
+      List<String> tokens = take(limit, terms + ",\"ack\":[\"" + String.join("\",\"", acks) + "\"]");
       expectAcknowledged("acks", acks.size());
       return tokens;
     }
 
     /** Receives messages. Returns their tokens. */
-    public List<String> take(int most, String terms) {
+    public List<String> take(int limit, String terms) {
       connection.expect(
-          200, "POST", receive, JSON, Texts.ascii("{\"maxMessages\":" + most + terms + "}"));
-      List<String> tokens = new ArrayList<>(most);
+          200, "POST", receive, JSON, Texts.ascii("{\"maxMessages\":" + limit + terms + "}"));
+      List<String> tokens = new ArrayList<>(limit);
       for (JsonNode delivery : answer().path("deliveries")) {
         if (delivery.path("payload").asText().length() != TEXT.length()) {
           throw new IllegalStateException("A body was cut.");

@@ -192,8 +192,8 @@ public final class RestTopics {
     }
 
     /** Receives events. Returns their tokens. */
-    List<String> receive(Group group, int most, String more) {
-      send(200, "POST", group.path() + "/receive", "\"maxEvents\":" + most + more);
+    List<String> receive(Group group, int limit, String more) {
+      send(200, "POST", group.path() + "/receive", "\"maxEvents\":" + limit + more);
       JsonNode deliveries = answer().path("deliveries");
       deliveries.forEach(RestTopics::requireWhole);
       return deliveries.findValuesAsText("token");

@@ -44,7 +44,7 @@ import java.util.function.Supplier;
 public class AccessControl {
   private static final Duration MEMORY = Duration.ofSeconds(2);
   private static final Duration PROVEN = Duration.ofMinutes(10);
-  private static final int MOST = 100_000;
+  private static final int MAX_ENTRIES = 100_000;
   private static final int MAX_ID = 36;
   private static final Set<Capability> RECEIVING =
       EnumSet.of(
@@ -65,7 +65,7 @@ public class AccessControl {
   @Inject private Clock clock;
 
   private final Cache<TokenHash, LookedUp> tokens =
-      Caffeine.newBuilder().maximumSize(MOST).expireAfterWrite(MEMORY).build();
+      Caffeine.newBuilder().maximumSize(MAX_ENTRIES).expireAfterWrite(MEMORY).build();
 
   /**
    * The number of changes to principals on this node. Owners that were cached before the last
@@ -74,7 +74,7 @@ public class AccessControl {
   private final AtomicLong changes = new AtomicLong();
 
   private final Cache<TokenHash, Boolean> proven =
-      Caffeine.newBuilder().maximumSize(MOST).expireAfterWrite(PROVEN).build();
+      Caffeine.newBuilder().maximumSize(MAX_ENTRIES).expireAfterWrite(PROVEN).build();
 
   /** The audit entries of the last minute, without their request ids. */
   private final Cache<AuditEntry, Boolean> recorded =
@@ -82,7 +82,7 @@ public class AccessControl {
 
   private final LoadingCache<String, List<Grant>> grants =
       Caffeine.newBuilder()
-          .maximumSize(MOST)
+          .maximumSize(MAX_ENTRIES)
           .expireAfterWrite(MEMORY)
           .build(principalId -> reader.grants(principalId));
 

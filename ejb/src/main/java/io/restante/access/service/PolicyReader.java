@@ -17,7 +17,7 @@ import java.util.Optional;
 @Stateless
 @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
 public class PolicyReader {
-  @Inject private JpaPrincipalStore store;
+  @Inject private PrincipalStore store;
   @Inject private Clock clock;
 
   public Optional<TokenOwner> owner(byte[] hash) {

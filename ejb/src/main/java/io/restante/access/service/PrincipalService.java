@@ -26,7 +26,7 @@ public class PrincipalService {
   private static final int MAX_LABEL = 128;
   private static final int MAX_SUBJECT = 255;
 
-  @Inject private JpaPrincipalStore store;
+  @Inject private PrincipalStore store;
   @Inject private AccessControl access;
   @Inject private AuditTrail audit;
   @Inject private TokenConfig tokens;

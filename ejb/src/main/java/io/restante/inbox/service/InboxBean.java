@@ -41,7 +41,7 @@ import java.util.function.Supplier;
 @TransactionAttribute(TransactionAttributeType.MANDATORY)
 @Interceptors(RefusedBeforeStart.class)
 public class InboxBean implements Inbox {
-  @Inject private JdbcInboxStore store;
+  @Inject private InboxStore store;
   @Inject private InboxTransaction transactions;
   @Inject private InboxClaims claims;
   @Inject private InboxDomains domains;
@@ -61,7 +61,7 @@ public class InboxBean implements Inbox {
         .orElseGet(InboxClaim.InProgress::new);
   }
 
-  private InboxClaim claimed(InboxScope scope, InboxMessage message, JdbcInboxStore.State state) {
+  private InboxClaim claimed(InboxScope scope, InboxMessage message, InboxStore.State state) {
     if (state.isCompleted()) {
       return new InboxClaim.AlreadyCompleted();
     }

@@ -30,13 +30,13 @@ public class InboxPurgeBean implements InboxPurge {
       domains.require(request.scope().domain());
     }
     return new InboxPurgeReport(
-        sweep(JdbcInboxStore.Sweep.COMPLETED, request, request.completed()),
-        sweep(JdbcInboxStore.Sweep.ABANDONED, request, request.completed()),
-        sweep(JdbcInboxStore.Sweep.INCOMPLETE, request, request.incomplete()),
-        sweep(JdbcInboxStore.Sweep.DEAD, request, request.dead()));
+        sweep(InboxStore.Sweep.COMPLETED, request, request.completed()),
+        sweep(InboxStore.Sweep.ABANDONED, request, request.completed()),
+        sweep(InboxStore.Sweep.INCOMPLETE, request, request.incomplete()),
+        sweep(InboxStore.Sweep.DEAD, request, request.dead()));
   }
 
-  private int sweep(JdbcInboxStore.Sweep sweep, InboxPurgeRequest request, Duration age) {
+  private int sweep(InboxStore.Sweep sweep, InboxPurgeRequest request, Duration age) {
     return age == null
         ? 0
         : retry.call(() -> transactions.sweep(sweep, request.scope(), age, request.limit()));

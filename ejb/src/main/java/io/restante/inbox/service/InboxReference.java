@@ -19,7 +19,7 @@ final class InboxReference {
    * Returns a reference to a dead message. If its names are too long for an outbox event, they are
    * left out, and the message can be retried only over REST.
    */
-  static DeadLetterReference of(InboxScope scope, MessageId id, JdbcInboxStore.State dead) {
+  static DeadLetterReference of(InboxScope scope, MessageId id, InboxStore.State dead) {
     String resource = scope.resource();
     String name = id.encoded();
     boolean fits = resource.length() + name.length() <= MAX_NAMES;

@@ -26,7 +26,7 @@ class InboxTasks {
         "9/10",
         "purge the inbox",
         () -> {
-          for (JdbcInboxStore.Sweep sweep : JdbcInboxStore.Sweep.values()) {
+          for (InboxStore.Sweep sweep : InboxStore.Sweep.values()) {
             BoundedSweep.run(limit -> transactions.sweep(sweep, limit), BATCHES);
           }
         });

@@ -24,7 +24,7 @@ public class InboxTransaction {
   private static final TimeIndex COMPLETED =
       TimeIndex.of("inbox", "inbox_completed_at", "completed_at");
 
-  @Inject private JdbcInboxStore store;
+  @Inject private InboxStore store;
   @Inject private FirstEntries firstEntries;
   @Inject private Outbox outbox;
   @Inject private InboxConfig config;
@@ -36,7 +36,7 @@ public class InboxTransaction {
    */
   public InboxFailure fail(InboxScope scope, InboxMessage message, String error, int maxAttempts) {
     Instant now = clock.instant();
-    JdbcInboxStore.State state = store.fail(scope, message, now, error, maxAttempts);
+    InboxStore.State state = store.fail(scope, message, now, error, maxAttempts);
     if (state.isCompleted()) {
       return new InboxFailure.Ignored();
     }
@@ -50,7 +50,7 @@ public class InboxTransaction {
   }
 
   /** Deletes up to {@code limit} records that are older than the configured age. */
-  public int sweep(JdbcInboxStore.Sweep sweep, int limit) {
+  public int sweep(InboxStore.Sweep sweep, int limit) {
     Optional<Duration> age =
         switch (sweep) {
           case COMPLETED, ABANDONED -> Optional.of(config.completedMaxAge());
@@ -60,9 +60,9 @@ public class InboxTransaction {
     return age.map(maxAge -> sweep(sweep, clock.instant().minus(maxAge), limit)).orElse(0);
   }
 
-  private int sweep(JdbcInboxStore.Sweep sweep, Instant until, int limit) {
+  private int sweep(InboxStore.Sweep sweep, Instant until, int limit) {
     Optional<Instant> first =
-        sweep == JdbcInboxStore.Sweep.COMPLETED
+        sweep == InboxStore.Sweep.COMPLETED
             ? firstEntries.find(COMPLETED, until)
             : Optional.of(Instant.EPOCH);
     return first.map(from -> store.sweep(sweep, null, from, until, limit)).orElse(0);
@@ -74,7 +74,7 @@ public class InboxTransaction {
    *
    * @param scope null for all scopes
    */
-  public int sweep(JdbcInboxStore.Sweep sweep, InboxScope scope, Duration age, int limit) {
+  public int sweep(InboxStore.Sweep sweep, InboxScope scope, Duration age, int limit) {
     return store.sweep(sweep, scope, Instant.EPOCH, clock.instant().minus(age), limit);
   }
 }

@@ -6,10 +6,10 @@ import io.restante.error.ValidationFailedException;
 import io.restante.mailbox.service.LockedMailboxes;
 import io.restante.mailbox.service.MailboxChange;
 import io.restante.mailbox.store.EnvelopeHead;
-import io.restante.mailbox.store.JpaEnvelopeStore;
-import io.restante.mailbox.store.JpaPendingStore;
+import io.restante.mailbox.store.EnvelopeStore;
 import io.restante.mailbox.store.Mailbox;
 import io.restante.mailbox.store.MailboxConfig;
+import io.restante.mailbox.store.PendingStore;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -24,8 +24,8 @@ import java.util.List;
  */
 @ApplicationScoped
 public class EnvelopeCutter {
-  @Inject private JpaPendingStore pending;
-  @Inject private JpaEnvelopeStore envelopes;
+  @Inject private PendingStore pending;
+  @Inject private EnvelopeStore envelopes;
   @Inject private MailboxConfig config;
   @Inject private CommandTransaction transaction;
   @Inject private Clock clock;

@@ -14,9 +14,9 @@ import io.restante.mailbox.service.LockedMailboxes;
 import io.restante.mailbox.service.MailboxChange;
 import io.restante.mailbox.store.EnvelopeDecryption;
 import io.restante.mailbox.store.EnvelopeHead;
-import io.restante.mailbox.store.JpaMailboxStore;
-import io.restante.mailbox.store.JpaPendingStore;
-import io.restante.mailbox.store.JpaQuarantineStore;
+import io.restante.mailbox.store.MailboxStore;
+import io.restante.mailbox.store.PendingStore;
+import io.restante.mailbox.store.QuarantineStore;
 import io.restante.mailbox.store.QuarantinedEnvelope;
 import io.restante.mailbox.store.StoredEnvelope;
 import jakarta.ejb.Stateless;
@@ -47,10 +47,10 @@ import java.util.function.Consumer;
  */
 @Stateless
 public class QuarantineService {
-  @Inject private JpaMailboxStore store;
-  @Inject private JpaPendingStore pending;
+  @Inject private MailboxStore store;
+  @Inject private PendingStore pending;
   @Inject private EnvelopeDecryption decryption;
-  @Inject private JpaQuarantineStore quarantine;
+  @Inject private QuarantineStore quarantine;
   @Inject private AccessControl access;
   @Inject private AuditTrail audit;
   @Inject private CommandTransaction transaction;

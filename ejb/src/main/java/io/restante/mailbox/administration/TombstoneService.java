@@ -5,7 +5,7 @@ import io.restante.access.service.AccessControl;
 import io.restante.audit.AuditEntry;
 import io.restante.audit.AuditTrail;
 import io.restante.error.ValidationFailedException;
-import io.restante.mailbox.store.JpaEnvelopeStore;
+import io.restante.mailbox.store.EnvelopeStore;
 import io.restante.mailbox.store.MailboxConfig;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
@@ -23,7 +23,7 @@ import java.time.Instant;
  */
 @Stateless
 public class TombstoneService {
-  @Inject private JpaEnvelopeStore store;
+  @Inject private EnvelopeStore store;
   @Inject private AccessControl access;
   @Inject private AuditTrail audit;
   @Inject private MailboxConfig config;

@@ -15,9 +15,9 @@ import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.Submission;
 import io.restante.mailbox.SubmitReceipt;
 import io.restante.mailbox.store.EnvelopeEncryption;
-import io.restante.mailbox.store.JpaMailboxStore;
 import io.restante.mailbox.store.MailboxConfig;
 import io.restante.mailbox.store.MailboxEntry;
+import io.restante.mailbox.store.MailboxStore;
 import io.restante.pipeline.Decision;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -39,7 +39,7 @@ public class EnvelopeCommands {
   @Inject private WideInput wide;
   @Inject private MailboxDirectory directory;
   @Inject private EnvelopeEncryption encryption;
-  @Inject private JpaMailboxStore store;
+  @Inject private MailboxStore store;
   @Inject private MailboxConfig config;
 
   /** Returns a command that submits envelopes. */

@@ -8,8 +8,8 @@ import io.restante.mailbox.EnvelopePage;
 import io.restante.mailbox.PendingEnvelope;
 import io.restante.mailbox.PullQuery;
 import io.restante.mailbox.store.EnvelopeDecryption;
-import io.restante.mailbox.store.JpaPendingStore;
 import io.restante.mailbox.store.PageBytes;
+import io.restante.mailbox.store.PendingStore;
 import io.restante.mailbox.store.StoredEnvelope;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
@@ -44,7 +44,7 @@ public class EnvelopeReader {
 
   @PersistenceContext private EntityManager entities;
   @Inject private EnvelopeDecryption decryption;
-  @Inject private JpaPendingStore pending;
+  @Inject private PendingStore pending;
   @Inject private PageMemory memory;
   @Inject private Clock clock;
 
@@ -63,7 +63,7 @@ public class EnvelopeReader {
     int rows = query.limit() + 1;
     List<StoredEnvelope> found =
         pending.pending(
-            new JpaPendingStore.Range(
+            new PendingStore.Range(
                 mailboxId,
                 Math.max(query.after(), range.first() - 1),
                 range.end(),

@@ -10,13 +10,13 @@ import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.PendingEnvelope;
 import io.restante.mailbox.store.EnvelopeDraft;
 import io.restante.mailbox.store.EnvelopeHead;
+import io.restante.mailbox.store.EnvelopeStore;
 import io.restante.mailbox.store.Identity;
-import io.restante.mailbox.store.JpaEnvelopeStore;
-import io.restante.mailbox.store.JpaPendingStore;
 import io.restante.mailbox.store.Mailbox;
 import io.restante.mailbox.store.MailboxConfig;
 import io.restante.mailbox.store.MailboxEntry;
 import io.restante.mailbox.store.PageBytes;
+import io.restante.mailbox.store.PendingStore;
 import io.restante.mailbox.store.StoredEnvelope;
 import io.restante.mailbox.store.Tombstone;
 import io.restante.resource.ResourceKind;
@@ -114,7 +114,7 @@ public final class LockedMailboxes implements Participant {
     neededRooms.forEach(this::makeRoom);
   }
 
-  private void add(JpaEnvelopeStore.Found found) {
+  private void add(EnvelopeStore.Found found) {
     if (found.tombstone() != null) {
       tombstones.put(found.tombstone().identity(), found.tombstone());
     }
@@ -292,7 +292,7 @@ public final class LockedMailboxes implements Participant {
     return beans
         .pending()
         .pending(
-            new JpaPendingStore.Range(
+            new PendingStore.Range(
                 mailbox.id(),
                 mailbox.firstSequence() - 1,
                 mailbox.nextSequence(),

@@ -3,11 +3,11 @@ package io.restante.mailbox.service;
 import io.restante.command.ParticipantFactory;
 import io.restante.command.UnitOfWork;
 import io.restante.mailbox.store.EnvelopeDecryption;
-import io.restante.mailbox.store.JpaEnvelopeStore;
-import io.restante.mailbox.store.JpaMailboxStore;
-import io.restante.mailbox.store.JpaPendingStore;
-import io.restante.mailbox.store.JpaQuarantineStore;
+import io.restante.mailbox.store.EnvelopeStore;
 import io.restante.mailbox.store.MailboxConfig;
+import io.restante.mailbox.store.MailboxStore;
+import io.restante.mailbox.store.PendingStore;
+import io.restante.mailbox.store.QuarantineStore;
 import io.restante.resource.ResourceKind;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -20,10 +20,10 @@ class LockedMailboxesFactory implements ParticipantFactory {
   // The category is released, so it differs from the name of the class.
   private static final Logger LOG = Logger.getLogger("io.restante.mailbox.LockedMailboxesFactory");
 
-  @Inject private JpaMailboxStore mailboxes;
-  @Inject private JpaEnvelopeStore envelopes;
-  @Inject private JpaPendingStore pending;
-  @Inject private JpaQuarantineStore quarantine;
+  @Inject private MailboxStore mailboxes;
+  @Inject private EnvelopeStore envelopes;
+  @Inject private PendingStore pending;
+  @Inject private QuarantineStore quarantine;
   @Inject private EnvelopeDecryption decryption;
   @Inject private MailboxConfig config;
 
@@ -42,19 +42,19 @@ class LockedMailboxesFactory implements ParticipantFactory {
     return new LockedMailboxes(this, work);
   }
 
-  JpaMailboxStore mailboxes() {
+  MailboxStore mailboxes() {
     return mailboxes;
   }
 
-  JpaEnvelopeStore envelopes() {
+  EnvelopeStore envelopes() {
     return envelopes;
   }
 
-  JpaPendingStore pending() {
+  PendingStore pending() {
     return pending;
   }
 
-  JpaQuarantineStore quarantine() {
+  QuarantineStore quarantine() {
     return quarantine;
   }
 

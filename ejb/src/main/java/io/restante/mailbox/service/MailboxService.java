@@ -13,10 +13,10 @@ import io.restante.identifier.Identifiers;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.MailboxSettings;
 import io.restante.mailbox.MailboxState;
-import io.restante.mailbox.store.JpaMailboxStore;
 import io.restante.mailbox.store.Mailbox;
 import io.restante.mailbox.store.MailboxConfig;
 import io.restante.mailbox.store.MailboxEntry;
+import io.restante.mailbox.store.MailboxStore;
 import io.restante.resource.Change;
 import io.restante.resource.DomainService;
 import jakarta.ejb.Stateless;
@@ -38,7 +38,7 @@ import java.util.function.Function;
 public class MailboxService {
   private static final int SWEEP = 500;
 
-  @Inject private JpaMailboxStore store;
+  @Inject private MailboxStore store;
   @Inject private DomainService domains;
   @Inject private AccessControl access;
   @Inject private AuditTrail audit;
@@ -66,7 +66,7 @@ public class MailboxService {
       mailbox.change(wanted);
       directory.forget(address);
       audit.record(entry(caller, "mailbox.change", address));
-      return Change.unchanged(mailbox.state(address));
+      return Change.existing(mailbox.state(address));
     }
     Identifiers.requireNewName("mailbox", address.mailbox());
     Mailbox mailbox =

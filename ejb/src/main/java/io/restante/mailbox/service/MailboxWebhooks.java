@@ -2,8 +2,8 @@ package io.restante.mailbox.service;
 
 import io.restante.error.NotFoundException;
 import io.restante.mailbox.MailboxAddress;
-import io.restante.mailbox.store.JpaMailboxStore;
 import io.restante.mailbox.store.Mailbox;
+import io.restante.mailbox.store.MailboxStore;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Optional;
@@ -15,7 +15,7 @@ import java.util.Optional;
  */
 @ApplicationScoped
 public class MailboxWebhooks {
-  @Inject private JpaMailboxStore store;
+  @Inject private MailboxStore store;
 
   /**
    * Locks a mailbox and stores whether it has a webhook.

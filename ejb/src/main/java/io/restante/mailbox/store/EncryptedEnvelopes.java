@@ -21,8 +21,8 @@ class EncryptedEnvelopes {
       "UPDATE %s SET body = ?, encryption_key = ? WHERE mailbox_id = ? AND sequence = ?";
 
   @PersistenceContext private EntityManager entities;
-  @Inject private JpaMailboxStore mailboxes;
-  @Inject private JpaEnvelopeStore envelopes;
+  @Inject private MailboxStore mailboxes;
+  @Inject private EnvelopeStore envelopes;
   @Inject private EnvelopeEncryption encryption;
 
   @Produces

@@ -24,7 +24,7 @@ import org.jboss.logging.Logger;
 public class EnvelopeDecryption {
   private static final Logger LOG = Logger.getLogger(EnvelopeDecryption.class);
 
-  @Inject private JpaEnvelopeStore store;
+  @Inject private EnvelopeStore store;
   @Inject private EnvelopeEncryption encryption;
 
   /**

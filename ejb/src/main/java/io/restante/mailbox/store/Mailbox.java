@@ -34,8 +34,8 @@ import java.util.UUID;
  * A mailbox: its settings, its counters and its next sequence. A transaction that changes the
  * mailbox or its envelopes loads it under its row lock.
  *
- * <p>Hibernate writes changed settings. {@link JpaMailboxStore#saveCounters} writes the counters,
- * with one statement for all mailboxes of a transaction.
+ * <p>Hibernate writes changed settings. {@link MailboxStore#saveCounters} writes the counters, with
+ * one statement for all mailboxes of a transaction.
  */
 @Entity
 @Table(name = "mailbox")
@@ -107,7 +107,7 @@ public class Mailbox {
   @Column(name = "created_at", updatable = false)
   private Instant createdAt;
 
-  /** Updated by {@link JpaQuarantineStore}. */
+  /** Updated by {@link QuarantineStore}. */
   @Column(name = "quarantined_count", updatable = false)
   private long quarantinedCount;
 
@@ -330,7 +330,7 @@ public class Mailbox {
     return nextSequence;
   }
 
-  /** Writes the values for {@link JpaMailboxStore#saveCounters}. */
+  /** Writes the values for {@link MailboxStore#saveCounters}. */
   void writeCountersTo(JsonGenerator json) {
     json.writeStartArray().write(id).write(nextSequence).write(pendingCount).write(pendingBytes);
     JsonList.write(json, lastAcceptedAt).write(firstSequence).writeEnd();

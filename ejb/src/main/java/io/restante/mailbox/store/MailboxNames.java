@@ -10,7 +10,7 @@ public class MailboxNames implements SubjectNames {
   /** The {@code subject_type} of events about mailboxes. */
   public static final String SUBJECT_TYPE = "mailbox";
 
-  @Inject private JpaMailboxStore store;
+  @Inject private MailboxStore store;
 
   @Override
   public String subjectType() {

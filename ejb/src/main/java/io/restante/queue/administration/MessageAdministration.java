@@ -21,11 +21,11 @@ import io.restante.queue.message.MessageVersion;
 import io.restante.queue.message.QueueMessage;
 import io.restante.queue.service.LockedQueue;
 import io.restante.queue.service.QueueChange;
-import io.restante.queue.store.JpaMessageListStore;
-import io.restante.queue.store.JpaMessageStore;
-import io.restante.queue.store.JpaPlaceStore;
-import io.restante.queue.store.JpaQueueStore;
+import io.restante.queue.store.MessageListStore;
+import io.restante.queue.store.MessageStore;
+import io.restante.queue.store.PlaceStore;
 import io.restante.queue.store.QueueEntry;
+import io.restante.queue.store.QueueStore;
 import io.restante.queue.store.SentId;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
@@ -48,10 +48,10 @@ public class MessageAdministration {
   /** The number of messages that a batch of a purge reads. */
   static final int BATCH = 500;
 
-  @Inject private JpaQueueStore store;
-  @Inject private JpaMessageStore messages;
-  @Inject private JpaMessageListStore lists;
-  @Inject private JpaPlaceStore places;
+  @Inject private QueueStore store;
+  @Inject private MessageStore messages;
+  @Inject private MessageListStore lists;
+  @Inject private PlaceStore places;
   @Inject private FailureDetails.OfQueues failures;
   @Inject private CommandTransaction transaction;
   @Inject private AccessControl access;
@@ -96,7 +96,7 @@ public class MessageAdministration {
     if (state == null) {
       return page(lists.page(id, after, limit + 1), details, after, limit, QueueMessage::sequence);
     }
-    JpaMessageListStore.Found found = lists.search(id, state, after, limit + 1);
+    MessageListStore.Found found = lists.search(id, state, after, limit + 1);
     return found.messages().size() > limit
         ? page(found.messages(), details, after, limit, QueueMessage::sequence)
         : new MessagePage(details.apply(found.messages()), found.end(), !found.complete());

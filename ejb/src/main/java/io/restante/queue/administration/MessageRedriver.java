@@ -5,8 +5,8 @@ import io.restante.outbox.DeadLetterReference;
 import io.restante.outbox.Redriver;
 import io.restante.queue.service.DeadMessage;
 import io.restante.queue.service.QueueChange;
-import io.restante.queue.store.JpaQueueStore;
 import io.restante.queue.store.QueueEntry;
+import io.restante.queue.store.QueueStore;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -14,7 +14,7 @@ import java.util.List;
 /** The redrive of dead letters whose reference an administrator of the broker has moved. */
 @ApplicationScoped
 class MessageRedriver implements Redriver {
-  @Inject private JpaQueueStore store;
+  @Inject private QueueStore store;
   @Inject private CommandTransaction transaction;
 
   @Override

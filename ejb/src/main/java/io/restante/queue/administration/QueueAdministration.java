@@ -17,10 +17,10 @@ import io.restante.queue.message.QueueCounterRow;
 import io.restante.queue.service.LockedQueue;
 import io.restante.queue.service.QueueChange;
 import io.restante.queue.service.QueueDirectory;
-import io.restante.queue.store.JpaMessageListStore;
-import io.restante.queue.store.JpaQueueStore;
+import io.restante.queue.store.MessageListStore;
 import io.restante.queue.store.Queue;
 import io.restante.queue.store.QueueEntry;
+import io.restante.queue.store.QueueStore;
 import io.restante.resource.Change;
 import io.restante.resource.DomainService;
 import jakarta.ejb.Stateless;
@@ -39,8 +39,8 @@ import java.util.function.UnaryOperator;
  */
 @Stateless
 public class QueueAdministration {
-  @Inject private JpaQueueStore store;
-  @Inject private JpaMessageListStore messages;
+  @Inject private QueueStore store;
+  @Inject private MessageListStore messages;
   @Inject private CommandTransaction transaction;
   @Inject private QueueDirectory directory;
   @Inject private QueueBacklogs backlogs;
@@ -74,7 +74,7 @@ public class QueueAdministration {
       queue.change(wanted, counters, () -> messages.largest(queue.id()));
       store.notifyConsumers(queue.id());
       audit.record(entry(caller, "queue.change", address));
-      return Change.unchanged(queue.state(address, counters));
+      return Change.existing(queue.state(address, counters));
     }
     Identifiers.requireNewName("queue", address.queue());
     QueuePolicy wanted = policy.apply(QueuePolicy.DEFAULT);

@@ -6,9 +6,9 @@ import io.restante.queue.QueueOrdering;
 import io.restante.queue.QueueState;
 import io.restante.queue.message.QueueMessage;
 import io.restante.queue.message.SearchStarts;
-import io.restante.queue.store.JpaMessageListStore;
-import io.restante.queue.store.JpaMessageStore;
-import io.restante.queue.store.JpaQueueStore;
+import io.restante.queue.store.MessageListStore;
+import io.restante.queue.store.MessageStore;
+import io.restante.queue.store.QueueStore;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -28,10 +28,10 @@ import java.util.Objects;
 public class QueueBacklogs {
   private static final int QUEUES_IN_A_RUN = 100;
 
-  @Inject private JpaBacklogStore backlogs;
-  @Inject private JpaQueueStore queues;
-  @Inject private JpaMessageStore messages;
-  @Inject private JpaMessageListStore lists;
+  @Inject private BacklogStore backlogs;
+  @Inject private QueueStore queues;
+  @Inject private MessageStore messages;
+  @Inject private MessageListStore lists;
   @Inject private MixedVersions versions;
   @Inject private Clock clock;
 

@@ -2,7 +2,7 @@ package io.restante.queue.administration;
 
 import io.restante.outbox.SubjectNames;
 import io.restante.queue.service.DeadMessage;
-import io.restante.queue.store.JpaQueueStore;
+import io.restante.queue.store.QueueStore;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -10,7 +10,7 @@ import java.util.List;
 /** The names of queues, for outbox events. */
 @ApplicationScoped
 class QueueNames implements SubjectNames {
-  @Inject private JpaQueueStore store;
+  @Inject private QueueStore store;
 
   @Override
   public String subjectType() {

@@ -1,7 +1,7 @@
 package io.restante.queue.administration;
 
-import io.restante.queue.service.JpaReceiptStore;
 import io.restante.queue.service.QueueConfig;
+import io.restante.queue.service.ReceiptStore;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -23,8 +23,8 @@ public class QueuePruning {
    */
   private static final Duration RECEIPTS = Duration.ofDays(1);
 
-  @Inject private JpaReceiptStore receipts;
-  @Inject private JpaRedriveStore redrives;
+  @Inject private ReceiptStore receipts;
+  @Inject private RedriveStore redrives;
   @Inject private QueueConfig config;
   @Inject private Clock clock;
 

@@ -12,8 +12,8 @@ import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.identifier.Identifiers;
 import io.restante.queue.QueueAddress;
-import io.restante.queue.store.JpaQueueStore;
 import io.restante.queue.store.QueueEntry;
+import io.restante.queue.store.QueueStore;
 import jakarta.annotation.Resource;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
@@ -28,8 +28,8 @@ import java.time.Clock;
  */
 @Stateless
 public class RedriveJobs {
-  @Inject private JpaQueueStore queues;
-  @Inject private JpaRedriveStore store;
+  @Inject private QueueStore queues;
+  @Inject private RedriveStore store;
   @Inject private RedriveRunner runner;
   @Inject private AccessControl access;
   @Inject private WideInput wide;
@@ -46,7 +46,7 @@ public class RedriveJobs {
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
   public Preview preview(Caller caller, QueueAddress queue, RedriveOptions options) {
     QueueEntry entry = require(caller, queue);
-    JpaRedriveStore.Count count = store.count(entry.id(), options.filter(), clock.instant());
+    RedriveStore.Count count = store.count(entry.id(), options.filter(), clock.instant());
     return new Preview(Math.min(count.redriven(), options.max()), count.skipped());
   }
 

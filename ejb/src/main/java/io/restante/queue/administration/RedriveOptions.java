@@ -9,15 +9,15 @@ import io.restante.error.ValidationFailedException;
  * @param ratePerSecond the most messages to redrive in a second, 1 to 10,000; null for no limit
  */
 public record RedriveOptions(RedriveFilter filter, long max, Integer ratePerSecond) {
-  private static final long MOST = 1_000_000;
+  private static final long MAX_MESSAGES = 1_000_000;
   private static final int FASTEST = 10_000;
 
   /**
    * @throws ValidationFailedException if a number is out of range
    */
   public RedriveOptions {
-    if (max < 1 || max > MOST) {
-      throw new ValidationFailedException("max", "must be 1 to " + MOST);
+    if (max < 1 || max > MAX_MESSAGES) {
+      throw new ValidationFailedException("max", "must be 1 to " + MAX_MESSAGES);
     }
     if (ratePerSecond != null && (ratePerSecond < 1 || ratePerSecond > FASTEST)) {
       throw new ValidationFailedException("ratePerSecond", "must be 1 to " + FASTEST);

@@ -41,7 +41,7 @@ class RedriveRunner {
    */
   void run() {
     Map<Long, ErrorCode> refusals = new HashMap<>();
-    for (JpaRedriveStore.Due job : transaction.due()) {
+    for (RedriveStore.Due job : transaction.due()) {
       ErrorCode refusal =
           refusals.computeIfAbsent(job.queueId(), queue -> runBatches(job).orElse(null));
       if (refusal != null) {
@@ -51,7 +51,7 @@ class RedriveRunner {
   }
 
   /** Runs the batches of a job. Returns why the queue refused one, if it did. */
-  private Optional<ErrorCode> runBatches(JpaRedriveStore.Due job) {
+  private Optional<ErrorCode> runBatches(RedriveStore.Due job) {
     try {
       while (gate.isRunning() && retry.call(() -> transaction.step(job))) {
         BoundedSweep.pause();
@@ -65,7 +65,7 @@ class RedriveRunner {
     return Optional.empty();
   }
 
-  private void postpone(JpaRedriveStore.Due job, ErrorCode refusal) {
+  private void postpone(RedriveStore.Due job, ErrorCode refusal) {
     try {
       retry.run(() -> transaction.refuse(job, refusal));
     } catch (RestanteException failure) {

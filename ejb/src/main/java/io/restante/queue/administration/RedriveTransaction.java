@@ -7,9 +7,9 @@ import io.restante.database.AfterCommit;
 import io.restante.error.ErrorCode;
 import io.restante.queue.service.LockedQueue;
 import io.restante.queue.service.QueueChange;
-import io.restante.queue.store.JpaPlaceStore;
-import io.restante.queue.store.JpaQueueStore;
+import io.restante.queue.store.PlaceStore;
 import io.restante.queue.store.QueueEntry;
+import io.restante.queue.store.QueueStore;
 import jakarta.annotation.Resource;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
@@ -36,9 +36,9 @@ public class RedriveTransaction {
   private static final Logger LOG = Logger.getLogger(RedriveTransaction.class);
   private static final int JOBS = 100;
 
-  @Inject private JpaQueueStore queues;
-  @Inject private JpaPlaceStore places;
-  @Inject private JpaRedriveStore store;
+  @Inject private QueueStore queues;
+  @Inject private PlaceStore places;
+  @Inject private RedriveStore store;
   @Inject private CommandTransaction commands;
   @Inject private AuditTrail audit;
   @Inject private Clock clock;
@@ -48,7 +48,7 @@ public class RedriveTransaction {
 
   /** Returns due redrive jobs, read without a lock. */
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
-  public List<JpaRedriveStore.Due> due() {
+  public List<RedriveStore.Due> due() {
     return store.due(clock.instant(), JOBS);
   }
 
@@ -57,7 +57,7 @@ public class RedriveTransaction {
    *
    * @return whether another batch may run now
    */
-  public boolean step(JpaRedriveStore.Due due) {
+  public boolean step(RedriveStore.Due due) {
     return queues.entries(List.of(due.queueId())).stream()
         .findFirst()
         .map(entry -> step(entry, due.id()))
@@ -69,7 +69,7 @@ public class RedriveTransaction {
    * locks only the row of the job, because another transaction may have locked the counters of the
    * queue.
    */
-  public void refuse(JpaRedriveStore.Due due, ErrorCode refusal) {
+  public void refuse(RedriveStore.Due due, ErrorCode refusal) {
     Instant now = clock.instant();
     Optional<RedriveJob> job = store.lock(due.id()).filter(found -> found.isDue(now));
     if (job.isPresent() && job.get().postpone(now)) {

@@ -23,7 +23,7 @@ import java.util.concurrent.ThreadLocalRandom;
 /**
  * The counters and the next sequences of a queue. They change only under the lock of their row, in
  * the transaction that changes the messages. So they match the messages at every commit. {@code
- * JpaQueueStore} writes them, with one statement for all queues of a transaction.
+ * QueueStore} writes them, with one statement for all queues of a transaction.
  */
 @Entity
 @Table(name = "queue_counter")

@@ -15,15 +15,15 @@ import io.restante.queue.message.MessageVersion;
 import io.restante.queue.message.QueueCounterRow;
 import io.restante.queue.message.QueueMessage;
 import io.restante.queue.message.SearchStarts;
-import io.restante.queue.store.JpaQueueStore;
-import io.restante.queue.store.JpaTimerStore;
 import io.restante.queue.store.MessageChanges;
 import io.restante.queue.store.MessageIndex;
 import io.restante.queue.store.MessageRetention;
 import io.restante.queue.store.Queue;
 import io.restante.queue.store.QueueEntry;
+import io.restante.queue.store.QueueStore;
 import io.restante.queue.store.ReadyMessages;
 import io.restante.queue.store.SentId;
+import io.restante.queue.store.TimerStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -61,7 +61,7 @@ public final class LockedQueue {
   private boolean modified;
   private boolean hasNewMessages;
 
-  LockedQueue(QueueEntry entry, JpaQueueStore.Locked locked, LockedQueues queues) {
+  LockedQueue(QueueEntry entry, QueueStore.Locked locked, LockedQueues queues) {
     this.entry = entry;
     this.queue = locked.queue();
     this.counters = locked.counters();
@@ -246,10 +246,10 @@ public final class LockedQueue {
     }
     changes.write();
     modified = true;
-    JpaTimerStore.Due due = beans.timers().take(entry.id(), starts.firstTimer(), now, limit);
+    TimerStore.Due due = beans.timers().take(entry.id(), starts.firstTimer(), now, limit);
     starts.beginTimersAt(due.next());
     for (QueueMessage read : due.messages()) {
-      QueueMessage message = changes.present(read);
+      QueueMessage message = changes.track(read);
       if (message.state().isTerminal()) {
         retention.timerFired(message);
       } else {
@@ -294,7 +294,7 @@ public final class LockedQueue {
 
   public Optional<QueueMessage> find(String messageId) {
     changes.write();
-    return beans.messages().message(new SentId(entry.id(), messageId)).map(changes::present);
+    return beans.messages().message(new SentId(entry.id(), messageId)).map(changes::track);
   }
 
   /** Redrives a parked message. */
@@ -304,7 +304,7 @@ public final class LockedQueue {
 
   /** Redrives a parked message, unless it has expired. Returns true if it was redriven. */
   public boolean redrive(QueueMessage read) {
-    QueueMessage message = changes.present(read);
+    QueueMessage message = changes.track(read);
     if (message.isExpired(now)) {
       return false;
     }
@@ -326,7 +326,7 @@ public final class LockedQueue {
    * cancelled.
    */
   public boolean purge(QueueMessage read, Instant before) {
-    QueueMessage message = changes.present(read);
+    QueueMessage message = changes.track(read);
     boolean waits =
         message.state() == MessageState.READY || message.state() == MessageState.SCHEDULED;
     if (!waits || message.enqueuedAt().isAfter(before)) {

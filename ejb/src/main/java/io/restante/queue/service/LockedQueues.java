@@ -11,10 +11,10 @@ import io.restante.queue.message.ContradictionException;
 import io.restante.queue.message.MessageKey;
 import io.restante.queue.message.QueueCounterRow;
 import io.restante.queue.message.QueueMessage;
-import io.restante.queue.store.JpaQueueStore;
 import io.restante.queue.store.MessageBodies;
 import io.restante.queue.store.MessageChanges;
 import io.restante.queue.store.QueueEntry;
+import io.restante.queue.store.QueueStore;
 import io.restante.queue.store.ReadyMessages.Amount;
 import io.restante.queue.store.SentId;
 import io.restante.resource.ResourceId;
@@ -53,7 +53,7 @@ public final class LockedQueues implements Participant {
   private boolean knowsSent;
   private final Map<QueueReceipt.Key, QueueReceipt> receipts = new HashMap<>();
   private final List<QueueReceipt> newReceipts = new ArrayList<>();
-  private List<JpaQueueStore.Locked> locked = List.of();
+  private List<QueueStore.Locked> locked = List.of();
   private ContradictionException contradiction;
 
   LockedQueues(LockedQueuesFactory beans, UnitOfWork work) {
@@ -108,14 +108,14 @@ public final class LockedQueues implements Participant {
 
   @Override
   public void read() {
-    for (JpaQueueStore.Locked queue : locked) {
+    for (QueueStore.Locked queue : locked) {
       long id = queue.counters().queueId();
       queues.put(id, new LockedQueue(entries.get(id), queue, this));
     }
     if (!work.mayInsertUnchecked()) {
       findDuplicates();
     }
-    beans.messages().messages(notRemembered()).forEach(changes::present);
+    beans.messages().messages(notRemembered()).forEach(changes::track);
     beans
         .receipts()
         .find(expectedReceipts)
@@ -142,7 +142,7 @@ public final class LockedQueues implements Participant {
     for (MessageKey key : expectedMessages) {
       Optional.ofNullable(queues.get(key.queueId()))
           .flatMap(queue -> queue.memory().leased(key))
-          .ifPresentOrElse(changes::present, () -> others.add(key));
+          .ifPresentOrElse(changes::track, () -> others.add(key));
     }
     return others;
   }
@@ -212,7 +212,7 @@ public final class LockedQueues implements Participant {
     }
     knowsSent = true;
     List<QueueMessage> earlier = beans.messages().sent(expectedIds);
-    earlier.forEach(message -> addSent(changes.present(message)));
+    earlier.forEach(message -> addSent(changes.track(message)));
     return !earlier.isEmpty();
   }
 

@@ -4,12 +4,12 @@ import io.restante.command.ParticipantFactory;
 import io.restante.command.RememberedStates;
 import io.restante.command.UnitOfWork;
 import io.restante.failure.FailureDetails;
-import io.restante.queue.store.JpaMessageListStore;
-import io.restante.queue.store.JpaMessageStore;
-import io.restante.queue.store.JpaPlaceStore;
-import io.restante.queue.store.JpaQueueStore;
-import io.restante.queue.store.JpaTimerStore;
 import io.restante.queue.store.MessageEncryption;
+import io.restante.queue.store.MessageListStore;
+import io.restante.queue.store.MessageStore;
+import io.restante.queue.store.PlaceStore;
+import io.restante.queue.store.QueueStore;
+import io.restante.queue.store.TimerStore;
 import io.restante.resource.ResourceKind;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -21,13 +21,13 @@ import java.util.random.RandomGenerator;
 class LockedQueuesFactory implements ParticipantFactory {
   private final RandomGenerator random = new SecureRandom();
 
-  @Inject private JpaQueueStore queues;
+  @Inject private QueueStore queues;
   @Inject private QueueDirectory directory;
-  @Inject private JpaMessageStore messages;
-  @Inject private JpaMessageListStore lists;
-  @Inject private JpaPlaceStore places;
-  @Inject private JpaTimerStore timers;
-  @Inject private JpaReceiptStore receipts;
+  @Inject private MessageStore messages;
+  @Inject private MessageListStore lists;
+  @Inject private PlaceStore places;
+  @Inject private TimerStore timers;
+  @Inject private ReceiptStore receipts;
   @Inject private MessageEncryption encryption;
   @Inject private FailureDetails.OfQueues failures;
   @Inject private QueueConfig config;
@@ -43,7 +43,7 @@ class LockedQueuesFactory implements ParticipantFactory {
     return new LockedQueues(this, work);
   }
 
-  JpaQueueStore queues() {
+  QueueStore queues() {
     return queues;
   }
 
@@ -51,23 +51,23 @@ class LockedQueuesFactory implements ParticipantFactory {
     return directory;
   }
 
-  JpaMessageStore messages() {
+  MessageStore messages() {
     return messages;
   }
 
-  JpaMessageListStore lists() {
+  MessageListStore lists() {
     return lists;
   }
 
-  JpaPlaceStore places() {
+  PlaceStore places() {
     return places;
   }
 
-  JpaTimerStore timers() {
+  TimerStore timers() {
     return timers;
   }
 
-  JpaReceiptStore receipts() {
+  ReceiptStore receipts() {
     return receipts;
   }
 

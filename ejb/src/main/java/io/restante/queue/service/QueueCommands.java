@@ -27,9 +27,9 @@ import io.restante.queue.Settlement;
 import io.restante.queue.message.Leased;
 import io.restante.queue.message.MessageTerms;
 import io.restante.queue.message.QueueMessage;
-import io.restante.queue.store.JpaQueueStore;
 import io.restante.queue.store.MessageEncryption;
 import io.restante.queue.store.QueueEntry;
+import io.restante.queue.store.QueueStore;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -52,7 +52,7 @@ public class QueueCommands {
   @Inject private QueueDirectory directory;
   @Inject private MessageEncryption encryption;
   @Inject private DeliveryTokens tokens;
-  @Inject private JpaQueueStore store;
+  @Inject private QueueStore store;
   @Inject private Clock clock;
 
   /** Returns a command that sends messages. */

@@ -19,8 +19,8 @@ import java.util.Optional;
  * the queue.
  */
 final class QueueMemory implements RememberedStates.State {
-  private static final long MOST_BODY_BYTES = 1 << 20;
-  private static final int MOST_LEASED = 10_000;
+  private static final long MAX_BODY_BYTES = 1 << 20;
+  private static final int MAX_LEASED = 10_000;
   private static final int MESSAGE_BYTES = 500;
 
   private final Map<MessageKey, QueueMessage> leased = new HashMap<>();
@@ -58,7 +58,7 @@ final class QueueMemory implements RememberedStates.State {
   /** Includes a new message that is leased in the order of arrival. */
   void add(QueueMessage message, EncryptedBody body) {
     if (knowsUnread && next == null) {
-      if (bodyBytes + message.bytes() <= MOST_BODY_BYTES) {
+      if (bodyBytes + message.bytes() <= MAX_BODY_BYTES) {
         unread.add(new Known(message, body));
         bodyBytes += message.bytes();
       } else {
@@ -69,7 +69,7 @@ final class QueueMemory implements RememberedStates.State {
 
   /** Includes a changed message. */
   void change(QueueMessage message) {
-    if (message.state() == MessageState.LEASED && leased.size() < MOST_LEASED) {
+    if (message.state() == MessageState.LEASED && leased.size() < MAX_LEASED) {
       leased.put(message.key(), message);
     } else {
       leased.remove(message.key());

@@ -1,9 +1,9 @@
 package io.restante.queue.service;
 
 import io.restante.queue.QueueAddress;
-import io.restante.queue.store.JpaQueueStore;
 import io.restante.queue.store.MessageRetention;
 import io.restante.queue.store.QueueEntry;
+import io.restante.queue.store.QueueStore;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -21,7 +21,7 @@ import java.util.Optional;
 @Stateless
 @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
 public class QueueReader {
-  @Inject private JpaQueueStore store;
+  @Inject private QueueStore store;
   @Inject private QueueConfig config;
   @Inject private Clock clock;
 
@@ -35,10 +35,10 @@ public class QueueReader {
    *
    * @param after the last id of the page before, or 0
    */
-  public List<Long> withDue(long after, int most) {
+  public List<Long> withDue(long after, int limit) {
     Instant now = clock.instant();
     return store.queuesWithDue(
-        now, MessageRetention.sentBy(now, config.finishedMaxAge()), after, most);
+        now, MessageRetention.sentBy(now, config.finishedMaxAge()), after, limit);
   }
 
   /** Returns the entries of those queues that exist. */

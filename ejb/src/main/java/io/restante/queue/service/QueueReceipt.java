@@ -77,7 +77,7 @@ class QueueReceipt {
     }
   }
 
-  /** Sets the parameters of {@link JpaReceiptStore#insert}. */
+  /** Sets the parameters of {@link ReceiptStore#insert}. */
   void bindTo(PreparedStatement row) throws SQLException {
     row.setLong(1, queueId);
     row.setString(2, principalId);

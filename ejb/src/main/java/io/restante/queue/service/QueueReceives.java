@@ -10,9 +10,9 @@ import io.restante.queue.message.MessageKey;
 import io.restante.queue.message.QueueCounterRow;
 import io.restante.queue.message.QueueMessage;
 import io.restante.queue.message.SearchStarts;
-import io.restante.queue.store.JpaMessageStore;
 import io.restante.queue.store.MessageBodies;
 import io.restante.queue.store.MessageChanges;
+import io.restante.queue.store.MessageStore;
 import io.restante.queue.store.ReadyMessages;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -147,7 +147,7 @@ final class QueueReceives {
     beans
         .messages()
         .messages(deliveries.stream().map(DeliveryTokens.Content::message).toList())
-        .forEach(read -> found.put(read.key(), changes.present(read)));
+        .forEach(read -> found.put(read.key(), changes.track(read)));
     List<QueueMessage> leased = new ArrayList<>();
     for (DeliveryTokens.Content delivery : deliveries) {
       QueueMessage message = found.get(delivery.message());
@@ -160,27 +160,28 @@ final class QueueReceives {
     return leased;
   }
 
-  private List<QueueMessage> readUnread(long first, int most, long largest) {
+  private List<QueueMessage> readUnread(long first, int limit, long largest) {
     return hold(
-        beans.messages().unread(counters.queueId(), first, bounded(most), largest), largest);
+        beans.messages().unread(counters.queueId(), first, bounded(limit), largest), largest);
   }
 
-  private List<QueueMessage> readReady(long first, int most, long largest) {
-    return hold(beans.messages().ready(counters.queueId(), first, bounded(most), largest), largest);
+  private List<QueueMessage> readReady(long first, int limit, long largest) {
+    return hold(
+        beans.messages().ready(counters.queueId(), first, bounded(limit), largest), largest);
   }
 
   /**
    * Returns no more than there are messages. Otherwise, the statement would continue over deleted
    * rows of other queues that are kept for a backup.
    */
-  private int bounded(int most) {
-    return (int) Math.min(most, counters.waitingMessages());
+  private int bounded(int limit) {
+    return (int) Math.min(limit, counters.waitingMessages());
   }
 
-  private List<QueueMessage> hold(List<JpaMessageStore.Deliverable> found, long largest) {
+  private List<QueueMessage> hold(List<MessageStore.Deliverable> found, long largest) {
     List<QueueMessage> messages = new ArrayList<>();
-    for (JpaMessageStore.Deliverable read : found) {
-      QueueMessage message = changes.present(read.message());
+    for (MessageStore.Deliverable read : found) {
+      QueueMessage message = changes.track(read.message());
       messages.add(message);
       if (message.bytes() <= largest) {
         bodies.hold(message, read.body());

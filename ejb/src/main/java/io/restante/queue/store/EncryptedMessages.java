@@ -22,7 +22,7 @@ class EncryptedMessages implements EncryptedTable {
           "UPDATE queue_body SET body = ?, encryption_key = ? WHERE queue_id = ? AND sequence = ?");
 
   @PersistenceContext private EntityManager entities;
-  @Inject private JpaMessageStore store;
+  @Inject private MessageStore store;
   @Inject private MessageEncryption encryption;
 
   @Override

@@ -24,9 +24,9 @@ public final class MessageChanges {
   /** The SQL state of transactions that are repeated. */
   private static final String REPEAT = "40001";
 
-  private final JpaMessageStore messages;
-  private final JpaPlaceStore places;
-  private final JpaTimerStore timers;
+  private final MessageStore messages;
+  private final PlaceStore places;
+  private final TimerStore timers;
   private final Map<MessageKey, QueueMessage> present = new HashMap<>();
   private final Map<MessageKey, EncryptedBody> added = new LinkedHashMap<>();
   private final Set<MessageKey> changed = new LinkedHashSet<>();
@@ -35,7 +35,7 @@ public final class MessageChanges {
   private final Rows<KeyPlace> keyRows = new Rows<>();
   private final List<MessageTimer> timerRows = new ArrayList<>();
 
-  public MessageChanges(JpaMessageStore messages, JpaPlaceStore places, JpaTimerStore timers) {
+  public MessageChanges(MessageStore messages, PlaceStore places, TimerStore timers) {
     this.messages = messages;
     this.places = places;
     this.timers = timers;
@@ -80,7 +80,7 @@ public final class MessageChanges {
   }
 
   /** Returns a message that was read, with the changes of this transaction. */
-  public QueueMessage present(QueueMessage read) {
+  public QueueMessage track(QueueMessage read) {
     QueueMessage earlier = present.putIfAbsent(read.key(), read);
     return earlier == null ? read : earlier;
   }

@@ -77,7 +77,7 @@ public final class MessageIndex {
    * Gives a place to the first message of each ordering key that has changed, if it is ready.
    * Returns true if there was one.
    */
-  public boolean updateHeads(JpaPlaceStore store) {
+  public boolean updateHeads(PlaceStore store) {
     if (changedKeys.isEmpty()) {
       return false;
     }

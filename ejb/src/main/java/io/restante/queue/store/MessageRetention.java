@@ -82,11 +82,11 @@ public final class MessageRetention {
   }
 
   /** Passes at most {@code limit} messages. Returns how many it has read. */
-  public int prune(JpaMessageListStore store, int limit) {
+  public int prune(MessageListStore store, int limit) {
     Instant sentBy = sentBy(now, maxAge);
     List<QueueMessage> read = store.page(queueId, starts.firstRetained() - 1, limit);
     for (QueueMessage stored : read) {
-      QueueMessage message = changes.present(stored);
+      QueueMessage message = changes.track(stored);
       if (message.enqueuedAt().isAfter(sentBy)) {
         starts.retainFrom(message.sequence(), message.enqueuedAt());
         return 0;

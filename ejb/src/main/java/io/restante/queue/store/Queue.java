@@ -198,10 +198,10 @@ public class Queue {
    */
   public void change(QueuePolicy wanted, QueueCounterRow counters, IntSupplier largest) {
     policy().requireChangeable(wanted, counters.isEmpty());
-    long most = wanted.maxInFlightBytes();
-    if (most < maxInFlightBytes
-        && most < Math.min(QueuePolicy.LARGEST_PAYLOAD, counters.storedBytes())) {
-      requireDeliverable(largest.getAsInt(), most);
+    long limit = wanted.maxInFlightBytes();
+    if (limit < maxInFlightBytes
+        && limit < Math.min(QueuePolicy.LARGEST_PAYLOAD, counters.storedBytes())) {
+      requireDeliverable(largest.getAsInt(), limit);
     }
     apply(wanted);
   }
@@ -239,8 +239,8 @@ public class Queue {
         counters.backlog());
   }
 
-  private static void requireDeliverable(int bytes, long most) {
-    if (bytes > most) {
+  private static void requireDeliverable(int bytes, long limit) {
+    if (bytes > limit) {
       throw new RestanteException(
           ErrorCode.CONFLICT,
           "The queue has a message of "

@@ -53,7 +53,7 @@ public final class ReadyMessages {
      * @param first the place to begin with
      * @param largest larger bodies are not read
      */
-    List<QueueMessage> load(long first, int most, long largest);
+    List<QueueMessage> load(long first, int limit, long largest);
   }
 
   /** A number of messages and the sum of their bytes. */

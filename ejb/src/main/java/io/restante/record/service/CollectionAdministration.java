@@ -12,9 +12,9 @@ import io.restante.identifier.Identifiers;
 import io.restante.record.CollectionAddress;
 import io.restante.record.store.CollectionRow;
 import io.restante.record.store.CollectionSettings;
-import io.restante.record.store.JpaCollectionStore;
-import io.restante.record.store.JpaRecordStore;
+import io.restante.record.store.CollectionStore;
 import io.restante.record.store.RecordKey;
+import io.restante.record.store.RecordStore;
 import io.restante.resource.Change;
 import io.restante.resource.DomainService;
 import io.restante.resource.NameRange;
@@ -33,8 +33,8 @@ import java.util.function.UnaryOperator;
  */
 @Stateless
 public class CollectionAdministration {
-  @Inject private JpaCollectionStore store;
-  @Inject private JpaRecordStore records;
+  @Inject private CollectionStore store;
+  @Inject private RecordStore records;
   @Inject private CollectionDirectory directory;
   @Inject private DomainService domains;
   @Inject private AccessControl access;

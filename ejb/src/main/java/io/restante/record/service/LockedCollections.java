@@ -9,11 +9,11 @@ import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.record.WriteOptions;
 import io.restante.record.store.CollectionRow;
-import io.restante.record.store.JpaCollectionStore;
-import io.restante.record.store.JpaRecordStore;
+import io.restante.record.store.CollectionStore;
 import io.restante.record.store.RecordEncryption;
 import io.restante.record.store.RecordKey;
 import io.restante.record.store.RecordRow;
+import io.restante.record.store.RecordStore;
 import io.restante.resource.ResourceKind;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -37,22 +37,22 @@ final class LockedCollections implements Participant {
   /** The most batches of expired records that one transaction removes from a full collection. */
   private static final int MAX_SWEEPS = 20;
 
-  private final JpaCollectionStore store;
-  private final JpaRecordStore records;
+  private final CollectionStore store;
+  private final RecordStore records;
   private final UnitOfWork work;
   private final Map<Long, CollectionRow> collections = new HashMap<>();
   private final Set<RecordKey> announced = new HashSet<>();
   private final Map<Long, LongSummaryStatistics> announcedSizes = new HashMap<>();
   private final Map<RecordKey, RecordRow> present = new HashMap<>();
-  private final Map<RecordKey, JpaRecordStore.WithValue> written = new LinkedHashMap<>();
+  private final Map<RecordKey, RecordStore.WithValue> written = new LinkedHashMap<>();
   private final Set<RecordKey> deleted = new HashSet<>();
   private List<CollectionRow> locked = List.of();
 
   /** The factory that adds collections to units of work. */
   @ApplicationScoped
   static class Factory implements ParticipantFactory {
-    @Inject private JpaCollectionStore store;
-    @Inject private JpaRecordStore records;
+    @Inject private CollectionStore store;
+    @Inject private RecordStore records;
 
     @Override
     public ResourceKind kind() {
@@ -65,7 +65,7 @@ final class LockedCollections implements Participant {
     }
   }
 
-  private LockedCollections(JpaCollectionStore store, JpaRecordStore records, UnitOfWork work) {
+  private LockedCollections(CollectionStore store, RecordStore records, UnitOfWork work) {
     this.store = store;
     this.records = records;
     this.work = work;
@@ -157,7 +157,7 @@ final class LockedCollections implements Participant {
   }
 
   /** Returns a record that was found, with its value. */
-  JpaRecordStore.WithValue withValue(RecordKey id) {
+  RecordStore.WithValue withValue(RecordKey id) {
     return written.containsKey(id) ? written.get(id) : records.find(id).orElseThrow();
   }
 
@@ -178,7 +178,7 @@ final class LockedCollections implements Participant {
             collection.settings().expiry(options, work.now()));
     collections.put(collection.id(), collection.store(record, present.get(id)));
     present.put(id, record);
-    written.put(id, new JpaRecordStore.WithValue(record, value.encrypted()));
+    written.put(id, new RecordStore.WithValue(record, value.encrypted()));
     deleted.remove(id);
     return record.revision();
   }

@@ -62,7 +62,7 @@ record RecordCommand(
     if (delete) {
       collections.delete(id);
     }
-    return Change.unchanged(null);
+    return Change.existing(null);
   }
 
   private int valueBytes() {

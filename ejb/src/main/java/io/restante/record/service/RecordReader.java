@@ -3,11 +3,11 @@ package io.restante.record.service;
 import io.restante.record.CollectionAddress;
 import io.restante.record.StoredRecord;
 import io.restante.record.store.CollectionRow;
-import io.restante.record.store.JpaCollectionStore;
-import io.restante.record.store.JpaRecordStore;
+import io.restante.record.store.CollectionStore;
 import io.restante.record.store.RecordEncryption;
 import io.restante.record.store.RecordKey;
 import io.restante.record.store.RecordRow;
+import io.restante.record.store.RecordStore;
 import io.restante.resource.NameRange;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
@@ -22,8 +22,8 @@ import java.util.Optional;
 @Stateless
 @TransactionAttribute(TransactionAttributeType.SUPPORTS)
 public class RecordReader {
-  @Inject private JpaCollectionStore collections;
-  @Inject private JpaRecordStore records;
+  @Inject private CollectionStore collections;
+  @Inject private RecordStore records;
   @Inject private RecordEncryption encryption;
   @Inject private Clock clock;
 

@@ -17,7 +17,7 @@ import java.util.List;
 @ApplicationScoped
 public class RecordEncryption implements EncryptedTable {
   @Inject private Keys keys;
-  @Inject private JpaRecordStore records;
+  @Inject private RecordStore records;
 
   /**
    * A value to store.
@@ -36,7 +36,7 @@ public class RecordEncryption implements EncryptedTable {
    *
    * @throws RestanteException STORAGE_DAMAGED if it cannot be decrypted
    */
-  public String decrypt(JpaRecordStore.WithValue record) {
+  public String decrypt(RecordStore.WithValue record) {
     return record
         .value()
         .decrypt(keys, purpose(record.row().id()))

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * changes of earlier ones.
  */
 final class LockedSagas implements Participant {
-  private final JpaSagaStore store;
+  private final SagaStore store;
   private final SortedSet<Long> due = new TreeSet<>();
   private final Map<Long, Long> domainIds = new HashMap<>();
   private final Map<Long, SagaRow> locked = new HashMap<>();
@@ -35,7 +35,7 @@ final class LockedSagas implements Participant {
   /** The factory that adds sagas to units of work. */
   @ApplicationScoped
   static class Factory implements ParticipantFactory {
-    @Inject private JpaSagaStore store;
+    @Inject private SagaStore store;
 
     @Override
     public ResourceKind kind() {
@@ -48,7 +48,7 @@ final class LockedSagas implements Participant {
     }
   }
 
-  private LockedSagas(JpaSagaStore store) {
+  private LockedSagas(SagaStore store) {
     this.store = store;
   }
 
@@ -128,7 +128,7 @@ final class LockedSagas implements Participant {
     store.store(
         changed.values().stream()
             .filter(saga -> !locked.containsKey(saga.id()))
-            .map(saga -> new JpaSagaStore.Begun(saga, domainIds.get(saga.id())))
+            .map(saga -> new SagaStore.Begun(saga, domainIds.get(saga.id())))
             .toList(),
         updated,
         written.values());

@@ -54,7 +54,7 @@ public class SagaCommands implements DueWork {
   @Inject private AccessControl access;
   @Inject private WideInput wide;
   @Inject private DomainService domains;
-  @Inject private JpaSagaStore store;
+  @Inject private SagaStore store;
   @Inject private SagaEncryption encryption;
   @Inject private TargetCheck targets;
   @Inject private Sends sends;
@@ -149,7 +149,7 @@ public class SagaCommands implements DueWork {
    * the last one on.
    */
   private SagaItems items(
-      JpaSagaStore.WithParts saga, BiFunction<SendItem, Origin, Command<Boolean>> sending) {
+      SagaStore.WithParts saga, BiFunction<SendItem, Origin, Command<Boolean>> sending) {
     try {
       return new SagaItems(
           saga.parts().stream()

@@ -25,7 +25,7 @@ record SagaContent(
     String deadlineTarget) {
   static final SagaContent NONE = new SagaContent(null, List.of(), null, null, null);
 
-  private static final int MOST_BYTES = 4 << 20;
+  private static final int MAX_BYTES = 4 << 20;
 
   /** The parts to write, and the deadline of the next revision. */
   record Applied(List<SagaPart> parts, SagaRow.Deadline deadline) {}
@@ -65,7 +65,7 @@ record SagaContent(
     }
     int undoBytes =
         Stream.concat(known.values().stream(), parts.stream()).mapToInt(SagaPart::bytes).sum();
-    if (undoBytes + bytes(data) + bytes(deadlineItem) > MOST_BYTES) {
+    if (undoBytes + bytes(data) + bytes(deadlineItem) > MAX_BYTES) {
       throw new ValidationFailedException("The content of a saga", "must have at most 4 MiB");
     }
     if (data != null) {

@@ -22,7 +22,7 @@ class SagaEncryption implements EncryptedTable {
   private static final String STEP = "step ";
 
   @Inject private Keys keys;
-  @Inject private JpaSagaStore store;
+  @Inject private SagaStore store;
 
   SagaPart.Draft data(long sagaId, Caller caller, byte[] content) {
     return draft(scope(sagaId, DATA), null, caller, content);

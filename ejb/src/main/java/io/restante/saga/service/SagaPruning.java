@@ -12,7 +12,7 @@ import java.time.Duration;
 /** Deletes old sagas in a final state. A batch locks only these sagas, which no request changes. */
 @Stateless
 public class SagaPruning {
-  @Inject private JpaSagaStore store;
+  @Inject private SagaStore store;
   @Inject private Clock clock;
 
   public int prune(Duration maxAge, int limit) {

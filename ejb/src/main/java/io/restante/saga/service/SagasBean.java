@@ -34,7 +34,7 @@ import java.util.Optional;
 public class SagasBean implements Sagas {
   @Inject private AccessControl access;
   @Inject private SagaCommands commands;
-  @Inject private JpaSagaStore store;
+  @Inject private SagaStore store;
   @Inject private SagaEncryption encryption;
   @Inject private CommandTransaction transaction;
   @Inject private TransactionRetry retry;
@@ -68,7 +68,7 @@ public class SagasBean implements Sagas {
         .map(this::details);
   }
 
-  private SagaDetails details(JpaSagaStore.WithParts saga) {
+  private SagaDetails details(SagaStore.WithParts saga) {
     return new SagaDetails(
         saga.row().status(),
         new String(encryption.decrypt(saga.parts().get(SagaPart.DATA)), UTF_8),

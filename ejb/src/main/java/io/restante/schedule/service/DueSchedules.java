@@ -33,7 +33,7 @@ import java.util.Map;
 @Stateless
 @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
 public class DueSchedules implements DueWork {
-  @Inject private JpaScheduleStore store;
+  @Inject private ScheduleStore store;
   @Inject private ScheduleContents contents;
   @Inject private Sends sends;
   @Inject private QueueDirectory queues;
@@ -65,7 +65,7 @@ public class DueSchedules implements DueWork {
   }
 
   private DueSchedulesCommand.Planned plan(
-      Schedule schedule, Occurrences due, EncryptedBody content, int most) {
+      Schedule schedule, Occurrences due, EncryptedBody content, int limit) {
     Instant nextAt = schedule.progress().nextAt();
     try {
       SendItem item = contents.decrypt(schedule.id(), content);
@@ -75,7 +75,7 @@ public class DueSchedules implements DueWork {
       }
       Map<Instant, Command<Boolean>> commands = new HashMap<>();
       due.skipByPolicy();
-      while (commands.size() < most && due.next().isPresent()) {
+      while (commands.size() < limit && due.next().isPresent()) {
         Instant instant = due.next().get();
         commands.put(instant, sends.of(item, schedule.origin(Source.PLANNED, instant)));
         due.decide(Outcome.SENT);

@@ -26,8 +26,8 @@ import java.util.TreeSet;
  * history.
  */
 final class LockedSchedules implements Participant {
-  private final JpaScheduleStore store;
-  private final JpaHistoryStore history;
+  private final ScheduleStore store;
+  private final HistoryStore history;
   private final DueReports reports;
   private final UnitOfWork work;
   private final SortedSet<Long> due = new TreeSet<>();
@@ -38,8 +38,8 @@ final class LockedSchedules implements Participant {
   /** The factory that adds schedules to units of work. */
   @ApplicationScoped
   static class Factory implements ParticipantFactory {
-    @Inject private JpaScheduleStore store;
-    @Inject private JpaHistoryStore history;
+    @Inject private ScheduleStore store;
+    @Inject private HistoryStore history;
     @Inject private DueReports reports;
 
     @Override
@@ -59,7 +59,7 @@ final class LockedSchedules implements Participant {
   }
 
   private LockedSchedules(
-      JpaScheduleStore store, JpaHistoryStore history, DueReports reports, UnitOfWork work) {
+      ScheduleStore store, HistoryStore history, DueReports reports, UnitOfWork work) {
     this.store = store;
     this.history = history;
     this.reports = reports;

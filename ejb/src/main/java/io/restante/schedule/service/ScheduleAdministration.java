@@ -42,9 +42,9 @@ import java.util.List;
 public class ScheduleAdministration {
   private static final int LONGEST_NOTE = 256;
 
-  @Inject private JpaScheduleStore store;
+  @Inject private ScheduleStore store;
   @Inject private ScheduleContents contents;
-  @Inject private JpaHistoryStore history;
+  @Inject private HistoryStore history;
   @Inject private TargetCheck targets;
   @Inject private DomainService domains;
   @Inject private AccessControl access;

@@ -9,7 +9,7 @@ import io.restante.identifier.Times;
 import io.restante.pipeline.Decision;
 import io.restante.queue.MessageState;
 import io.restante.queue.service.QueueReader;
-import io.restante.queue.store.JpaMessageStore;
+import io.restante.queue.store.MessageStore;
 import io.restante.queue.store.SentId;
 import io.restante.resource.Cursors;
 import io.restante.schedule.ScheduleAddress;
@@ -32,10 +32,10 @@ public class ScheduleHistory {
   private static final int BATCHES = 100;
 
   @Inject private AccessControl access;
-  @Inject private JpaScheduleStore store;
-  @Inject private JpaHistoryStore history;
+  @Inject private ScheduleStore store;
+  @Inject private HistoryStore history;
   @Inject private QueueReader queues;
-  @Inject private JpaMessageStore messages;
+  @Inject private MessageStore messages;
   @Inject private UnplannedSends sends;
   @Inject private TransactionRetry retry;
   @Inject private Cursors cursors;

@@ -21,8 +21,8 @@ public class ScheduleMaintenance {
   /** Allows 8,000 occurrences in each second. */
   private static final int BATCHES = 1_000;
 
-  @Inject private JpaScheduleStore store;
-  @Inject private JpaHistoryStore history;
+  @Inject private ScheduleStore store;
+  @Inject private HistoryStore history;
   @Inject private Clock clock;
 
   public int pruneHistory(Duration maxAge, int limit) {

@@ -29,11 +29,11 @@ import java.util.Optional;
 @TransactionAttribute(TransactionAttributeType.SUPPORTS)
 @Interceptors({RefusedBeforeStart.class, RefusedWhileRestored.class})
 public class SchedulesBean implements Schedules {
-  private static final int MOST_OCCURRENCES = 100;
+  private static final int MAX_OCCURRENCES = 100;
 
   @Inject private ScheduleAdministration administration;
   @Inject private UnplannedSends sends;
-  @Inject private JpaScheduleStore store;
+  @Inject private ScheduleStore store;
   @Inject private AccessControl access;
   @Inject private TransactionRetry retry;
   @Inject private Clock clock;
@@ -70,8 +70,8 @@ public class SchedulesBean implements Schedules {
 
   @Override
   public List<Occurrence> next(Caller caller, ScheduleAddress schedule, Instant after, int count) {
-    if (count < 1 || count > MOST_OCCURRENCES) {
-      throw new ValidationFailedException("count", "must be 1 to " + MOST_OCCURRENCES);
+    if (count < 1 || count > MAX_OCCURRENCES) {
+      throw new ValidationFailedException("count", "must be 1 to " + MAX_OCCURRENCES);
     }
     return read(caller, schedule)
         .orElseThrow(NotFoundException::new)

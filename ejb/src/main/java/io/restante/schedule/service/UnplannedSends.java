@@ -36,9 +36,9 @@ import java.util.stream.Stream;
  */
 @Stateless
 public class UnplannedSends {
-  @Inject private JpaScheduleStore store;
+  @Inject private ScheduleStore store;
   @Inject private ScheduleContents contents;
-  @Inject private JpaHistoryStore history;
+  @Inject private HistoryStore history;
   @Inject private Sends sends;
   @Inject private TargetCheck targets;
   @Inject private CommandTransaction transaction;
@@ -64,10 +64,10 @@ public class UnplannedSends {
       throw new ValidationFailedException("to", "must not be in the future");
     }
     SendItem item = requireSendable(caller, schedule);
-    int most = schedule.share(1);
-    List<Instant> found = instants(schedule.plan(), range).limit(most + 1L).toList();
-    List<Instant> batch = found.stream().limit(most).toList();
-    Instant nextFrom = found.size() > most ? found.get(most) : null;
+    int limit = schedule.share(1);
+    List<Instant> found = instants(schedule.plan(), range).limit(limit + 1L).toList();
+    List<Instant> batch = found.stream().limit(limit).toList();
+    Instant nextFrom = found.size() > limit ? found.get(limit) : null;
     Set<Instant> known =
         history.sent(schedule.id(), range.from(), nextFrom == null ? range.to() : nextFrom);
     List<Instant> open = batch.stream().filter(instant -> !known.contains(instant)).toList();

@@ -2,8 +2,8 @@ package io.restante.topic.administration;
 
 import io.restante.database.Row;
 import io.restante.database.Sql;
+import io.restante.topic.store.EventStore;
 import io.restante.topic.store.EventTotals;
-import io.restante.topic.store.JpaEventStore;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -69,7 +69,7 @@ public class RemovedEventsTransaction {
               + " AND NOT EXISTS (SELECT 1 FROM topic_latest l WHERE l.topic_id = ?)");
 
   @PersistenceContext private EntityManager entities;
-  @Inject private JpaEventStore events;
+  @Inject private EventStore events;
   @Inject private TopicConfig config;
   @Inject private Clock clock;
 

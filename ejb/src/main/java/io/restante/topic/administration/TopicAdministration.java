@@ -18,14 +18,14 @@ import io.restante.resource.DomainService;
 import io.restante.topic.TopicAddress;
 import io.restante.topic.TopicSettings;
 import io.restante.topic.TopicState;
-import io.restante.topic.group.store.JpaGroupStore;
+import io.restante.topic.group.store.GroupStore;
 import io.restante.topic.service.Cuts;
 import io.restante.topic.service.TopicDirectory;
-import io.restante.topic.store.JpaLatestStore;
-import io.restante.topic.store.JpaTopicStore;
+import io.restante.topic.store.LatestStore;
 import io.restante.topic.store.LatestTotals;
 import io.restante.topic.store.Topic;
 import io.restante.topic.store.TopicCounters;
+import io.restante.topic.store.TopicStore;
 import jakarta.annotation.Resource;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
@@ -46,10 +46,10 @@ import java.util.function.UnaryOperator;
  */
 @Stateless
 public class TopicAdministration {
-  @Inject private JpaTopicStore store;
-  @Inject private JpaLatestStore latest;
+  @Inject private TopicStore store;
+  @Inject private LatestStore latest;
   @Inject private Cuts cuts;
-  @Inject private JpaGroupStore groups;
+  @Inject private GroupStore groups;
   @Inject private TopicDirectory directory;
   @Inject private DomainService domains;
   @Inject private AccessControl access;
@@ -73,7 +73,7 @@ public class TopicAdministration {
       Topic topic = present.get();
       apply(topic, settings);
       record(caller, "topic.change", address);
-      return Change.unchanged(state(address, topic));
+      return Change.existing(state(address, topic));
     }
     Identifiers.requireNewName("topic", address.topic());
     TopicSettings wanted = settings.apply(TopicSettings.DEFAULT);
@@ -177,7 +177,7 @@ public class TopicAdministration {
           "The group %s needs the events after position %d. Nothing was removed."
               .formatted(limit.group(), limit.through()));
     }
-    TopicCounters after = cuts.remove(before, settings, limit.through(), Cuts.MOST_EVENTS);
+    TopicCounters after = cuts.remove(before, settings, limit.through(), Cuts.MAX_EVENTS);
     boolean hasMore = cuts.lastRetained(after, limit.through()).isPresent();
     if (hasMore && after.equals(before)) {
       throw new RestanteException(

@@ -6,9 +6,9 @@ import io.restante.database.Sql;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.TopicSettings;
 import io.restante.topic.service.Cuts;
-import io.restante.topic.store.JpaEventStore;
-import io.restante.topic.store.JpaTopicStore;
+import io.restante.topic.store.EventStore;
 import io.restante.topic.store.TopicCounters;
+import io.restante.topic.store.TopicStore;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -48,8 +48,8 @@ public class TopicRetention {
               + " WHERE t.id > ? AND t.pin_seconds > 0 ORDER BY t.id LIMIT ?");
 
   @PersistenceContext private EntityManager entities;
-  @Inject private JpaTopicStore topics;
-  @Inject private JpaEventStore events;
+  @Inject private TopicStore topics;
+  @Inject private EventStore events;
   @Inject private Cuts cuts;
   @Inject private Clock clock;
 
@@ -97,7 +97,7 @@ public class TopicRetention {
     return topics.lock(new TreeSet<>(List.of(topicId)), true).stream().anyMatch(this::removeOld);
   }
 
-  private boolean removeOld(JpaTopicStore.Locked locked) {
+  private boolean removeOld(TopicStore.Locked locked) {
     TopicCounters before = locked.counters();
     TopicSettings settings = locked.topic().settings();
     if (settings.retainSeconds() == 0 || before.isInconsistent()) {

@@ -10,7 +10,7 @@ import io.restante.topic.group.store.EventRun;
 import io.restante.topic.group.store.UnfinishedEvent;
 import io.restante.topic.store.EventEncryption;
 import io.restante.topic.store.EventId;
-import io.restante.topic.store.JpaEventStore;
+import io.restante.topic.store.EventStore;
 import io.restante.topic.store.StoredEvent;
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -37,7 +37,7 @@ final class EventCache {
 
   private static final int FAR_BEHIND = 1_000;
 
-  private final JpaEventStore store;
+  private final EventStore store;
   private final EventEncryption encryption;
   private final Map<StoredEvent, Boolean> stillStored = new HashMap<>();
   private final Deque<EventRun> runs = new ArrayDeque<>();
@@ -46,7 +46,7 @@ final class EventCache {
   /** The bytes of events that the transaction may still return. No receive may ask for more. */
   private long room = ReceiveRequest.MAX_BYTES;
 
-  EventCache(JpaEventStore store, EventEncryption encryption) {
+  EventCache(EventStore store, EventEncryption encryption) {
     this.store = store;
     this.encryption = encryption;
   }
@@ -74,7 +74,7 @@ final class EventCache {
     runs.addFirst(
         EventRun.read(
             store,
-            new JpaEventStore.Range(group.topicId(), first, group.topicEnd(), null, null),
+            new EventStore.Range(group.topicId(), first, group.topicEnd(), null, null),
             Math.max(limit, SHORTEST_RUN)));
     return runs.getFirst();
   }
@@ -84,8 +84,7 @@ final class EventCache {
     long end = group.topicEnd();
     for (String key : group.settings().filter().keys()) {
       EventRun run =
-          EventRun.read(
-              store, new JpaEventStore.Range(group.topicId(), first, end, null, key), limit);
+          EventRun.read(store, new EventStore.Range(group.topicId(), first, end, null, key), limit);
       run.events().forEach(event -> events.put(event.position(), event));
       end = run.end();
     }

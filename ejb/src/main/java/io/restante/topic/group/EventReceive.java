@@ -19,7 +19,7 @@ import java.util.Objects;
  */
 final class EventReceive {
 
-  private static final int MOST_EXAMINED = 10_000;
+  private static final int MAX_EXAMINED = 10_000;
   private static final int EXAMINED_AT_ONCE = 1_000;
 
   private final LockedGroups groups;
@@ -74,7 +74,7 @@ final class EventReceive {
     int limit = request.maxMessages() - leased.size();
     while (wantsNewEvent()
         && group.window().issued() + 1 < group.topicEnd()
-        && examined < MOST_EXAMINED) {
+        && examined < MAX_EXAMINED) {
       chooseNew(groups.cache().next(group, limit));
       leaseChosen();
       limit = Math.min(4 * limit, EXAMINED_AT_ONCE);
@@ -85,7 +85,7 @@ final class EventReceive {
     return new Page(
         leased,
         false,
-        !ended && (examined >= MOST_EXAMINED || !group.events().knowsAllDue()),
+        !ended && (examined >= MAX_EXAMINED || !group.events().knowsAllDue()),
         leased.isEmpty() ? neededBytes : null);
   }
 

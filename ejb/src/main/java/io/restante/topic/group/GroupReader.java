@@ -3,12 +3,12 @@ package io.restante.topic.group;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.group.store.EventRun;
 import io.restante.topic.group.store.GroupEntry;
-import io.restante.topic.group.store.JpaGroupStore;
-import io.restante.topic.group.store.JpaUnfinishedStore;
+import io.restante.topic.group.store.GroupStore;
 import io.restante.topic.group.store.StoredGroup;
-import io.restante.topic.store.JpaEventStore;
-import io.restante.topic.store.JpaTopicStore;
+import io.restante.topic.group.store.UnfinishedStore;
+import io.restante.topic.store.EventStore;
 import io.restante.topic.store.TopicCounters;
+import io.restante.topic.store.TopicStore;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -26,11 +26,11 @@ public class GroupReader {
   /** A receive can be repeated with its requestId for one day. */
   private static final Duration RECEIPTS = Duration.ofDays(1);
 
-  @Inject private JpaGroupStore store;
-  @Inject private JpaUnfinishedStore unfinished;
+  @Inject private GroupStore store;
+  @Inject private UnfinishedStore unfinished;
   @Inject private EventReceipts receipts;
-  @Inject private JpaTopicStore topics;
-  @Inject private JpaEventStore events;
+  @Inject private TopicStore topics;
+  @Inject private EventStore events;
   @Inject private Clock clock;
 
   public Optional<GroupEntry> find(GroupAddress address) {
@@ -64,7 +64,7 @@ public class GroupReader {
     long first = Math.max(position, topic.map(TopicCounters::firstPosition).orElse(position));
     long end = topic.map(TopicCounters::nextPosition).orElse(position);
     EventRun run =
-        EventRun.read(events, new JpaEventStore.Range(topicId, first, end, null, null), limit);
+        EventRun.read(events, new EventStore.Range(topicId, first, end, null, null), limit);
     return new EventRun(topicId, position, run.end(), run.events());
   }
 

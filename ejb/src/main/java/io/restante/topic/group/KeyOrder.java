@@ -2,7 +2,7 @@ package io.restante.topic.group;
 
 import io.restante.topic.group.store.BusyKey;
 import io.restante.topic.group.store.UnfinishedEvent;
-import io.restante.topic.store.JpaEventStore;
+import io.restante.topic.store.EventStore;
 import io.restante.topic.store.StoredEvent;
 import java.util.Collection;
 import java.util.HashMap;
@@ -108,7 +108,7 @@ final class KeyOrder {
           beans
               .events()
               .withoutBodies(
-                  new JpaEventStore.Range(
+                  new EventStore.Range(
                       group.topicId(), after + 1, group.window().issued() + 1, null, key.key()),
                   limit);
       Optional<StoredEvent> next = events.stream().filter(group::selects).findFirst();

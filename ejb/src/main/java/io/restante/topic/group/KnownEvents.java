@@ -5,8 +5,8 @@ import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.topic.group.store.DeadEvent;
 import io.restante.topic.group.store.GroupProgress;
-import io.restante.topic.group.store.JpaUnfinishedStore;
 import io.restante.topic.group.store.UnfinishedEvent;
+import io.restante.topic.group.store.UnfinishedStore;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -50,9 +50,9 @@ final class KnownEvents {
   }
 
   /** Reads the next events that can be leased again. All changes must be stored before. */
-  void readDue(JpaUnfinishedStore store, Instant now) {
+  void readDue(UnfinishedStore store, Instant now) {
     List<UnfinishedEvent> due = store.due(groupId, unreadFrom, now, DUE_AT_ONCE);
-    due.forEach(this::present);
+    due.forEach(this::track);
     knowsAllDue = due.size() < DUE_AT_ONCE;
     unreadFrom = knowsAllDue ? now : due.get(due.size() - 1).dueAt();
   }
@@ -84,7 +84,7 @@ final class KnownEvents {
   }
 
   /** Adds an event as it was read, unless this transaction knows it already. */
-  void present(UnfinishedEvent read) {
+  void track(UnfinishedEvent read) {
     if (stored.putIfAbsent(read.position(), read) == null) {
       events.putIfAbsent(read.position(), read);
     }

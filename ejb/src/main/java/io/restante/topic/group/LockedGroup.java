@@ -233,7 +233,7 @@ public final class LockedGroup {
   public int expire(int limit) {
     List<UnfinishedEvent> due =
         beans.unfinished().exhausted(id(), now, settings.maxAttempts(), limit);
-    due.forEach(events::present);
+    due.forEach(events::track);
     due.stream()
         .map(event -> events.find(event.position()))
         .filter(event -> event != null && event.isAvailable(now))
@@ -326,7 +326,7 @@ public final class LockedGroup {
 
   /** Makes an event available that has waited for its key. */
   void makeReady(UnfinishedEvent waiting) {
-    events.present(waiting);
+    events.track(waiting);
     change(waiting.ready(now));
     notifyConsumers();
   }

@@ -81,7 +81,7 @@ public final class LockedGroups implements Participant {
         group ->
             groups.put(
                 group.progress().groupId(), new LockedGroup(beans, group, failures, work.now())));
-    present(expectedEvents);
+    track(expectedEvents);
     beans
         .receipts()
         .find(expectedReceipts)
@@ -89,10 +89,10 @@ public final class LockedGroups implements Participant {
   }
 
   /** Reads unfinished events, unless this transaction knows them already. */
-  void present(Set<UnfinishedEvent.Key> keys) {
+  void track(Set<UnfinishedEvent.Key> keys) {
     beans.unfinished().find(keys).stream()
         .filter(event -> groups.containsKey(event.key().groupId()))
-        .forEach(event -> groups.get(event.key().groupId()).events().present(event));
+        .forEach(event -> groups.get(event.key().groupId()).events().track(event));
   }
 
   /**

@@ -4,12 +4,12 @@ import io.restante.command.ParticipantFactory;
 import io.restante.command.UnitOfWork;
 import io.restante.failure.FailureDetails;
 import io.restante.resource.ResourceKind;
-import io.restante.topic.group.store.JpaBusyKeyStore;
-import io.restante.topic.group.store.JpaDeadEventStore;
-import io.restante.topic.group.store.JpaGroupStore;
-import io.restante.topic.group.store.JpaUnfinishedStore;
+import io.restante.topic.group.store.BusyKeyStore;
+import io.restante.topic.group.store.DeadEventStore;
+import io.restante.topic.group.store.GroupStore;
+import io.restante.topic.group.store.UnfinishedStore;
 import io.restante.topic.store.EventEncryption;
-import io.restante.topic.store.JpaEventStore;
+import io.restante.topic.store.EventStore;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.security.SecureRandom;
@@ -20,12 +20,12 @@ import java.util.random.RandomGenerator;
 class LockedGroupsFactory implements ParticipantFactory {
   private final RandomGenerator random = new SecureRandom();
 
-  @Inject private JpaGroupStore groups;
-  @Inject private JpaUnfinishedStore unfinished;
-  @Inject private JpaDeadEventStore dead;
-  @Inject private JpaBusyKeyStore keys;
+  @Inject private GroupStore groups;
+  @Inject private UnfinishedStore unfinished;
+  @Inject private DeadEventStore dead;
+  @Inject private BusyKeyStore keys;
   @Inject private EventReceipts receipts;
-  @Inject private JpaEventStore events;
+  @Inject private EventStore events;
   @Inject private FailureDetails.OfGroups failures;
   @Inject private EventEncryption encryption;
 
@@ -39,19 +39,19 @@ class LockedGroupsFactory implements ParticipantFactory {
     return new LockedGroups(this, work);
   }
 
-  JpaGroupStore groups() {
+  GroupStore groups() {
     return groups;
   }
 
-  JpaUnfinishedStore unfinished() {
+  UnfinishedStore unfinished() {
     return unfinished;
   }
 
-  JpaDeadEventStore dead() {
+  DeadEventStore dead() {
     return dead;
   }
 
-  JpaBusyKeyStore keys() {
+  BusyKeyStore keys() {
     return keys;
   }
 
@@ -59,7 +59,7 @@ class LockedGroupsFactory implements ParticipantFactory {
     return receipts;
   }
 
-  JpaEventStore events() {
+  EventStore events() {
     return events;
   }
 

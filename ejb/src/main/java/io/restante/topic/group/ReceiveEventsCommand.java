@@ -113,7 +113,7 @@ record ReceiveEventsCommand(
           ErrorCode.CONFLICT, "You have used this requestId with other parameters. Use a new one.");
     }
     List<EventReceipt.Delivery> leases = receipt.leases();
-    groups.present(
+    groups.track(
         leases.stream()
             .map(lease -> new UnfinishedEvent.Key(group.id(), lease.position()))
             .collect(Collectors.toSet()));

@@ -3,11 +3,11 @@ package io.restante.topic.service;
 import io.restante.topic.NeededBy;
 import io.restante.topic.TopicSettings;
 import io.restante.topic.WhenFull;
-import io.restante.topic.group.store.JpaGroupStore;
+import io.restante.topic.group.store.GroupStore;
 import io.restante.topic.store.Cut;
+import io.restante.topic.store.EventStore;
 import io.restante.topic.store.EventTotals;
-import io.restante.topic.store.JpaEventStore;
-import io.restante.topic.store.JpaLatestStore;
+import io.restante.topic.store.LatestStore;
 import io.restante.topic.store.LatestTotals;
 import io.restante.topic.store.TopicCounters;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -30,17 +30,17 @@ import java.util.Optional;
 public class Cuts {
 
   /** With {@code latestPerKey}, the transaction of a request removes at most this many events. */
-  public static final int MOST_EVENTS = 10_000;
+  public static final int MAX_EVENTS = 10_000;
 
   /** With {@code latestPerKey}, a transaction copies at most this many bytes. */
-  private static final int MOST_BYTES = 32 << 20;
+  private static final int MAX_BYTES = 32 << 20;
 
   /** {@link WhenFull#DROP_OLDEST} removes at least this part of the events. */
   private static final int DROPPED_PART = 10;
 
-  @Inject private JpaEventStore events;
-  @Inject private JpaLatestStore latest;
-  @Inject private JpaGroupStore groups;
+  @Inject private EventStore events;
+  @Inject private LatestStore latest;
+  @Inject private GroupStore groups;
   @Inject private Clock clock;
 
   /**
@@ -92,11 +92,11 @@ public class Cuts {
    * Removes events up to a position, as far as the latest events have room. Returns the new
    * counters, which the caller must save.
    *
-   * @param mostEvents with {@code latestPerKey}, the greatest number of events to remove
+   * @param maxEvents with {@code latestPerKey}, the greatest number of events to remove
    */
   public TopicCounters remove(
-      TopicCounters topic, TopicSettings settings, long through, int mostEvents) {
-    List<Cut> cuts = possible(topic, settings, through, mostEvents);
+      TopicCounters topic, TopicSettings settings, long through, int maxEvents) {
+    List<Cut> cuts = possible(topic, settings, through, maxEvents);
     TopicCounters after = cuts.isEmpty() ? topic : topic.cut(cuts.get(cuts.size() - 1));
     keepLatest(topic.firstPosition(), after, settings);
     return after;
@@ -125,7 +125,7 @@ public class Cuts {
                 event -> event.events() >= leastEvents && event.bytes() >= leastBytes)
             .map(EventTotals::position)
             .orElse(topic.nextPosition() - 1);
-    return possible(topic, settings, limit(topic, settings, wanted).through(), MOST_EVENTS);
+    return possible(topic, settings, limit(topic, settings, wanted).through(), MAX_EVENTS);
   }
 
   /**
@@ -133,7 +133,7 @@ public class Cuts {
    * which the latest events fit, the shortest first.
    */
   private List<Cut> possible(
-      TopicCounters topic, TopicSettings settings, long through, int mostEvents) {
+      TopicCounters topic, TopicSettings settings, long through, int maxEvents) {
     if (!settings.latestPerKey()) {
       return lastRetained(topic, through).map(last -> new Cut(last, LatestTotals.NONE)).stream()
           .toList();
@@ -141,8 +141,8 @@ public class Cuts {
     List<Cut> cuts = new ArrayList<>();
     Map<String, Integer> bytesOfKeys = new HashMap<>();
     LatestTotals totals = topic.latest();
-    for (JpaLatestStore.Replacement next : latest.replacements(topic, through, mostEvents)) {
-      if (next.event().bytes() - topic.removedBytes() > MOST_BYTES) {
+    for (LatestStore.Replacement next : latest.replacements(topic, through, maxEvents)) {
+      if (next.event().bytes() - topic.removedBytes() > MAX_BYTES) {
         break;
       }
       if (next.key() != null) {
@@ -158,7 +158,7 @@ public class Cuts {
     return cuts;
   }
 
-  private Optional<JpaGroupStore.Need> needUpTo(TopicCounters topic, long through) {
+  private Optional<GroupStore.Need> needUpTo(TopicCounters topic, long through) {
     return groups
         .oldestNeed(topic.topicId(), topic.firstPosition())
         .filter(need -> need.checkpoint() < through);

@@ -12,11 +12,11 @@ import io.restante.topic.EventQuery;
 import io.restante.topic.PublishedEvent;
 import io.restante.topic.TopicAddress;
 import io.restante.topic.store.EventEncryption;
-import io.restante.topic.store.JpaEventStore;
-import io.restante.topic.store.JpaLatestStore;
-import io.restante.topic.store.JpaTopicStore;
+import io.restante.topic.store.EventStore;
+import io.restante.topic.store.LatestStore;
 import io.restante.topic.store.StoredEvent;
 import io.restante.topic.store.TopicCounters;
+import io.restante.topic.store.TopicStore;
 import io.restante.topic.store.Witnessed;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
@@ -44,9 +44,9 @@ public class LatestReader {
   private static final int HALF_A_PAGE = PageMemory.LARGEST_PAGE / 2;
 
   @Inject private TopicCommands commands;
-  @Inject private JpaTopicStore topics;
-  @Inject private JpaLatestStore latest;
-  @Inject private JpaEventStore stored;
+  @Inject private TopicStore topics;
+  @Inject private LatestStore latest;
+  @Inject private EventStore stored;
   @Inject private TopicReader retained;
   @Inject private EventEncryption encryption;
   @Inject private PageMemory memory;
@@ -151,7 +151,7 @@ public class LatestReader {
 
   /** Returns the next latest events, up to a position. */
   private Part latest(long id, Place place, long upTo, int limit) {
-    List<JpaEventStore.Found> found =
+    List<EventStore.Found> found =
         requireCut(latest.after(id, place.after(), limit + 1), place.through()).stream()
             .filter(each -> each.event().position() <= upTo)
             .toList();
@@ -159,8 +159,7 @@ public class LatestReader {
       return new Part(List.of(), 0, place.after(), false);
     }
 
-    List<JpaEventStore.Found> taken =
-        TopicReader.cut(found.subList(0, Math.min(found.size(), limit)));
+    List<EventStore.Found> taken = TopicReader.cut(found.subList(0, Math.min(found.size(), limit)));
     long last = taken.get(taken.size() - 1).event().position();
     long bytes = taken.stream().mapToLong(each -> each.event().bytes()).sum();
     List<PublishedEvent> events =
@@ -176,7 +175,7 @@ public class LatestReader {
   }
 
   /** Returns the events of a read if it has seen the cuts up to a position. A replica may lag. */
-  private static List<JpaEventStore.Found> requireCut(Witnessed read, long through) {
+  private static List<EventStore.Found> requireCut(Witnessed read, long through) {
     if (read.position() < through) {
       throw new RestanteException(
           ErrorCode.UNAVAILABLE,
@@ -192,13 +191,13 @@ public class LatestReader {
     long lastRemoved = topic.firstPosition() - 1;
     Part kept = latest(topic.topicId(), new Place(lastRemoved, place.after()), lastRemoved, limit);
     long end = (kept.hasMore() ? kept.last() : lastRemoved) + 1;
-    JpaEventStore.Slice cut = cutDuringPass(topic.topicId(), place, end);
+    EventStore.Slice cut = cutDuringPass(topic.topicId(), place, end);
 
     List<PublishedEvent> events =
         Stream.concat(
                 kept.events().stream().filter(event -> event.position() < cut.end()),
                 cut.found().stream()
-                    .map(JpaEventStore.Found::event)
+                    .map(EventStore.Found::event)
                     .filter(event -> event.nullPayload() && event.key() != null)
                     .map(LatestReader::deletion))
             .sorted(Comparator.comparingLong(PublishedEvent::position))
@@ -212,10 +211,10 @@ public class LatestReader {
    * Returns the next events that were removed after the pass began. Their rows outlive the cut
    * until their ids are forgotten.
    */
-  private JpaEventStore.Slice cutDuringPass(long id, Place place, long end) {
+  private EventStore.Slice cutDuringPass(long id, Place place, long end) {
     long first = Math.max(place.after(), place.through()) + 1;
-    JpaEventStore.Slice slice =
-        stored.read(new JpaEventStore.Range(id, first, end, null, null), EventQuery.MAX_LIMIT, -1);
+    EventStore.Slice slice =
+        stored.read(new EventStore.Range(id, first, end, null, null), EventQuery.MAX_LIMIT, -1);
     if (slice.end() == first && first < end) {
       throw new RestanteException(
           ErrorCode.HISTORY_UNAVAILABLE,
@@ -267,7 +266,7 @@ public class LatestReader {
     }
   }
 
-  private PublishedEvent decrypt(JpaEventStore.Found found) {
+  private PublishedEvent decrypt(EventStore.Found found) {
     try {
       return encryption.decrypt(found.event(), found.body());
     } catch (RestanteException e) {

@@ -9,9 +9,9 @@ import io.restante.topic.TopicSettings;
 import io.restante.topic.store.Cut;
 import io.restante.topic.store.EventTotals;
 import io.restante.topic.store.FilterHeaders;
-import io.restante.topic.store.JpaTopicStore;
 import io.restante.topic.store.Topic;
 import io.restante.topic.store.TopicCounters;
+import io.restante.topic.store.TopicStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -29,7 +29,7 @@ final class LockedTopic {
   /** The first position as the database has it. */
   private long writtenFirst;
 
-  LockedTopic(JpaTopicStore.Locked locked) {
+  LockedTopic(TopicStore.Locked locked) {
     this.topic = locked.topic();
     this.settings = topic.settings();
     this.filterHeaders = topic.filterHeaders();

@@ -11,12 +11,12 @@ import io.restante.topic.TopicSettings;
 import io.restante.topic.WhenFull;
 import io.restante.topic.store.EventEncryption;
 import io.restante.topic.store.EventId;
+import io.restante.topic.store.EventStore;
 import io.restante.topic.store.EventTotals;
-import io.restante.topic.store.JpaEventStore;
-import io.restante.topic.store.JpaTopicStore;
 import io.restante.topic.store.StoredEvent;
 import io.restante.topic.store.TopicCounters;
 import io.restante.topic.store.TopicEntry;
+import io.restante.topic.store.TopicStore;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -34,8 +34,8 @@ import java.util.TreeMap;
  */
 public final class LockedTopics implements Participant {
 
-  private final JpaTopicStore store;
-  private final JpaEventStore events;
+  private final TopicStore store;
+  private final EventStore events;
   private final Cuts cuts;
   private final EventEncryption encryption;
   private final UnitOfWork work;
@@ -44,18 +44,14 @@ public final class LockedTopics implements Participant {
   private final Map<EventId, StoredEvent> published = new HashMap<>();
   private final Map<EventId, Long> lastOfKeys = new HashMap<>();
   private final Map<StoredEvent, EncryptedBody> added = new LinkedHashMap<>();
-  private List<JpaTopicStore.Locked> locked = List.of();
+  private List<TopicStore.Locked> locked = List.of();
   private boolean knowsPublished;
 
   /** The number of the transaction, for all events that it publishes. */
   private long transaction;
 
   LockedTopics(
-      JpaTopicStore store,
-      JpaEventStore events,
-      Cuts cuts,
-      EventEncryption encryption,
-      UnitOfWork work) {
+      TopicStore store, EventStore events, Cuts cuts, EventEncryption encryption, UnitOfWork work) {
     this.encryption = encryption;
     this.store = store;
     this.events = events;

@@ -4,16 +4,16 @@ import io.restante.command.ParticipantFactory;
 import io.restante.command.UnitOfWork;
 import io.restante.resource.ResourceKind;
 import io.restante.topic.store.EventEncryption;
-import io.restante.topic.store.JpaEventStore;
-import io.restante.topic.store.JpaTopicStore;
+import io.restante.topic.store.EventStore;
+import io.restante.topic.store.TopicStore;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 
 /** The factory that adds topics to units of work. */
 @ApplicationScoped
 class LockedTopicsFactory implements ParticipantFactory {
-  @Inject private JpaTopicStore topics;
-  @Inject private JpaEventStore events;
+  @Inject private TopicStore topics;
+  @Inject private EventStore events;
   @Inject private Cuts cuts;
   @Inject private EventEncryption encryption;
 

@@ -16,8 +16,8 @@ import io.restante.topic.PublishReceipt;
 import io.restante.topic.TopicAddress;
 import io.restante.topic.store.EventContent;
 import io.restante.topic.store.EventEncryption;
-import io.restante.topic.store.JpaTopicStore;
 import io.restante.topic.store.TopicEntry;
+import io.restante.topic.store.TopicStore;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.HashMap;
@@ -37,7 +37,7 @@ public class TopicCommands {
   @Inject private WideInput wide;
   @Inject private TopicDirectory directory;
   @Inject private EventEncryption encryption;
-  @Inject private JpaTopicStore store;
+  @Inject private TopicStore store;
 
   /**
    * Returns a command that publishes events.

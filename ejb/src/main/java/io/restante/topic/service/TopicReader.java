@@ -11,11 +11,11 @@ import io.restante.topic.EventQuery;
 import io.restante.topic.PublishedEvent;
 import io.restante.topic.TopicAddress;
 import io.restante.topic.store.EventEncryption;
+import io.restante.topic.store.EventStore;
 import io.restante.topic.store.EventTotals;
-import io.restante.topic.store.JpaEventStore;
-import io.restante.topic.store.JpaTopicStore;
 import io.restante.topic.store.TopicCounters;
 import io.restante.topic.store.TopicEntry;
+import io.restante.topic.store.TopicStore;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -46,8 +46,8 @@ import java.util.function.Predicate;
 public class TopicReader {
   private static final int ATTEMPTS = 3;
 
-  @Inject private JpaTopicStore topics;
-  @Inject private JpaEventStore events;
+  @Inject private TopicStore topics;
+  @Inject private EventStore events;
   @Inject private EventEncryption encryption;
   @Inject private PageMemory memory;
 
@@ -95,15 +95,15 @@ public class TopicReader {
     long id = topic.topicId();
     topic.requireGeneration(query.expectedGeneration());
     long first = first(topic, query);
-    JpaEventStore.Range range =
+    EventStore.Range range =
         events.examined(
-            new JpaEventStore.Range(id, first, topic.nextPosition(), query.type(), query.key()));
+            new EventStore.Range(id, first, topic.nextPosition(), query.type(), query.key()));
     int rows = query.limit() + 1;
-    JpaEventStore.Slice slice = events.read(range, rows, PageMemory.FREE / rows);
+    EventStore.Slice slice = events.read(range, rows, PageMemory.FREE / rows);
     if (slice.end() == first && first < range.end()) {
       throw unseen(id, first);
     }
-    List<JpaEventStore.Found> found = slice.found();
+    List<EventStore.Found> found = slice.found();
     List<PublishedEvent> taken =
         decrypt(id, cut(found.subList(0, Math.min(found.size(), query.limit())), maxBytes));
     long position =
@@ -129,9 +129,8 @@ public class TopicReader {
   public PublishedEvent event(TopicEntry entry, long position) {
     TopicCounters topic = counters(entry.id());
     topic.requireEvent("position", position);
-    JpaEventStore.Range range =
-        new JpaEventStore.Range(entry.id(), position, position + 1, null, null);
-    JpaEventStore.Slice slice = events.read(range, 1, PageMemory.FREE);
+    EventStore.Range range = new EventStore.Range(entry.id(), position, position + 1, null, null);
+    EventStore.Slice slice = events.read(range, 1, PageMemory.FREE);
     if (slice.end() == position) {
       throw unseen(entry.id(), position);
     }
@@ -196,11 +195,11 @@ public class TopicReader {
   }
 
   /** Returns the first events, as many as fit into a page. */
-  static List<JpaEventStore.Found> cut(List<JpaEventStore.Found> found) {
+  static List<EventStore.Found> cut(List<EventStore.Found> found) {
     return cut(found, PageMemory.LARGEST_PAGE);
   }
 
-  private static List<JpaEventStore.Found> cut(List<JpaEventStore.Found> found, int maxBytes) {
+  private static List<EventStore.Found> cut(List<EventStore.Found> found, int maxBytes) {
     long bytes = 0;
     for (int i = 0; i < found.size(); i++) {
       bytes += found.get(i).event().bytes();
@@ -217,15 +216,15 @@ public class TopicReader {
    *
    * @throws RestanteException STORAGE_DAMAGED if the first event is damaged
    */
-  private List<PublishedEvent> decrypt(long topicId, List<JpaEventStore.Found> found) {
-    List<JpaEventStore.Found> large = found.stream().filter(each -> each.body() == null).toList();
+  private List<PublishedEvent> decrypt(long topicId, List<EventStore.Found> found) {
+    List<EventStore.Found> large = found.stream().filter(each -> each.body() == null).toList();
     return memory.read(
         large.stream().mapToLong(each -> each.event().bytes()).sum(),
         () -> {
           Map<Long, EncryptedBody> bodies =
               events.bodies(topicId, large.stream().map(each -> each.event().position()).toList());
           List<PublishedEvent> decrypted = new ArrayList<>();
-          for (JpaEventStore.Found each : found) {
+          for (EventStore.Found each : found) {
             EncryptedBody body =
                 each.body() == null ? bodies.get(each.event().position()) : each.body();
             Decision<PublishedEvent> event =

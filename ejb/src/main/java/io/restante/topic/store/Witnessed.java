@@ -14,7 +14,7 @@ import java.util.List;
  *
  * @param found the events, by ascending position
  */
-public record Witnessed(long position, List<JpaEventStore.Found> found) {
+public record Witnessed(long position, List<EventStore.Found> found) {
 
   /** The columns of an event, and the two of its body. */
   private static final int COLUMNS = StoredEvent.COLUMNS.size() + 2;
@@ -37,7 +37,7 @@ public record Witnessed(long position, List<JpaEventStore.Found> found) {
   }
 
   static Witnessed read(EntityManager entities, Sql statement, Object... parameters) {
-    List<JpaEventStore.Found> found = new ArrayList<>();
+    List<EventStore.Found> found = new ArrayList<>();
     long position = 0;
     for (Line line : statement.list(entities, Line::read, parameters)) {
       if (line.event() == null) {
@@ -51,13 +51,11 @@ public record Witnessed(long position, List<JpaEventStore.Found> found) {
     return new Witnessed(position, found);
   }
 
-  private record Line(long position, JpaEventStore.Found event) {
+  private record Line(long position, EventStore.Found event) {
 
     static Line read(Row row) throws SQLException {
       Long position = row.numberOrNull();
-      return position == null
-          ? new Line(0, JpaEventStore.Found.read(row))
-          : new Line(position, null);
+      return position == null ? new Line(0, EventStore.Found.read(row)) : new Line(position, null);
     }
   }
 }

@@ -36,9 +36,9 @@ class ReadyMessagesTest {
   private final List<Integer> reads = new ArrayList<>();
   private final MessageBodies bodies = new MessageBodies(this::read);
   private final ReadyMessages ready =
-      new ReadyMessages(this::load, (first, most, largest) -> List.of(), bodies);
+      new ReadyMessages(this::load, (first, limit, largest) -> List.of(), bodies);
   private int rows;
-  private long mostBodiesAtOnce;
+  private long maxBodiesAtOnce;
 
   @BeforeEach
   void begin() {
@@ -109,7 +109,7 @@ class ReadyMessagesTest {
     int leased = lease(request(100, 16 * MIB), NO_LIMIT);
 
     assertThat(leased).isBetween(26, 28);
-    assertThat(mostBodiesAtOnce).isLessThanOrEqualTo(MessageBodies.LIMIT);
+    assertThat(maxBodiesAtOnce).isLessThanOrEqualTo(MessageBodies.LIMIT);
     assertThat(bodies.hasRoomFor(MIB)).isFalse();
   }
 
@@ -144,7 +144,7 @@ class ReadyMessagesTest {
         break;
       }
       assertThat(ready.body(wanted, room)).isPresent();
-      mostBodiesAtOnce = Math.max(mostBodiesAtOnce, bodies.bytesInMemory());
+      maxBodiesAtOnce = Math.max(maxBodiesAtOnce, bodies.bytesInMemory());
       ready.give();
       leased++;
       bytes += next.get().bytes();
@@ -152,13 +152,13 @@ class ReadyMessagesTest {
     return leased;
   }
 
-  private List<QueueMessage> load(long first, int most, long largest) {
+  private List<QueueMessage> load(long first, int limit, long largest) {
     List<QueueMessage> found =
-        stored.stream().filter(message -> message.place() >= first).limit(most).toList();
+        stored.stream().filter(message -> message.place() >= first).limit(limit).toList();
     found.stream()
         .filter(message -> message.bytes() <= largest)
         .forEach(message -> bodies.hold(message, BODY));
-    loads.add(most + " rows with bodies of " + largest);
+    loads.add(limit + " rows with bodies of " + largest);
     rows += found.size();
     return found;
   }

@@ -34,7 +34,7 @@ import java.util.TreeMap;
 @JsonSerialize(using = BatchItems.Serializer.class)
 public final class BatchItems<T> extends AbstractList<T> {
   /** The greatest number of items. */
-  public static final int MOST = 100;
+  public static final int MAX_ITEMS = 100;
 
   private final List<T> items;
   private final Map<Integer, ValidationFailedException> refusals;
@@ -108,8 +108,8 @@ public final class BatchItems<T> extends AbstractList<T> {
       List<Object> items = new ArrayList<>();
       Map<Integer, ValidationFailedException> refusals = new HashMap<>();
       while (json.nextToken() != JsonToken.END_ARRAY) {
-        if (items.size() == MOST) {
-          throw new BrokenRule(json, "must be at most " + MOST + " objects");
+        if (items.size() == MAX_ITEMS) {
+          throw new BrokenRule(json, "must be at most " + MAX_ITEMS + " objects");
         }
         Object[] values = new Object[fields.size()];
         ValidationFailedException refusal = readItem(json, context, values);

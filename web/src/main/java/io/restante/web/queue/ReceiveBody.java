@@ -20,12 +20,12 @@ public record ReceiveBody(
     Integer leaseSeconds,
     Integer waitSeconds) {
   private static final int LONGEST_WAIT = 25;
-  private static final int MOST_ACKS = 100;
+  private static final int MAX_ACKS = 100;
 
   /** Returns the tokens of the deliveries to acknowledge. Empty if there are none. */
   List<String> tokens() {
-    if (ack != null && ack.size() > MOST_ACKS) {
-      throw new ValidationFailedException("ack", "must have at most " + MOST_ACKS + " tokens");
+    if (ack != null && ack.size() > MAX_ACKS) {
+      throw new ValidationFailedException("ack", "must have at most " + MAX_ACKS + " tokens");
     }
     return ack == null ? List.of() : ack;
   }

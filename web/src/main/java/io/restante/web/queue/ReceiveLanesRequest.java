@@ -13,7 +13,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /** The request of a consumer for messages of up to eight queues. Each lane is for one queue. */
 public record ReceiveLanesRequest(String requestId, List<Lane> lanes) {
-  private static final int MOST_LANES = 8;
+  private static final int MAX_LANES = 8;
 
   /** The request for messages of one queue. */
   @Schema(name = "LaneRequest")
@@ -38,10 +38,10 @@ public record ReceiveLanesRequest(String requestId, List<Lane> lanes) {
    */
   List<Asked> toAsked(String domain) {
     Ids.require("requestId", requestId);
-    if (lanes == null || lanes.size() > MOST_LANES || lanes.stream().anyMatch(Objects::isNull)) {
+    if (lanes == null || lanes.size() > MAX_LANES || lanes.stream().anyMatch(Objects::isNull)) {
 
       throw new ValidationFailedException(
-          "lanes", "must be an array of at most " + MOST_LANES + " objects");
+          "lanes", "must be an array of at most " + MAX_LANES + " objects");
     }
     List<Asked> asked = new ArrayList<>();
     Set<QueueAddress> queues = new HashSet<>();
@@ -74,10 +74,10 @@ public record ReceiveLanesRequest(String requestId, List<Lane> lanes) {
     }
   }
 
-  private static void requireAtMost(String field, long sum, long most) {
-    if (sum > most) {
+  private static void requireAtMost(String field, long sum, long limit) {
+    if (sum > limit) {
       throw new ValidationFailedException(
-          field, "must be at most " + most + " for all lanes together");
+          field, "must be at most " + limit + " for all lanes together");
     }
   }
 }

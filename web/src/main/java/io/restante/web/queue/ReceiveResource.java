@@ -46,7 +46,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Tag(name = "Messages")
 public class ReceiveResource {
   @Inject private QueueService queues;
-  @Inject private Acknowledgements acknowledgements;
+  @Inject private Settlements settlements;
   @Inject private Authentication authentication;
 
   @POST
@@ -84,7 +84,7 @@ public class ReceiveResource {
     }
     // Both commands enter the lane of the queue one after the other, so they share a transaction.
     CompletionStage<List<SettleView.Item>> acks =
-        acknowledgements.run(
+        settlements.run(
             facts,
             tokens,
             body.requestId(),

@@ -34,7 +34,7 @@ public class SettleResource {
   public static final int LIMIT = 256 << 10;
 
   @Inject private QueueService queues;
-  @Inject private Acknowledgements acknowledgements;
+  @Inject private Settlements settlements;
 
   @POST
   @Path("ack")
@@ -118,7 +118,7 @@ public class SettleResource {
   private CompletionStage<Response> settle(
       Settlement settlement, QueueAddress queue, SettleRequest request, HttpServletRequest http) {
     RequestFacts facts = RequestFacts.of(http);
-    return acknowledgements.settle(
+    return settlements.settle(
         facts,
         settlement,
         request,

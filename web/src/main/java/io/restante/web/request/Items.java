@@ -14,7 +14,7 @@ import java.util.function.Function;
 
 /** The items of a batch. */
 public final class Items {
-  public static final int MAX = BatchItems.MOST;
+  public static final int MAX = BatchItems.MAX_ITEMS;
 
   private Items() {}
 

@@ -23,7 +23,7 @@ final class UnpackedBody extends GZIPInputStream {
   private static final Set<String> PLAIN = Set.of("", "identity", "utf-8", "utf8");
 
   /** The JDK calls {@link #read} again for each empty member of a file. */
-  private static final int MOST_EMPTY_MEMBERS = 16;
+  private static final int MAX_EMPTY_MEMBERS = 16;
 
   private final IntConsumer memory = SlowClients.reserveUntilAnswered(this::release);
   private int depth;
@@ -56,7 +56,7 @@ final class UnpackedBody extends GZIPInputStream {
 
   @Override
   public int read(byte[] buffer, int offset, int length) {
-    if (depth == MOST_EMPTY_MEMBERS) {
+    if (depth == MAX_EMPTY_MEMBERS) {
       throw notGzip();
     }
     depth++;

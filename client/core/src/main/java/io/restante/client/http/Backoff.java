@@ -6,11 +6,11 @@ import java.util.concurrent.ThreadLocalRandom;
 
 /** A delay that doubles after each failure, up to a limit. */
 public record Backoff(Duration first, Duration longest) {
-  private static final int MOST_DOUBLINGS = 20;
+  private static final int MAX_DOUBLINGS = 20;
 
   /** Returns the delay after this number of failures, which is at least 1. */
   public Duration after(int failures) {
-    Duration doubled = first.multipliedBy(1L << Math.min(failures - 1, MOST_DOUBLINGS));
+    Duration doubled = first.multipliedBy(1L << Math.min(failures - 1, MAX_DOUBLINGS));
     return doubled.compareTo(longest) < 0 ? doubled : longest;
   }
 

@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class BoundedBody implements HttpResponse.BodySubscriber<String> {
   /** The largest page has bodies of 16 MiB, which are longer in JSON. */
-  static final int MOST_BYTES = 64 << 20;
+  static final int MAX_BYTES = 64 << 20;
 
   private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
   private final CompletableFuture<String> body = new CompletableFuture<>();
@@ -48,7 +48,7 @@ final class BoundedBody implements HttpResponse.BodySubscriber<String> {
       buffer.get(part);
       bytes.writeBytes(part);
     }
-    if (bytes.size() > MOST_BYTES) {
+    if (bytes.size() > MAX_BYTES) {
       onError(new IOException("The answer has more than 64 MiB."));
     }
   }

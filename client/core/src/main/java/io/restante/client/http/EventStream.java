@@ -103,7 +103,7 @@ final class EventStream implements HttpResponse.BodySubscriber<String>, AutoClos
         return false;
       }
     }
-    return line.size() <= BoundedBody.MOST_BYTES;
+    return line.size() <= BoundedBody.MAX_BYTES;
   }
 
   private boolean endLine() {

@@ -19,10 +19,10 @@ import io.restante.topic.TopicAddress;
  */
 record NewItem(Target target, String itemId, String json, int bytes, String acknowledgeTo) {
   /** The largest envelope of the server fits, with its body in Base64. */
-  private static final int MOST_BYTES = 6 * 1024 * 1024;
+  private static final int MAX_BYTES = 6 * 1024 * 1024;
 
   NewItem {
-    if (bytes > MOST_BYTES) {
+    if (bytes > MAX_BYTES) {
       throw new IllegalArgumentException(
           "The item for " + target.name() + " is larger than 6 MiB. Make it smaller.");
     }

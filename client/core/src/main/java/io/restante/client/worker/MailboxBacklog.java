@@ -23,9 +23,9 @@ import java.util.concurrent.TimeUnit;
  * only the sequences of further envelopes.
  */
 final class MailboxBacklog {
-  private static final int MOST_ENVELOPES = 100_000;
-  static final int MOST_BYTES = 32 << 20;
-  private static final int MOST_DECISIONS = 1_000;
+  private static final int MAX_ENVELOPES = 100_000;
+  static final int MAX_BYTES = 32 << 20;
+  private static final int MAX_DECISIONS = 1_000;
 
   /** An estimate for the fields of an envelope beside its body. */
   private static final int ENVELOPE_BYTES = 512;
@@ -68,7 +68,7 @@ final class MailboxBacklog {
    * backlog begins at 0, to find envelopes that have left the quarantine.
    */
   synchronized long awaitRoom() throws InterruptedException {
-    while (undecided >= MOST_ENVELOPES || busyHandlers >= concurrency || nanosUntilDue() <= 0) {
+    while (undecided >= MAX_ENVELOPES || busyHandlers >= concurrency || nanosUntilDue() <= 0) {
       wait();
     }
     if (undecided == 0 && decisions.isEmpty()) {
@@ -82,7 +82,7 @@ final class MailboxBacklog {
         order == MailboxWorkerBuilder.Order.NONE
             ? Long.toString(envelope.sequence())
             : envelope.sender();
-    PendingEnvelope kept = bytes + sizeOf(envelope) <= MOST_BYTES ? envelope : null;
+    PendingEnvelope kept = bytes + sizeOf(envelope) <= MAX_BYTES ? envelope : null;
     Entry entry = new Entry(lane, envelope.sequence(), kept, 0, Deadline.in(Duration.ZERO));
     bytes += sizeOf(kept);
     undecided++;
@@ -167,7 +167,7 @@ final class MailboxBacklog {
   }
 
   private long nanosUntilNext() {
-    return busyHandlers < concurrency && decisions.size() < MOST_DECISIONS
+    return busyHandlers < concurrency && decisions.size() < MAX_DECISIONS
         ? nanosUntilDue()
         : Long.MAX_VALUE;
   }

@@ -28,7 +28,7 @@ final class Receiver {
   private static final Set<String> ID_IS_USED =
       Set.of("STALE_LEASE", "LEASE_EXPIRED", "CONFLICT", "STORAGE_DAMAGED");
 
-  private static final int MOST_BYTES = 4 << 20;
+  private static final int MAX_BYTES = 4 << 20;
 
   private final Transport transport;
   private final DeliveryRoutes routes;
@@ -64,7 +64,7 @@ final class Receiver {
     }
     ReceiveRequest request =
         new ReceiveRequest(
-            UUID.randomUUID().toString(), leases.awaitRoom(), MOST_BYTES, leaseDuration);
+            UUID.randomUUID().toString(), leases.awaitRoom(), MAX_BYTES, leaseDuration);
     askedNanos = System.nanoTime();
     List<Leases.Decision> acks = leases.take(Settlement.ACK);
     return send(request, acks.isEmpty() ? wait : Duration.ZERO, acks);

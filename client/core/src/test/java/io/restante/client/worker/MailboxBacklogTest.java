@@ -14,7 +14,7 @@ class MailboxBacklogTest {
 
   @Test
   void keepsOnlyTheSequenceOfAnEnvelopeWhileTheMemoryIsFull() throws InterruptedException {
-    byte[] body = new byte[MailboxBacklog.MOST_BYTES / 2];
+    byte[] body = new byte[MailboxBacklog.MAX_BYTES / 2];
     backlog.add(envelope(1, body));
     backlog.add(envelope(2, body));
     assertThat(commitNext().envelope()).isNotNull();

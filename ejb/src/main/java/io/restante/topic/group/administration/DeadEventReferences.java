@@ -7,11 +7,11 @@ import io.restante.outbox.Redriver;
 import io.restante.outbox.SubjectNames;
 import io.restante.topic.group.GroupChange;
 import io.restante.topic.group.store.DeadEvent;
+import io.restante.topic.group.store.DeadEventStore;
 import io.restante.topic.group.store.GroupEntry;
-import io.restante.topic.group.store.JpaDeadEventStore;
-import io.restante.topic.group.store.JpaGroupStore;
+import io.restante.topic.group.store.GroupStore;
 import io.restante.topic.store.EventId;
-import io.restante.topic.store.JpaEventStore;
+import io.restante.topic.store.EventStore;
 import io.restante.topic.store.StoredEvent;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -22,9 +22,9 @@ import java.util.Optional;
 @ApplicationScoped
 class DeadEventReferences implements Redriver, SubjectNames {
 
-  @Inject private JpaGroupStore groups;
-  @Inject private JpaDeadEventStore store;
-  @Inject private JpaEventStore events;
+  @Inject private GroupStore groups;
+  @Inject private DeadEventStore store;
+  @Inject private EventStore events;
   @Inject private CommandTransaction transaction;
 
   @Override

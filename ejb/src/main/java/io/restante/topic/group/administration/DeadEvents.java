@@ -14,10 +14,10 @@ import io.restante.topic.GroupAddress;
 import io.restante.topic.group.GroupChange;
 import io.restante.topic.group.LockedGroup;
 import io.restante.topic.group.store.DeadEvent;
+import io.restante.topic.group.store.DeadEventStore;
 import io.restante.topic.group.store.GroupEntry;
-import io.restante.topic.group.store.JpaDeadEventStore;
-import io.restante.topic.group.store.JpaGroupStore;
-import io.restante.topic.store.JpaEventStore;
+import io.restante.topic.group.store.GroupStore;
+import io.restante.topic.store.EventStore;
 import io.restante.topic.store.StoredEvent;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
@@ -30,9 +30,9 @@ import java.util.function.BiFunction;
 /** The dead letters of groups: lists, redrives and discards. A change locks the group. */
 @Stateless
 public class DeadEvents {
-  @Inject private JpaGroupStore groups;
-  @Inject private JpaDeadEventStore store;
-  @Inject private JpaEventStore events;
+  @Inject private GroupStore groups;
+  @Inject private DeadEventStore store;
+  @Inject private EventStore events;
   @Inject private CommandTransaction transaction;
   @Inject private FailureDetails.OfGroups failures;
   @Inject private Cursors cursors;

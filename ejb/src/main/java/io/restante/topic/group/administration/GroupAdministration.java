@@ -23,19 +23,19 @@ import io.restante.topic.GroupStart;
 import io.restante.topic.GroupState;
 import io.restante.topic.TopicAddress;
 import io.restante.topic.group.GroupDirectory;
+import io.restante.topic.group.store.DeadEventStore;
 import io.restante.topic.group.store.Group;
 import io.restante.topic.group.store.GroupEntry;
 import io.restante.topic.group.store.GroupProgress;
 import io.restante.topic.group.store.GroupProgress.Pause;
-import io.restante.topic.group.store.JpaDeadEventStore;
-import io.restante.topic.group.store.JpaGroupStore;
-import io.restante.topic.group.store.JpaUnfinishedStore;
+import io.restante.topic.group.store.GroupStore;
 import io.restante.topic.group.store.StoredGroup;
 import io.restante.topic.group.store.UnfinishedEvent;
+import io.restante.topic.group.store.UnfinishedStore;
+import io.restante.topic.store.EventStore;
 import io.restante.topic.store.EventTotals;
-import io.restante.topic.store.JpaEventStore;
-import io.restante.topic.store.JpaTopicStore;
 import io.restante.topic.store.TopicCounters;
+import io.restante.topic.store.TopicStore;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -52,15 +52,15 @@ import java.util.function.UnaryOperator;
  */
 @Stateless
 public class GroupAdministration {
-  @Inject private JpaGroupStore store;
-  @Inject private JpaUnfinishedStore unfinished;
-  @Inject private JpaDeadEventStore dead;
+  @Inject private GroupStore store;
+  @Inject private UnfinishedStore unfinished;
+  @Inject private DeadEventStore dead;
   @Inject private GroupRestart restart;
   @Inject private GroupReplay replay;
   @Inject private GroupDiagnosis diagnosis;
   @Inject private ResourceLists lists;
-  @Inject private JpaTopicStore topics;
-  @Inject private JpaEventStore events;
+  @Inject private TopicStore topics;
+  @Inject private EventStore events;
   @Inject private GroupDirectory directory;
   @Inject private AccessControl access;
   @Inject private WideInput wide;
@@ -92,7 +92,7 @@ public class GroupAdministration {
     if (present.isPresent()) {
       change(present.get(), topic, settings, expectedGeneration);
       record(caller, "group.change", address);
-      return Change.unchanged(state(address));
+      return Change.existing(state(address));
     }
     if (expectedGeneration != null) {
       throw new NotFoundException();
@@ -119,11 +119,11 @@ public class GroupAdministration {
 
   /** Requires that the locked topic may have another group. */
   private void requireRoom(TopicCounters topic) {
-    int most = topics.settings(topic.topicId()).maxGroups();
-    if (store.count(topic.topicId()) >= most) {
+    int limit = topics.settings(topic.topicId()).maxGroups();
+    if (store.count(topic.topicId()) >= limit) {
       throw new RestanteException(
           ErrorCode.RESOURCE_EXHAUSTED,
-          "The topic has %d groups, as many as maxGroups allows.".formatted(most));
+          "The topic has %d groups, as many as maxGroups allows.".formatted(limit));
     }
   }
 

@@ -10,17 +10,17 @@ import io.restante.topic.GroupState;
 import io.restante.topic.Idle;
 import io.restante.topic.TopicAddress;
 import io.restante.topic.group.store.BusyKey;
+import io.restante.topic.group.store.BusyKeyStore;
+import io.restante.topic.group.store.DeadEventStore;
 import io.restante.topic.group.store.GroupProgress;
-import io.restante.topic.group.store.JpaBusyKeyStore;
-import io.restante.topic.group.store.JpaDeadEventStore;
-import io.restante.topic.group.store.JpaUnfinishedStore;
 import io.restante.topic.group.store.StoredGroup;
 import io.restante.topic.group.store.UnfinishedEvent;
+import io.restante.topic.group.store.UnfinishedStore;
+import io.restante.topic.store.EventStore;
 import io.restante.topic.store.EventTotals;
-import io.restante.topic.store.JpaEventStore;
-import io.restante.topic.store.JpaTopicStore;
 import io.restante.topic.store.StoredEvent;
 import io.restante.topic.store.TopicCounters;
+import io.restante.topic.store.TopicStore;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -41,18 +41,18 @@ class GroupDiagnosis {
   private static final Duration WITHOUT_CONSUMER = Duration.ofSeconds(60);
   private static final int EXAMINED = 100;
 
-  @Inject private JpaUnfinishedStore unfinished;
-  @Inject private JpaBusyKeyStore keys;
-  @Inject private JpaDeadEventStore dead;
-  @Inject private JpaEventStore events;
-  @Inject private JpaTopicStore topics;
+  @Inject private UnfinishedStore unfinished;
+  @Inject private BusyKeyStore keys;
+  @Inject private DeadEventStore dead;
+  @Inject private EventStore events;
+  @Inject private TopicStore topics;
   @Inject private Clock clock;
 
   GroupState state(TopicAddress topic, StoredGroup stored) {
     GroupProgress progress = stored.progress();
     GroupSettings settings = stored.group().settings();
-    JpaBusyKeyStore.Waiting waiting =
-        settings.isStrict() ? keys.waiting(progress.groupId()) : new JpaBusyKeyStore.Waiting(0, 0);
+    BusyKeyStore.Waiting waiting =
+        settings.isStrict() ? keys.waiting(progress.groupId()) : new BusyKeyStore.Waiting(0, 0);
     return new GroupState(
         new GroupAddress(topic, stored.group().name()),
         settings,
@@ -77,8 +77,8 @@ class GroupDiagnosis {
             .map(UnfinishedEvent::position)
             .min(Comparator.naturalOrder())
             .flatMap(position -> event(progress, position));
-    JpaEventStore.Range unread =
-        new JpaEventStore.Range(
+    EventStore.Range unread =
+        new EventStore.Range(
             progress.topicId(), progress.window().issued() + 1, stored.nextPosition(), null, null);
     EventFilter filter = stored.group().settings().filter();
     return again

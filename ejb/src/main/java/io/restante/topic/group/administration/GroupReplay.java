@@ -5,10 +5,10 @@ import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.topic.group.GroupChange;
 import io.restante.topic.group.store.DeadEvent;
+import io.restante.topic.group.store.DeadEventStore;
 import io.restante.topic.group.store.GroupEntry;
-import io.restante.topic.group.store.JpaDeadEventStore;
 import io.restante.topic.group.store.StoredGroup;
-import io.restante.topic.store.JpaEventStore;
+import io.restante.topic.store.EventStore;
 import io.restante.topic.store.StoredEvent;
 import io.restante.topic.store.TopicCounters;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -22,24 +22,24 @@ import java.util.TreeMap;
 class GroupReplay {
 
   /** Replayed events do not count towards the window, so they need a limit of their own. */
-  private static final int MOST_UNFINISHED = 100_000;
+  private static final int MAX_UNFINISHED = 100_000;
 
-  @Inject private JpaEventStore events;
-  @Inject private JpaDeadEventStore dead;
+  @Inject private EventStore events;
+  @Inject private DeadEventStore dead;
   @Inject private CommandTransaction transaction;
 
   Replayed run(
       TopicCounters topic, GroupEntry entry, StoredGroup group, ReplaySelection selection) {
     group.requireHistory();
-    if (group.progress().unfinished() >= MOST_UNFINISHED) {
+    if (group.progress().unfinished() >= MAX_UNFINISHED) {
       throw new RestanteException(
           ErrorCode.RESOURCE_EXHAUSTED,
           "The group has too many unfinished events. Replay when its consumers have caught up.");
     }
     List<StoredEvent> found =
         selection.key() == null ? at(topic, selection.positions()) : ofKey(topic, group, selection);
-    boolean hasMore = found.size() > ReplaySelection.MOST;
-    List<StoredEvent> wanted = hasMore ? found.subList(0, ReplaySelection.MOST) : found;
+    boolean hasMore = found.size() > ReplaySelection.MAX_EVENTS;
+    List<StoredEvent> wanted = hasMore ? found.subList(0, ReplaySelection.MAX_EVENTS) : found;
     List<Long> positions = wanted.stream().map(StoredEvent::position).toList();
     List<DeadEvent> parked = dead.at(entry.id(), positions);
     if (!parked.isEmpty()) {
@@ -66,7 +66,7 @@ class GroupReplay {
     long issued = group.progress().window().issued();
     long through = Math.min(issued, Objects.requireNonNullElse(selection.through(), issued));
     return events.withoutBodies(
-        new JpaEventStore.Range(topic.topicId(), after + 1, through + 1, null, selection.key()),
-        ReplaySelection.MOST + 1);
+        new EventStore.Range(topic.topicId(), after + 1, through + 1, null, selection.key()),
+        ReplaySelection.MAX_EVENTS + 1);
   }
 }

@@ -1,10 +1,10 @@
 package io.restante.topic.group.administration;
 
+import io.restante.topic.group.store.BusyKeyStore;
+import io.restante.topic.group.store.DeadEventStore;
 import io.restante.topic.group.store.GroupProgress;
-import io.restante.topic.group.store.JpaBusyKeyStore;
-import io.restante.topic.group.store.JpaDeadEventStore;
-import io.restante.topic.group.store.JpaGroupStore;
-import io.restante.topic.group.store.JpaUnfinishedStore;
+import io.restante.topic.group.store.GroupStore;
+import io.restante.topic.group.store.UnfinishedStore;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -16,10 +16,10 @@ import java.util.List;
 @ApplicationScoped
 class GroupRestart {
 
-  @Inject private JpaGroupStore groups;
-  @Inject private JpaUnfinishedStore unfinished;
-  @Inject private JpaBusyKeyStore keys;
-  @Inject private JpaDeadEventStore dead;
+  @Inject private GroupStore groups;
+  @Inject private UnfinishedStore unfinished;
+  @Inject private BusyKeyStore keys;
+  @Inject private DeadEventStore dead;
   @Inject private Clock clock;
 
   /** Begins the next generation after a position, without unfinished events. */

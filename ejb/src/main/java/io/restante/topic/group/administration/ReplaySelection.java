@@ -14,7 +14,7 @@ import java.util.List;
 public record ReplaySelection(List<Long> positions, String key, Long after, Long through) {
 
   /** The greatest number of events in one request. */
-  static final int MOST = 1_000;
+  static final int MAX_EVENTS = 1_000;
 
   /** Fails with VALIDATION_FAILED if a field is out of bounds, or contradicts another one. */
   void validate() {
@@ -24,10 +24,10 @@ public record ReplaySelection(List<Long> positions, String key, Long after, Long
     if (key != null) {
       Ids.require("key", key);
     } else if (positions == null
-        || positions.size() > MOST
+        || positions.size() > MAX_EVENTS
         || positions.stream().anyMatch(position -> position == null || position < 1)) {
       throw new ValidationFailedException(
-          "positions", "must be at most " + MOST + " positions, unless key is present");
+          "positions", "must be at most " + MAX_EVENTS + " positions, unless key is present");
     }
     if (through != null && through < (after == null ? 1 : after)) {
       throw new ValidationFailedException("through", "must be a position, and not less than after");

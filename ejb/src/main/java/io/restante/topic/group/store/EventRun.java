@@ -1,6 +1,6 @@
 package io.restante.topic.group.store;
 
-import io.restante.topic.store.JpaEventStore;
+import io.restante.topic.store.EventStore;
 import io.restante.topic.store.StoredEvent;
 import java.util.List;
 
@@ -13,13 +13,13 @@ import java.util.List;
 public record EventRun(long topicId, long first, long end, List<StoredEvent> events) {
 
   /** Reads the first events of a range. The run ends before events that the read did not see. */
-  public static EventRun read(JpaEventStore store, JpaEventStore.Range range, int limit) {
-    JpaEventStore.Slice slice = store.read(range, limit, -1);
+  public static EventRun read(EventStore store, EventStore.Range range, int limit) {
+    EventStore.Slice slice = store.read(range, limit, -1);
     return new EventRun(
         range.topicId(),
         range.first(),
         slice.end(),
-        slice.found().stream().map(JpaEventStore.Found::event).toList());
+        slice.found().stream().map(EventStore.Found::event).toList());
   }
 
   public boolean contains(long topic, long position) {

@@ -40,7 +40,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Produces(MediaType.APPLICATION_JSON)
 @Tag(name = "Consumer groups")
 public class DeadEventResource {
-  private static final int MOST = 1_000;
+  private static final int MAX_EVENTS = 1_000;
 
   @Inject private DeadEvents events;
   @Inject private Writes writes;
@@ -90,17 +90,18 @@ public class DeadEventResource {
         throw new ValidationFailedException("positions", "exclude reason and max");
       }
       if (positions != null
-          && (positions.size() > MOST
+          && (positions.size() > MAX_EVENTS
               || positions.stream().anyMatch(position -> position == null || position < 1))) {
-        throw new ValidationFailedException("positions", "must be at most " + MOST + " positions");
+        throw new ValidationFailedException(
+            "positions", "must be at most " + MAX_EVENTS + " positions");
       }
-      if (positions == null && (max == null || max < 1 || max > MOST)) {
-        throw new ValidationFailedException("max", "must be 1 to " + MOST);
+      if (positions == null && (max == null || max < 1 || max > MAX_EVENTS)) {
+        throw new ValidationFailedException("max", "must be 1 to " + MAX_EVENTS);
       }
       if (reason != null) {
         Identifiers.require("reason", reason);
       }
-      return new DeadEvents.Selection(positions, reason, max == null ? MOST : max);
+      return new DeadEvents.Selection(positions, reason, max == null ? MAX_EVENTS : max);
     }
   }
 

@@ -9,10 +9,10 @@ import io.restante.topic.group.GroupService;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.error.Problem;
 import io.restante.web.error.ProblemMapper;
-import io.restante.web.queue.Acknowledgements;
 import io.restante.web.queue.ReceiveLanesResource;
 import io.restante.web.queue.SettleResource;
 import io.restante.web.queue.SettleView;
+import io.restante.web.queue.Settlements;
 import io.restante.web.request.Authentication;
 import io.restante.web.request.BodyLimit;
 import io.restante.web.request.ClientPresence;
@@ -50,10 +50,10 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Tag(name = "Consumer groups")
 public class GroupReceiveResource {
   private static final int LONGEST_WAIT = 25;
-  private static final int MOST_ACKS = 100;
+  private static final int MAX_ACKS = 100;
 
   @Inject private GroupService groups;
-  @Inject private Acknowledgements acknowledgements;
+  @Inject private Settlements settlements;
   @Inject private Authentication authentication;
 
   /**
@@ -77,8 +77,8 @@ public class GroupReceiveResource {
       if (waitSeconds != null && (waitSeconds < 0 || waitSeconds > LONGEST_WAIT)) {
         throw new ValidationFailedException("waitSeconds", "must be 0 to " + LONGEST_WAIT);
       }
-      if (ack != null && ack.size() > MOST_ACKS) {
-        throw new ValidationFailedException("ack", "must have at most " + MOST_ACKS + " tokens");
+      if (ack != null && ack.size() > MAX_ACKS) {
+        throw new ValidationFailedException("ack", "must have at most " + MAX_ACKS + " tokens");
       }
       return new ReceiveRequest(
           requestId,
@@ -120,7 +120,7 @@ public class GroupReceiveResource {
     CompletionStage<List<SettleView.Item>> acks =
         body.ack() == null || body.ack().isEmpty()
             ? CompletableFuture.completedStage(body.ack() == null ? null : List.of())
-            : acknowledgements.run(
+            : settlements.run(
                 facts,
                 body.ack(),
                 body.requestId(),

@@ -14,10 +14,10 @@ import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Idempotency;
 import io.restante.web.idempotency.Responses;
 import io.restante.web.json.BatchItems;
-import io.restante.web.queue.Acknowledgements;
 import io.restante.web.queue.SettleRequest;
 import io.restante.web.queue.SettleResource;
 import io.restante.web.queue.SettleView;
+import io.restante.web.queue.Settlements;
 import io.restante.web.request.BodyLimit;
 import io.restante.web.request.RequestFacts;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -51,7 +51,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Tag(name = "Consumer groups")
 public class GroupSettleResource {
   @Inject private GroupService groups;
-  @Inject private Acknowledgements acknowledgements;
+  @Inject private Settlements settlements;
   @Inject private Idempotency idempotency;
 
   /**
@@ -180,7 +180,7 @@ public class GroupSettleResource {
     requireInItems("final", Boolean.TRUE.equals(request.isFinal()) ? true : null);
     requireInItems("delaySeconds", request.delaySeconds());
     requireInItems("detail", request.detail());
-    return acknowledgements.settle(
+    return settlements.settle(
         facts,
         settlement,
         new SettleRequest(request.items()),

@@ -1,0 +1,81 @@
+package io.restante.installation;
+
+import io.restante.database.Row;
+import io.restante.database.Sql;
+import io.restante.dispatch.DispatchState;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.PersistenceContext;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.UUID;
+
+/** Table {@code installation}, which has one row after the first start of a node. */
+@ApplicationScoped
+class InstallationStore {
+  private static final Sql READ =
+      new Sql("SELECT id, beat, dispatch, dispatch_since FROM installation WHERE slot = 1");
+  private static final Sql LOCK = new Sql(READ.text() + " FOR UPDATE");
+  private static final Sql INSERT =
+      new Sql(
+          "INSERT INTO installation (slot, id, beat, dispatch, dispatch_since)"
+              + " VALUES (1, ?, 0, 'RUNNING', ?) ON DUPLICATE KEY UPDATE slot = slot");
+  private static final Sql UPDATE =
+      new Sql("UPDATE installation SET beat = ?, dispatch = ?, dispatch_since = ? WHERE slot = 1");
+  private static final Sql NOW = new Sql("SELECT UTC_TIMESTAMP(3)");
+  private static final Sql WAITING =
+      new Sql(
+          """
+          SELECT (SELECT COUNT(*) FROM saga WHERE state = 'RUNNING' AND deadline_at <= ?),
+                 (SELECT COUNT(*) FROM schedule WHERE due_at <= ?),
+                 (SELECT COUNT(*) FROM queue_forward)
+          """);
+
+  @PersistenceContext private EntityManager entities;
+
+  Optional<Installation> read() {
+    return READ.list(entities, InstallationStore::row).stream().findFirst();
+  }
+
+  /** Locks the row. Inserts it first if it is missing. */
+  Installation lock(Instant now) {
+    return LOCK.list(entities, InstallationStore::row).stream()
+        .findFirst()
+        .orElseGet(
+            () -> {
+              INSERT.execute(entities, UUID.randomUUID().toString(), now);
+              return LOCK.list(entities, InstallationStore::row).get(0);
+            });
+  }
+
+  void update(Installation row) {
+    UPDATE.execute(entities, row.beat(), row.dispatch().name(), row.since());
+  }
+
+  /** Returns the time of the database, which is the same for all nodes. */
+  Instant databaseTime() {
+    return NOW.list(entities, Row::instant).get(0);
+  }
+
+  /** Counts the work that a resume would start. Takes no locks. */
+  DispatchStatus status(Installation row, Instant now) {
+    return WAITING
+        .list(
+            entities,
+            counts ->
+                new DispatchStatus(
+                    row.dispatch(),
+                    row.since(),
+                    new DispatchStatus.Overdue(counts.number(), counts.number()),
+                    counts.number()),
+            now,
+            now)
+        .get(0);
+  }
+
+  private static Installation row(Row row) throws SQLException {
+    return new Installation(
+        row.text(), row.number(), DispatchState.valueOf(row.text()), row.instant());
+  }
+}

@@ -1,0 +1,169 @@
+package io.restante.mailbox.store;
+
+import io.restante.database.Entities;
+import io.restante.database.JsonList;
+import io.restante.database.Sql;
+import io.restante.error.NotFoundException;
+import io.restante.mailbox.MailboxAddress;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.FlushModeType;
+import jakarta.persistence.PersistenceContext;
+import jakarta.persistence.Query;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import org.hibernate.jpa.AvailableHints;
+
+/**
+ * Table {@code mailbox}. {@link EnvelopeStore} has the envelopes.
+ *
+ * <p>Each change of a mailbox or its envelopes locks the row of the mailbox first. Several
+ * mailboxes are locked by ascending id. So the rows that a transaction reads afterwards do not
+ * change until it ends.
+ *
+ * <p>A statement for many keys gets them as one JSON parameter (ADR 11).
+ */
+@ApplicationScoped
+public class MailboxStore {
+  /** Locks the rows in the order of the list. */
+  private static final String LOCK =
+      """
+      SELECT m.* FROM JSON_TABLE(:ids, '$[*]' COLUMNS (id BIGINT PATH '$')) k
+        STRAIGHT_JOIN mailbox m FORCE INDEX (PRIMARY) ON m.id = k.id FOR UPDATE
+      """;
+
+  private static final String LOCK_IF_FREE = LOCK + " SKIP LOCKED";
+
+  private static final Sql SAVE_COUNTERS =
+      new Sql(
+          """
+          UPDATE JSON_TABLE(?, '$[*]' COLUMNS (
+            id BIGINT PATH '$[0]',
+            next_sequence BIGINT PATH '$[1]',
+            pending_count BIGINT PATH '$[2]',
+            pending_bytes BIGINT PATH '$[3]',
+            last_accepted_at DATETIME(3) PATH '$[4]',
+            first_sequence BIGINT PATH '$[5]')) k
+            STRAIGHT_JOIN mailbox m FORCE INDEX (PRIMARY) ON m.id = k.id
+            SET m.next_sequence = k.next_sequence, m.pending_count = k.pending_count,
+              m.pending_bytes = k.pending_bytes, m.last_accepted_at = k.last_accepted_at,
+              m.first_sequence = k.first_sequence
+          """);
+
+  @PersistenceContext private EntityManager entities;
+  @Inject private EnvelopeStore envelopes;
+  @Inject private QuarantineStore quarantine;
+
+  public void add(Mailbox mailbox) {
+    entities.persist(mailbox);
+  }
+
+  /** Writes the counters and the next sequences of locked mailboxes. */
+  public void saveCounters(Collection<Mailbox> changed) {
+    if (!changed.isEmpty()) {
+      SAVE_COUNTERS.execute(entities, JsonList.of(changed, Mailbox::writeCountersTo));
+    }
+  }
+
+  /** Returns the entry of a mailbox, read without a lock. */
+  public Optional<MailboxEntry> findEntry(String domain, String mailbox) {
+    return entities
+        .createQuery(
+            "select new io.restante.mailbox.store.MailboxEntry(m.id, m.encrypted)"
+                + " from Mailbox m join Domain d on d.id = m.domainId"
+                + " where d.name = :domain and m.name = :mailbox",
+            MailboxEntry.class)
+        .setParameter("domain", domain)
+        .setParameter("mailbox", mailbox)
+        .getResultStream()
+        .findFirst();
+  }
+
+  /** Returns the entries of those mailboxes that exist, read without a lock. */
+  public List<MailboxEntry> entries(Collection<Long> ids) {
+    return entities
+        .createQuery(
+            "select new io.restante.mailbox.store.MailboxEntry(m.id, m.encrypted)"
+                + " from Mailbox m where m.id in :ids",
+            MailboxEntry.class)
+        .setParameter("ids", ids)
+        .getResultList();
+  }
+
+  /** Returns the id of a mailbox if it exists, read without a lock. */
+  public Optional<Long> findId(MailboxAddress address) {
+    return findEntry(address.domain(), address.mailbox()).map(MailboxEntry::id);
+  }
+
+  /**
+   * Returns the id of a mailbox, read without a lock.
+   *
+   * @throws NotFoundException if there is no such mailbox
+   */
+  public long requireId(MailboxAddress address) {
+    return findId(address).orElseThrow(NotFoundException::new);
+  }
+
+  /** Returns the address of a mailbox if it exists, read without a lock. */
+  public Optional<MailboxAddress> address(long id) {
+    return entities
+        .createQuery(
+            "select new io.restante.mailbox.MailboxAddress(d.name, m.name)"
+                + " from Mailbox m join Domain d on d.id = m.domainId where m.id = :id",
+            MailboxAddress.class)
+        .setParameter("id", id)
+        .getResultStream()
+        .findFirst();
+  }
+
+  /**
+   * Returns a mailbox if it exists, read without a lock. Not for decisions, because it may change.
+   */
+  public Optional<Mailbox> read(long id) {
+    return Optional.ofNullable(Entities.find(entities, Mailbox.class, id));
+  }
+
+  /** Locks a mailbox to change its settings. Returns nothing if it does not exist. */
+  public Optional<Mailbox> lockToChange(MailboxAddress address) {
+    return findId(address).flatMap(this::lockToChange);
+  }
+
+  /** Locks a mailbox to change its settings. Returns nothing if it does not exist. */
+  public Optional<Mailbox> lockToChange(long id) {
+    return Optional.ofNullable(Entities.lock(entities, Mailbox.class, id));
+  }
+
+  /**
+   * Locks mailboxes by ascending id. Mailboxes that do not exist are left out. {@link
+   * #saveCounters} writes changes of their counters. No other change is written.
+   *
+   * @param waiting whether to wait for mailboxes that another transaction has locked. If false,
+   *     they are left out
+   */
+  @SuppressWarnings("unchecked")
+  public List<Mailbox> lock(SortedSet<Long> ids, boolean waiting) {
+    String statement = waiting ? LOCK : LOCK_IF_FREE;
+    return query(entities.createNativeQuery(statement, Mailbox.class))
+        .setHint(AvailableHints.HINT_READ_ONLY, true)
+        .setParameter("ids", JsonList.ofIds(ids))
+        .getResultList();
+  }
+
+  /** Deletes a locked mailbox with its envelopes and tombstones. */
+  public void deleteWithContent(Mailbox mailbox) {
+    envelopes.deleteAll(mailbox.id());
+    quarantine.removeAll(mailbox.id());
+    entities.remove(mailbox);
+  }
+
+  /**
+   * Keeps Hibernate from looking through all entities for changes before the statement. There are
+   * none.
+   */
+  private static Query query(Query query) {
+    return query.setFlushMode(FlushModeType.COMMIT);
+  }
+}

@@ -1,0 +1,113 @@
+package io.restante.queue.administration;
+
+import io.restante.database.Entities;
+import io.restante.database.FirstEntries;
+import io.restante.database.TimeIndex;
+import io.restante.error.NotFoundException;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.PersistenceContext;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Table {@code queue_redrive}: unique by job id, indexed by the time of the next batch.
+ *
+ * <p>A transaction that runs a batch, or deletes the queue, locks the counters of the queue first,
+ * then the row of the job. A transaction that postpones a job locks only its row.
+ */
+@ApplicationScoped
+class RedriveStore {
+  private static final TimeIndex FINISHED =
+      TimeIndex.of("queue_redrive", "queue_redrive_finished", "finished_at");
+
+  @PersistenceContext private EntityManager entities;
+  @Inject private FirstEntries firstEntries;
+
+  /** A redrive job that is due, and its queue. */
+  record Due(long id, long queueId) {}
+
+  /** The effect that a redrive job would have now. */
+  record Count(long redriven, long skipped) {}
+
+  void add(RedriveJob job) {
+    entities.persist(job);
+  }
+
+  Optional<RedriveJob> find(long queueId, String redriveId) {
+    return entities
+        .createQuery(
+            "select r from RedriveJob r where r.redriveId = :id and r.queueId = :queue",
+            RedriveJob.class)
+        .setParameter("id", redriveId)
+        .setParameter("queue", queueId)
+        .getResultStream()
+        .findFirst();
+  }
+
+  Optional<RedriveJob> lock(long id) {
+    return Optional.ofNullable(Entities.lock(entities, RedriveJob.class, id));
+  }
+
+  /** Returns due redrive jobs, read without a lock. */
+  List<Due> due(Instant now, int max) {
+    return entities
+        .createQuery(
+            "select new io.restante.queue.administration.RedriveStore$Due(r.id, r.queueId)"
+                + " from RedriveJob r where r.nextAt <= :now order by r.nextAt",
+            Due.class)
+        .setParameter("now", now)
+        .setMaxResults(max)
+        .getResultList();
+  }
+
+  /** Counts the dead letters that a filter selects, without a lock. */
+  Count count(long queueId, RedriveFilter filter, Instant now) {
+    Object[] row =
+        (Object[])
+            entities
+                .createNativeQuery(
+                    "SELECT COUNT(*), COALESCE(SUM(m.expires_at <= :now), 0)"
+                        + " FROM queue_place p FORCE INDEX (PRIMARY)"
+                        + " STRAIGHT_JOIN queue_message m FORCE INDEX (PRIMARY)"
+                        + " ON m.queue_id = p.queue_id AND m.sequence = p.sequence"
+                        + " WHERE p.queue_id = :queue AND p.state = 4"
+                        + " AND (:reason IS NULL OR m.reason = :reason)"
+                        + " AND (:key IS NULL OR m.ordering_key = :key)"
+                        + " AND (:from IS NULL OR m.enqueued_at >= :from)"
+                        + " AND (:before IS NULL OR m.enqueued_at < :before)")
+                .setParameter("now", now)
+                .setParameter("queue", queueId)
+                .setParameter("reason", filter.reason())
+                .setParameter("key", filter.orderingKey())
+                .setParameter("from", filter.firstSeenFrom())
+                .setParameter("before", filter.firstSeenBefore())
+                .getSingleResult();
+    long found = ((Number) row[0]).longValue();
+    long expired = ((Number) row[1]).longValue();
+    return new Count(found - expired, expired);
+  }
+
+  /**
+   * Returns a place behind all dead letters of the queue, read without a lock.
+   *
+   * @throws NotFoundException if the queue was deleted
+   */
+  long lastParked(long queueId) {
+    return entities
+            .createQuery(
+                "select u.nextSequence from QueueCounterRow u where u.queueId = :queue", Long.class)
+            .setParameter("queue", queueId)
+            .getResultStream()
+            .findFirst()
+            .orElseThrow(NotFoundException::new)
+        - 1;
+  }
+
+  /** Deletes up to {@code limit} jobs that were finished up to a time. Returns how many. */
+  int prune(Instant until, int limit) {
+    return firstEntries.delete(FINISHED, until, limit);
+  }
+}

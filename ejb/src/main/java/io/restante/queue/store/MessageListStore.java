@@ -1,0 +1,133 @@
+package io.restante.queue.store;
+
+import io.restante.database.Row;
+import io.restante.database.Sql;
+import io.restante.queue.MessageState;
+import io.restante.queue.message.QueueMessage;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.PersistenceContext;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Table {@code queue_message} in pages, by sequence.
+ *
+ * <p>A transaction takes sequences while it has locked the queue. So later commits have higher
+ * sequences, and a reader misses none. All reads are without locks. In a transaction that has
+ * locked the queue, they return its present state.
+ *
+ * <p>No index has the state, because each lease would change it. A search for one state looks at a
+ * limited number of messages. Unfinished messages are found by their bodies, because only they have
+ * one.
+ */
+@ApplicationScoped
+public class MessageListStore {
+  /** The messages that one statement looks at. */
+  private static final int WINDOW = 1_000;
+
+  /** The most statements of a search. */
+  private static final int WINDOWS = 100;
+
+  private static final String MESSAGES = "queue_message m FORCE INDEX (PRIMARY)";
+
+  private static final String UNFINISHED =
+      "queue_body b FORCE INDEX (PRIMARY) STRAIGHT_JOIN queue_message m FORCE INDEX (PRIMARY)"
+          + " ON m.queue_id = b.queue_id AND m.sequence = b.sequence";
+
+  private static final Sql PAGE =
+      MessageStore.messages(
+          MESSAGES + " WHERE m.queue_id = ? AND m.sequence > ? ORDER BY m.sequence LIMIT ?");
+
+  private static final Sql PAGE_OF_UNFINISHED =
+      MessageStore.messages(
+          UNFINISHED + " WHERE b.queue_id = ? AND b.sequence > ? ORDER BY b.sequence LIMIT ?");
+
+  private static final Sql PAGE_OF_STATE =
+      MessageStore.messages(
+          MESSAGES
+              + " WHERE m.queue_id = ? AND m.sequence > ? AND m.sequence <= ? AND m.state = ?"
+              + " ORDER BY m.sequence LIMIT ?");
+
+  private static final Sql LARGEST =
+      new Sql("SELECT MAX(m.body_bytes) FROM " + UNFINISHED + " WHERE b.queue_id = ?");
+
+  @PersistenceContext private EntityManager entities;
+
+  /**
+   * The result of a search.
+   *
+   * @param end the search has looked at all messages up to this sequence
+   * @param complete whether there are no more messages
+   */
+  public record Found(List<QueueMessage> messages, long end, boolean complete) {}
+
+  private record Window(Long end, int rows) {
+    private static Sql of(String table) {
+      return new Sql(
+          "SELECT MAX(w.sequence), COUNT(*) FROM (SELECT t.sequence FROM "
+              + table
+              + " t FORCE INDEX (PRIMARY) WHERE t.queue_id = ? AND t.sequence > ?"
+              + " ORDER BY t.sequence LIMIT ?) w");
+    }
+
+    private static final Sql OF_MESSAGES = of("queue_message");
+    private static final Sql OF_BODIES = of("queue_body");
+  }
+
+  /** Returns messages by ascending sequence. */
+  public List<QueueMessage> page(long queueId, long after, int limit) {
+    return PAGE.list(entities, MessageStore::message, queueId, after, limit);
+  }
+
+  /** Returns unfinished messages by ascending sequence. Leaves out those without a body. */
+  public List<QueueMessage> unfinished(long queueId, long after, int limit) {
+    return PAGE_OF_UNFINISHED.list(entities, MessageStore::message, queueId, after, limit);
+  }
+
+  /** Searches messages of one state by ascending sequence. */
+  public Found search(long queueId, MessageState state, long after, int limit) {
+    Sql windows = state.isTerminal() ? Window.OF_MESSAGES : Window.OF_BODIES;
+    List<QueueMessage> found = new ArrayList<>();
+    long position = after;
+    for (int i = 0; i < WINDOWS; i++) {
+      Window window =
+          windows
+              .list(
+                  entities,
+                  row -> new Window(row.numberOrNull(), row.integer()),
+                  queueId,
+                  position,
+                  WINDOW)
+              .get(0);
+      if (window.rows() == 0) {
+        return new Found(found, position, true);
+      }
+      found.addAll(
+          PAGE_OF_STATE.list(
+              entities,
+              MessageStore::message,
+              queueId,
+              position,
+              window.end(),
+              state.code(),
+              limit - found.size()));
+      if (found.size() == limit) {
+        return new Found(found, found.get(limit - 1).sequence(), false);
+      }
+      position = window.end();
+      if (window.rows() < WINDOW) {
+        return new Found(found, position, true);
+      }
+    }
+    return new Found(found, position, false);
+  }
+
+  /**
+   * Returns the size of the largest unfinished message, or 0 if there is none. Reads the rows of
+   * all unfinished messages.
+   */
+  public int largest(long queueId) {
+    return LARGEST.list(entities, Row::integer, queueId).get(0);
+  }
+}

@@ -1,0 +1,337 @@
+package io.restante.queue.store;
+
+import io.restante.body.EncryptedBody;
+import io.restante.database.BulkInsert;
+import io.restante.database.JsonList;
+import io.restante.database.Row;
+import io.restante.database.Sql;
+import io.restante.queue.MessageState;
+import io.restante.queue.message.MessageKey;
+import io.restante.queue.message.MessageStatus;
+import io.restante.queue.message.QueueMessage;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.json.stream.JsonGenerator;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.PersistenceContext;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.util.Collection;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Tables {@code queue_message} (clustered by queue and sequence, unique by message id) and {@code
+ * queue_body}. Transactions read and write them after they have locked the queue ({@link
+ * QueueStore}).
+ *
+ * <p>The statements bypass Hibernate's mapping, but use its session and transaction (ADR 22). Each
+ * handles all messages of the transaction that it concerns. Their keys are one JSON parameter (ADR
+ * 11).
+ */
+@ApplicationScoped
+public class MessageStore {
+  private static final List<String> COLUMN_NAMES =
+      List.of(
+          "queue_id",
+          "sequence",
+          "message_id",
+          "content_hash",
+          "body_bytes",
+          "enqueued_at",
+          "ordering_key",
+          "expires_at",
+          "hops",
+          "state",
+          "state_version",
+          "generation",
+          "attempts",
+          "fence",
+          "holder",
+          "state_time",
+          "place",
+          "key_place",
+          "reason");
+
+  private static final String COLUMNS =
+      Sql.columns("m", COLUMN_NAMES) + ", m.forward_fence, m.finished_by";
+
+  private static final String KEYS =
+      """
+      JSON_TABLE(?, '$[*]' COLUMNS (
+        queue_id BIGINT PATH '$[0]', sequence BIGINT PATH '$[1]')) k
+      """;
+
+  private static final Sql SENT =
+      messages(
+          """
+          JSON_TABLE(?, '$[*]' COLUMNS (
+            queue_id BIGINT PATH '$[0]',
+            message_id VARCHAR(128) CHARACTER SET ascii COLLATE ascii_nopad_bin PATH '$[1]')) k
+            STRAIGHT_JOIN queue_message m FORCE INDEX (queue_message_id)
+              ON m.queue_id = k.queue_id AND m.message_id = k.message_id
+          """);
+
+  private static final Sql MESSAGES =
+      messages(
+          KEYS
+              + " STRAIGHT_JOIN queue_message m FORCE INDEX (PRIMARY)"
+              + " ON m.queue_id = k.queue_id AND m.sequence = k.sequence");
+
+  private static final Sql MESSAGE =
+      messages(
+          "queue_message m FORCE INDEX (queue_message_id)"
+              + " WHERE m.queue_id = ? AND m.message_id = ?");
+
+  /** Reads the body, too, unless it is larger than the limit. */
+  private static final String WITH_BODIES =
+      " LEFT JOIN queue_body b FORCE INDEX (PRIMARY)"
+          + " ON b.queue_id = m.queue_id AND b.sequence = m.sequence AND m.body_bytes <= ? ";
+
+  private static final Sql UNREAD =
+      new Sql(
+          "SELECT "
+              + COLUMNS
+              + ", b.encryption_key, b.body FROM queue_message m FORCE INDEX (PRIMARY)"
+              + WITH_BODIES
+              + "WHERE m.queue_id = ? AND m.sequence >= ? AND m.state = 1 AND m.place = m.sequence"
+              + " ORDER BY m.sequence LIMIT ?");
+
+  private static final Sql READY =
+      new Sql(
+          "SELECT "
+              + COLUMNS
+              + ", b.encryption_key, b.body FROM queue_place p FORCE INDEX (PRIMARY)"
+              + " STRAIGHT_JOIN queue_message m FORCE INDEX (PRIMARY)"
+              + " ON m.queue_id = p.queue_id AND m.sequence = p.sequence"
+              + WITH_BODIES
+              + "WHERE p.queue_id = ? AND p.state = 1 AND p.place >= ? ORDER BY p.place LIMIT ?");
+
+  private static final Sql BODIES =
+      new Sql(
+          "SELECT b.queue_id, b.sequence, b.encryption_key, b.body FROM "
+              + KEYS
+              + " STRAIGHT_JOIN queue_body b FORCE INDEX (PRIMARY)"
+              + " ON b.queue_id = k.queue_id AND b.sequence = k.sequence");
+
+  private static final BulkInsert<QueueMessage> INSERT_MESSAGES =
+      BulkInsert.into("queue_message", COLUMN_NAMES, MessageStore::bind);
+
+  private static final BulkInsert<Map.Entry<MessageKey, EncryptedBody>> INSERT_BODIES =
+      new BulkInsert<>(
+          "INSERT INTO queue_body (queue_id, sequence, encryption_key, body) VALUES (?, ?, ?, ?)",
+          (body, row) -> {
+            row.setLong(1, body.getKey().queueId());
+            row.setLong(2, body.getKey().sequence());
+            row.setLong(3, body.getValue().encryptionKey());
+            row.setBytes(4, body.getValue().bytes());
+          });
+
+  private static final Sql UPDATE =
+      new Sql(
+          """
+          UPDATE JSON_TABLE(?, '$[*]' COLUMNS (
+            queue_id BIGINT PATH '$[0]',
+            sequence BIGINT PATH '$[1]',
+            state TINYINT PATH '$[2]',
+            state_version BIGINT PATH '$[3]',
+            generation INT PATH '$[4]',
+            attempts INT PATH '$[5]',
+            fence BIGINT PATH '$[6]',
+            holder VARCHAR(36) CHARACTER SET ascii PATH '$[7]',
+            state_time DATETIME(3) PATH '$[8]',
+            place BIGINT PATH '$[9]',
+            key_place BIGINT PATH '$[10]',
+            reason VARCHAR(128) CHARACTER SET ascii COLLATE ascii_nopad_bin PATH '$[11]',
+            finished_by VARCHAR(32) CHARACTER SET ascii PATH '$[12]',
+            forward_fence BIGINT PATH '$[13]')) k
+            STRAIGHT_JOIN queue_message m FORCE INDEX (PRIMARY)
+              ON m.queue_id = k.queue_id AND m.sequence = k.sequence
+            SET m.state = k.state, m.state_version = k.state_version, m.generation = k.generation,
+              m.attempts = k.attempts, m.fence = k.fence, m.holder = k.holder,
+              m.state_time = k.state_time, m.place = k.place, m.key_place = k.key_place,
+              m.reason = k.reason, m.finished_by = UNHEX(k.finished_by),
+              m.forward_fence = k.forward_fence
+          """);
+
+  private static final Sql DELETE_BODIES =
+      new Sql(
+          "DELETE b FROM "
+              + KEYS
+              + " STRAIGHT_JOIN queue_body b FORCE INDEX (PRIMARY)"
+              + " ON b.queue_id = k.queue_id AND b.sequence = k.sequence");
+
+  private static final Sql DELETE_MESSAGES =
+      new Sql(
+          "DELETE m FROM "
+              + KEYS
+              + " STRAIGHT_JOIN queue_message m FORCE INDEX (PRIMARY)"
+              + " ON m.queue_id = k.queue_id AND m.sequence = k.sequence");
+
+  @PersistenceContext private EntityManager entities;
+
+  /**
+   * A message that can be leased.
+   *
+   * @param body null if it does not exist, or is larger than the limit
+   */
+  public record Deliverable(QueueMessage message, EncryptedBody body) {
+    private static Deliverable read(Row row) throws SQLException {
+      return new Deliverable(MessageStore.message(row), EncryptedBody.of(row));
+    }
+  }
+
+  /** Returns the messages that producers have sent with these ids. */
+  public List<QueueMessage> sent(Collection<SentId> ids) {
+    return ids.isEmpty()
+        ? List.of()
+        : SENT.list(entities, MessageStore::message, JsonList.of(ids, SentId::writeTo));
+  }
+
+  public List<QueueMessage> messages(Collection<MessageKey> keys) {
+    return keys.isEmpty()
+        ? List.of()
+        : MESSAGES.list(entities, MessageStore::message, JsonList.of(keys, MessageKey::writeTo));
+  }
+
+  /** Returns a message by the id that its producer gave it. */
+  public Optional<QueueMessage> message(SentId id) {
+    return MESSAGE.list(entities, MessageStore::message, id.queueId(), id.messageId()).stream()
+        .findFirst();
+  }
+
+  /**
+   * Returns ready messages that are leased in the order in which they arrived.
+   *
+   * @param first the sequence to begin with
+   * @param largest larger bodies are not read
+   */
+  public List<Deliverable> unread(long queueId, long first, int limit, long largest) {
+    return limit <= 0
+        ? List.of()
+        : UNREAD.list(entities, Deliverable::read, largest, queueId, first, limit);
+  }
+
+  /**
+   * Returns ready messages that have a place of their own, in this order.
+   *
+   * @param first the place to begin with
+   * @param largest larger bodies are not read
+   */
+  public List<Deliverable> ready(long queueId, long first, int limit, long largest) {
+    return limit <= 0
+        ? List.of()
+        : READY.list(entities, Deliverable::read, largest, queueId, first, limit);
+  }
+
+  /** Returns the encrypted bodies that exist. */
+  public Map<MessageKey, EncryptedBody> bodies(Collection<MessageKey> keys) {
+    return keys.isEmpty()
+        ? Map.of()
+        : BODIES
+            .list(
+                entities,
+                row -> Map.entry(new MessageKey(row.number(), row.number()), EncryptedBody.of(row)),
+                JsonList.of(keys, MessageKey::writeTo))
+            .stream()
+            .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+  }
+
+  public void insert(Collection<QueueMessage> messages, Map<MessageKey, EncryptedBody> bodies) {
+    INSERT_MESSAGES.run(entities, messages);
+    INSERT_BODIES.run(entities, bodies.entrySet());
+  }
+
+  /** Returns how many of the messages exist. */
+  public int update(Collection<QueueMessage> messages) {
+    return messages.isEmpty()
+        ? 0
+        : UPDATE.execute(entities, JsonList.of(messages, MessageStore::write));
+  }
+
+  public void deleteBodies(Collection<MessageKey> keys) {
+    if (!keys.isEmpty()) {
+      DELETE_BODIES.execute(entities, JsonList.of(keys, MessageKey::writeTo));
+    }
+  }
+
+  /** Deletes finished messages. Their ids can be used again. */
+  public void delete(Collection<MessageKey> keys) {
+    if (!keys.isEmpty()) {
+      DELETE_MESSAGES.execute(entities, JsonList.of(keys, MessageKey::writeTo));
+    }
+  }
+
+  /** Returns a statement that reads messages from {@code queue_message m}. */
+  static Sql messages(String from) {
+    return new Sql("SELECT " + COLUMNS + " FROM " + from);
+  }
+
+  /** Reads a message from the next columns of a row. */
+  static QueueMessage message(Row row) throws SQLException {
+    return new QueueMessage(
+        new MessageKey(row.number(), row.number()),
+        row.text(),
+        row.bytes(),
+        row.integer(),
+        row.instant(),
+        row.text(),
+        row.instant(),
+        row.integer(),
+        new MessageStatus(
+            MessageState.ofCode(row.integer()),
+            row.number(),
+            row.integer(),
+            row.integer(),
+            row.number(),
+            row.text(),
+            row.instant(),
+            row.number(),
+            row.numberOrNull(),
+            row.text(),
+            row.numberOrNull()),
+        row.bytes());
+  }
+
+  private static void bind(QueueMessage message, PreparedStatement row) throws SQLException {
+    MessageStatus status = message.status();
+    row.setLong(1, message.key().queueId());
+    row.setLong(2, message.sequence());
+    row.setString(3, message.messageId());
+    row.setBytes(4, message.contentHash());
+    row.setInt(5, message.bytes());
+    row.setObject(6, BulkInsert.utc(message.enqueuedAt()));
+    row.setString(7, message.orderingKey());
+    row.setObject(8, BulkInsert.utc(message.expiresAt()));
+    row.setInt(9, message.hops());
+    row.setInt(10, status.state().code());
+    row.setLong(11, status.version());
+    row.setInt(12, status.generation());
+    row.setInt(13, status.attempts());
+    row.setLong(14, status.fence());
+    row.setString(15, status.holder());
+    row.setObject(16, BulkInsert.utc(status.time()));
+    row.setLong(17, status.place());
+    row.setObject(18, status.keyPlace());
+    row.setString(19, status.reason());
+  }
+
+  private static void write(QueueMessage message, JsonGenerator json) {
+    MessageStatus status = message.status();
+    json.writeStartArray()
+        .write(message.key().queueId())
+        .write(message.sequence())
+        .write(status.state().code())
+        .write(status.version())
+        .write(status.generation())
+        .write(status.attempts())
+        .write(status.fence())
+        .write(status.holder());
+    JsonList.write(json, status.time()).write(status.place());
+    JsonList.write(json, status.keyPlace());
+    JsonList.write(json, status.reason()).write(HexFormat.of().formatHex(message.finishedBy()));
+    JsonList.write(json, status.forwardFence()).writeEnd();
+  }
+}

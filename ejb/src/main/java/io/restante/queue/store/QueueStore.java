@@ -1,0 +1,264 @@
+package io.restante.queue.store;
+
+import io.restante.database.Entities;
+import io.restante.database.JsonList;
+import io.restante.database.RowLock;
+import io.restante.database.Sql;
+import io.restante.error.NotFoundException;
+import io.restante.error.RestanteException;
+import io.restante.notification.Arrivals;
+import io.restante.queue.QueueAddress;
+import io.restante.queue.QueueState;
+import io.restante.queue.message.QueueCounterRow;
+import io.restante.queue.message.SearchStarts;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.PersistenceContext;
+import jakarta.persistence.TypedQuery;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.concurrent.ThreadLocalRandom;
+
+/**
+ * Tables {@code queue} and {@code queue_counter}. {@link MessageStore} has the messages.
+ *
+ * <p>Each change of a queue or its messages locks the counters of the queue first. Several queues
+ * are locked by ascending id. So the rows that a transaction reads afterwards do not change until
+ * it ends.
+ *
+ * <p>Transactions of commands lock and write without Hibernate's mapping (ADR 22). A statement for
+ * many keys gets them as one JSON parameter (ADR 11).
+ */
+@ApplicationScoped
+public class QueueStore {
+  private static final RowLock<Locked> LOCK =
+      new RowLock<>(
+          Sql.columns("c", QueueCounterRow.COLUMNS) + ", " + Sql.columns("q", Queue.COLUMNS),
+          "queue_counter c",
+          "c.queue_id",
+          " STRAIGHT_JOIN queue q FORCE INDEX (PRIMARY) ON q.id = c.queue_id",
+          row -> new Locked(new QueueCounterRow(row), new Queue(row)));
+
+  /** Leaves out queues with inconsistent counters. */
+  private static final String QUEUES_WITH_DUE =
+      """
+      SELECT c.queue_id FROM queue_counter c FORCE INDEX (PRIMARY)
+        WHERE c.queue_id > :after AND c.inconsistent_since IS NULL
+          AND (c.first_timer <= :now OR c.retained_since <= :sentBy)
+        ORDER BY c.queue_id LIMIT :limit
+      """;
+
+  /** Sets a new stamp in statements that change counters of queues. */
+  public static final String NEW_STAMP = "stamp = FLOOR(RAND() * 9000000000000000000)";
+
+  /** MariaDB assigns from left to right, so the comparison sees the old stamp. */
+  private static final String NOTIFY =
+      "UPDATE queue_counter SET arrivals = arrivals + 1,"
+          + " counted_stamp = IF(counted_stamp = stamp, :stamp, NULL), stamp = :stamp"
+          + " WHERE queue_id = :id";
+
+  private static final Sql SAVE_COUNTERS =
+      new Sql(
+          """
+          UPDATE JSON_TABLE(?, '$[*]' COLUMNS (
+            queue_id BIGINT PATH '$[0]',
+            stamp BIGINT PATH '$[1]',
+            stored_messages BIGINT PATH '$[2]',
+            stored_bytes BIGINT PATH '$[3]',
+            in_flight_messages BIGINT PATH '$[4]',
+            in_flight_bytes BIGINT PATH '$[5]',
+            dead_letter_messages BIGINT PATH '$[6]',
+            dead_letter_bytes BIGINT PATH '$[7]',
+            next_sequence BIGINT PATH '$[8]',
+            next_fence BIGINT PATH '$[9]',
+            arrivals BIGINT PATH '$[10]',
+            next_unread BIGINT PATH '$[11]',
+            first_ready BIGINT PATH '$[12]',
+            first_timer DATETIME(3) PATH '$[13]',
+            first_retained BIGINT PATH '$[14]',
+            retained_since DATETIME(3) PATH '$[15]',
+            ready_messages BIGINT PATH '$[16]', scheduled_messages BIGINT PATH '$[17]',
+            counted_stamp BIGINT PATH '$[18]')) k
+            STRAIGHT_JOIN queue_counter c FORCE INDEX (PRIMARY) ON c.queue_id = k.queue_id
+            SET c.stored_messages = k.stored_messages, c.stored_bytes = k.stored_bytes,
+              c.stamp = k.stamp,
+              c.in_flight_messages = k.in_flight_messages, c.in_flight_bytes = k.in_flight_bytes,
+              c.dead_letter_messages = k.dead_letter_messages,
+              c.dead_letter_bytes = k.dead_letter_bytes, c.next_sequence = k.next_sequence,
+              c.next_fence = k.next_fence, c.arrivals = k.arrivals, c.next_unread = k.next_unread,
+              c.first_ready = k.first_ready, c.first_timer = k.first_timer,
+              c.first_retained = k.first_retained, c.retained_since = k.retained_since,
+            c.ready_messages = k.ready_messages, c.scheduled_messages = k.scheduled_messages,
+            c.counted_stamp = k.counted_stamp
+          """);
+
+  private static final List<String> CONTENT =
+      List.of(
+          "queue_body",
+          "queue_place",
+          "queue_order",
+          "queue_timer",
+          "queue_receipt",
+          "queue_message",
+          "queue_counter");
+
+  @PersistenceContext private EntityManager entities;
+
+  /** A locked queue. */
+  public record Locked(QueueCounterRow counters, Queue queue) {}
+
+  public void add(Queue queue) {
+    entities.persist(queue);
+    entities.flush();
+    entities.persist(new QueueCounterRow(queue.id()));
+    entities.flush();
+  }
+
+  /** Returns a queue by its name, read without a lock. */
+  public Optional<QueueEntry> find(QueueAddress address) {
+    return entries("where d.name = :domain and q.name = :queue")
+        .setParameter("domain", address.domain())
+        .setParameter("queue", address.queue())
+        .getResultStream()
+        .findFirst();
+  }
+
+  /** Returns the entries of those queues that exist, read without a lock. */
+  public List<QueueEntry> entries(Collection<Long> ids) {
+    return entries("where q.id in :ids").setParameter("ids", ids).getResultList();
+  }
+
+  /**
+   * Returns the state of a queue, read without a lock. Not for decisions, because it may change.
+   */
+  public Optional<QueueState> read(QueueEntry entry) {
+    QueueCounterRow counters = Entities.find(entities, QueueCounterRow.class, entry.id());
+    return Optional.ofNullable(Entities.find(entities, Queue.class, entry.id()))
+        .map(queue -> queue.state(entry.address(), counters));
+  }
+
+  /** Returns where the searches of a queue begin, read without a lock. */
+  public SearchStarts starts(long id) {
+    return Optional.ofNullable(Entities.find(entities, QueueCounterRow.class, id))
+        .orElseThrow(NotFoundException::new)
+        .starts();
+  }
+
+  /**
+   * Requires that the counters of a queue are consistent, without a lock.
+   *
+   * @throws RestanteException RECOVERY_REQUIRED if they are not
+   */
+  public void requireConsistent(QueueEntry entry) {
+    QueueCounterRow counters = Entities.find(entities, QueueCounterRow.class, entry.id());
+    if (counters != null) {
+      counters.requireConsistent();
+    }
+  }
+
+  /** Locks a queue to change its policy. Returns nothing if it does not exist. */
+  public Optional<Queue> lockToChange(long id) {
+    QueueCounterRow counters = Entities.lock(entities, QueueCounterRow.class, id);
+    return counters == null
+        ? Optional.empty()
+        : Optional.of(Entities.find(entities, Queue.class, id));
+  }
+
+  /**
+   * Returns the counters of a queue that this transaction has locked, with all changes that it has
+   * saved.
+   */
+  public QueueCounterRow locked(long id) {
+    QueueCounterRow counters = Entities.find(entities, QueueCounterRow.class, id);
+    entities.refresh(counters);
+    return counters;
+  }
+
+  /**
+   * Locks the counters of a queue, and returns the number of its next lease. Returns nothing if the
+   * queue was deleted.
+   */
+  public Optional<Long> lockNextFence(long id) {
+    return lockToChange(id).map(queue -> locked(id).nextFence());
+  }
+
+  /**
+   * Locks queues by ascending id. Queues that do not exist are left out. Only {@link #saveCounters}
+   * writes changes of their counters.
+   *
+   * @param waiting whether to wait for queues that another transaction has locked. If false, they
+   *     are left out
+   */
+  public List<Locked> lock(SortedSet<Long> ids, boolean waiting) {
+    return LOCK.lock(entities, ids, waiting);
+  }
+
+  /** Returns the ids of those queues that exist, read without a lock. */
+  public List<Long> existing(Collection<Long> ids) {
+    return entities
+        .createQuery("select u.queueId from QueueCounterRow u where u.queueId in :ids", Long.class)
+        .setParameter("ids", ids)
+        .getResultList();
+  }
+
+  /**
+   * Returns queues with due timers, or with messages that were sent up to a time and that retention
+   * has not passed. They are read by ascending id, without a lock.
+   *
+   * @param after the last id of the page before, or 0
+   */
+  @SuppressWarnings("unchecked")
+  public List<Long> queuesWithDue(Instant now, Instant sentBy, long after, int limit) {
+    return entities
+        .createNativeQuery(QUEUES_WITH_DUE, Long.class)
+        .setParameter("after", after)
+        .setParameter("now", now)
+        .setParameter("sentBy", sentBy)
+        .setParameter("limit", limit)
+        .getResultList();
+  }
+
+  /**
+   * Notifies consumers that wait for a locked queue ({@link Arrivals}), and makes nodes forget what
+   * they remember of it.
+   */
+  public void notifyConsumers(long id) {
+    entities
+        .createNativeQuery(NOTIFY)
+        .setParameter("stamp", ThreadLocalRandom.current().nextLong())
+        .setParameter("id", id)
+        .executeUpdate();
+  }
+
+  public void saveCounters(Collection<QueueCounterRow> changed) {
+    if (!changed.isEmpty()) {
+      SAVE_COUNTERS.execute(entities, JsonList.of(changed, QueueCounterRow::writeTo));
+    }
+  }
+
+  /** Deletes a locked queue with its messages. */
+  public void deleteWithContent(Queue queue) {
+    for (String table : CONTENT) {
+      entities
+          .createNativeQuery("DELETE FROM " + table + " WHERE queue_id = :queue")
+          .setParameter("queue", queue.id())
+          .executeUpdate();
+    }
+    entities
+        .createNativeQuery("DELETE FROM queue WHERE id = :queue")
+        .setParameter("queue", queue.id())
+        .executeUpdate();
+  }
+
+  private TypedQuery<QueueEntry> entries(String where) {
+    return entities.createQuery(
+        "select new io.restante.queue.store.QueueEntry(q.id,"
+            + " new io.restante.queue.QueueAddress(d.name, q.name), q.incarnation)"
+            + " from Queue q join Domain d on d.id = q.domainId "
+            + where,
+        QueueEntry.class);
+  }
+}

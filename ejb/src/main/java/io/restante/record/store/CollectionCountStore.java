@@ -1,0 +1,118 @@
+package io.restante.record.store;
+
+import io.restante.consistency.Comparison;
+import io.restante.consistency.CountedResources;
+import io.restante.database.Row;
+import io.restante.database.Sql;
+import io.restante.record.CollectionAddress;
+import io.restante.resource.NameRange;
+import io.restante.resource.ResourceKind;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.PersistenceContext;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** The comparison of the counters in table {@code collection} with the rows of {@code record}. */
+@ApplicationScoped
+class CollectionCountStore implements CountedResources<CollectionTotals> {
+  private static final Sql IDS =
+      new Sql(
+          """
+          SELECT c.id FROM collection c JOIN domain d ON d.id = c.domain_id
+            WHERE c.id > ? AND c.name >= ? AND c.name < ? AND (? IS NULL OR d.name = ?)
+            ORDER BY c.id LIMIT ?
+          """);
+
+  /** A record is misplaced if the search for expired records would not find it. */
+  private static final Sql COUNT =
+      new Sql(
+          """
+          SELECT d.name, c.name, c.inconsistent_since,
+            c.record_count, c.record_bytes, c.next_revision,
+            COUNT(r.revision), COALESCE(SUM(LENGTH(r.record_key) + r.value_bytes), 0),
+            COALESCE(MAX(r.revision), 0) + 1,
+            COUNT(r.expires_at) - COALESCE(SUM(r.expires_at >= c.first_expiry), 0)
+            FROM collection c JOIN domain d ON d.id = c.domain_id
+              LEFT JOIN record r ON r.collection_id = c.id
+            WHERE c.id = ? GROUP BY c.id
+          """);
+
+  private static final Sql REPAIR =
+      new Sql(
+          """
+          UPDATE collection SET record_count = ?, record_bytes = ?, next_revision = ?,
+              first_expiry = (SELECT MIN(expires_at) FROM record WHERE collection_id = ?),
+              inconsistent_since = NULL
+            WHERE id = ?
+          """);
+  private static final Sql MARK =
+      new Sql("UPDATE collection SET inconsistent_since = ? WHERE id = ?");
+  private static final Sql SKIP =
+      new Sql("UPDATE collection SET next_revision = next_revision + ?");
+  private static final Sql COUNT_MARKED =
+      new Sql("SELECT COUNT(*) FROM collection c WHERE c.inconsistent_since IS NOT NULL");
+
+  @PersistenceContext private EntityManager entities;
+  @Inject private CollectionStore store;
+
+  @Override
+  public ResourceKind kind() {
+    return ResourceKind.COLLECTION;
+  }
+
+  @Override
+  public List<Long> ids(String domain, NameRange names, long after, int limit) {
+    return IDS.list(
+        entities, Row::number, after, names.lowest(), names.end(), domain, domain, limit);
+  }
+
+  @Override
+  public Optional<Long> find(String domain, String name) {
+    return store.find(new CollectionAddress(domain, name)).map(CollectionRow::id);
+  }
+
+  @Override
+  public boolean lock(long id) {
+    return store.lock(id).isPresent();
+  }
+
+  @Override
+  public Optional<Comparison<CollectionTotals>> compare(long id) {
+    return COUNT.list(entities, CollectionCountStore::comparison, id).stream().findFirst();
+  }
+
+  private static Comparison<CollectionTotals> comparison(Row row) throws SQLException {
+    String domain = row.text();
+    String name = row.text();
+    Instant inconsistentSince = row.instant();
+    CollectionTotals counters = CollectionTotals.read(row);
+    CollectionTotals rows = CollectionTotals.read(row);
+    return new Comparison<>(
+        domain, name, inconsistentSince, counters, rows, row.number(), 0, 0, rows.recordCount());
+  }
+
+  @Override
+  public void mark(long id, Instant now) {
+    MARK.execute(entities, now, id);
+  }
+
+  @Override
+  public void repair(long id, CollectionTotals totals) {
+    REPAIR.execute(
+        entities, totals.recordCount(), totals.recordBytes(), totals.nextRevision(), id, id);
+  }
+
+  @Override
+  public int skipSequences(long skipped) {
+    return SKIP.execute(entities, skipped);
+  }
+
+  @Override
+  public long countMarked() {
+    return COUNT_MARKED.list(entities, Row::number).get(0);
+  }
+}

@@ -1,0 +1,105 @@
+package io.restante.record.store;
+
+import io.restante.database.Entities;
+import io.restante.database.JsonList;
+import io.restante.database.Row;
+import io.restante.database.RowLock;
+import io.restante.database.Sql;
+import io.restante.record.CollectionAddress;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.PersistenceContext;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * Table {@code collection}. Each transaction that changes records locks the rows of their
+ * collections first, by ascending id. Reads lock nothing.
+ */
+@ApplicationScoped
+public class CollectionStore {
+  private static final RowLock<CollectionRow> LOCK =
+      new RowLock<>(CollectionRow.COLUMNS, "collection r", "r.id", "", CollectionRow::read);
+  private static final Sql FIND =
+      new Sql(
+          "SELECT "
+              + CollectionRow.COLUMNS
+              + " FROM collection r JOIN domain d ON d.id = r.domain_id"
+              + " WHERE d.name = ? AND r.name = ?");
+  private static final Sql WITH_EXPIRED =
+      new Sql(
+          "SELECT id FROM collection WHERE id > ? AND first_expiry <= ?"
+              + " AND inconsistent_since IS NULL ORDER BY id LIMIT ?");
+  private static final Sql SAVE =
+      new Sql(
+          """
+          UPDATE JSON_TABLE(?, '$[*]' COLUMNS (
+            id BIGINT PATH '$[0]',
+            record_count BIGINT PATH '$[1]',
+            record_bytes BIGINT PATH '$[2]',
+            next_revision BIGINT PATH '$[3]',
+            first_expiry DATETIME(3) PATH '$[4]')) k
+            STRAIGHT_JOIN collection c FORCE INDEX (PRIMARY) ON c.id = k.id
+            SET c.record_count = k.record_count, c.record_bytes = k.record_bytes,
+              c.next_revision = k.next_revision, c.first_expiry = k.first_expiry
+          """);
+  private static final Sql DELETE_RECORDS = new Sql("DELETE FROM record WHERE collection_id = ?");
+
+  @PersistenceContext private EntityManager entities;
+
+  public void add(long domainId, String name, CollectionSettings settings, Instant now) {
+    RecordCollection collection = new RecordCollection(domainId, name, now);
+    collection.change(settings);
+    entities.persist(collection);
+    entities.flush();
+  }
+
+  /** Changes the settings of a locked collection. */
+  public void change(long id, CollectionSettings settings) {
+    Entities.find(entities, RecordCollection.class, id).change(settings);
+    entities.flush();
+  }
+
+  public Optional<CollectionRow> find(CollectionAddress address) {
+    return FIND.list(entities, CollectionRow::read, address.domain(), address.collection()).stream()
+        .findFirst();
+  }
+
+  /** Returns the ids of those collections that exist. */
+  public List<Long> existing(Collection<Long> ids) {
+    return LOCK.existing(entities, ids);
+  }
+
+  /** Returns the next ids of consistent collections that may have expired records. */
+  public List<Long> withExpired(long after, Instant now, int limit) {
+    return WITH_EXPIRED.list(entities, Row::number, after, now, limit);
+  }
+
+  /** Locks collections: see {@link RowLock#lock}. */
+  public List<CollectionRow> lock(SortedSet<Long> ids, boolean waiting) {
+    return LOCK.lock(entities, ids, waiting);
+  }
+
+  /** Locks a collection. Returns nothing if it does not exist. */
+  public Optional<CollectionRow> lock(long id) {
+    return lock(new TreeSet<>(List.of(id)), true).stream().findFirst();
+  }
+
+  /** Stores the counters of locked collections. */
+  public void save(Collection<CollectionRow> changed) {
+    if (!changed.isEmpty()) {
+      SAVE.execute(entities, JsonList.of(changed, CollectionRow::writeTo));
+    }
+  }
+
+  /** Deletes a locked collection and its records. */
+  public void delete(long id) {
+    DELETE_RECORDS.execute(entities, id);
+    entities.remove(Entities.find(entities, RecordCollection.class, id));
+    entities.flush();
+  }
+}

@@ -1,0 +1,185 @@
+package io.restante.topic.group.administration;
+
+import io.restante.consistency.Comparison;
+import io.restante.consistency.CountedResources;
+import io.restante.database.Row;
+import io.restante.database.Sql;
+import io.restante.error.NotFoundException;
+import io.restante.resource.NameRange;
+import io.restante.resource.ResourceKind;
+import io.restante.topic.GroupAddress;
+import io.restante.topic.TopicAddress;
+import io.restante.topic.group.store.GroupEntry;
+import io.restante.topic.group.store.GroupProgress;
+import io.restante.topic.group.store.GroupStore;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.PersistenceContext;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The comparison of the counters in table {@code topic_progress} with the rows of {@code
+ * topic_delivery} and {@code topic_dead_letter}. The name of a group is {@code
+ * orders/groups/billing}.
+ */
+@ApplicationScoped
+class GroupCountStore implements CountedResources<GroupTotals> {
+  private static final String SEPARATOR = "/groups/";
+
+  private static final Sql IDS =
+      new Sql(
+          """
+          SELECT g.id FROM topic_group g JOIN topic t ON t.id = g.topic_id
+              JOIN domain d ON d.id = t.domain_id
+            WHERE g.id > ? AND t.name >= ? AND t.name < ? AND (? IS NULL OR d.name = ?)
+            ORDER BY g.id LIMIT ?
+          """);
+
+  /**
+   * The first unfinished event above the checkpoint must have the next position. Replayed and
+   * redriven events, with the number 0, can be anywhere. Each busy key must match the rows of its
+   * events. Neither holds in a group that has lost events, because it does not move.
+   */
+  private static final Sql COUNT =
+      new Sql(
+          """
+          SELECT d.name, CONCAT(t.name, '/groups/', g.name), p.inconsistent_since,
+            p.unfinished, p.dead_letters, p.next_fence,
+            (SELECT COUNT(*) FROM topic_delivery x WHERE x.group_id = p.group_id),
+            (SELECT COUNT(*) FROM topic_dead_letter x WHERE x.group_id = p.group_id),
+            (SELECT COALESCE(MAX(x.fence) + 1, 1) FROM topic_delivery x WHERE x.group_id = p.group_id),
+            %s + 1 >= (SELECT c.first_position FROM topic_counter c WHERE c.topic_id = p.topic_id) AND (
+              COALESCE((SELECT MIN(x.position) FROM topic_delivery x
+                WHERE x.group_id = p.group_id AND x.number > 0), p.issued + 1) <> p.checkpoint + 1
+              OR (SELECT COUNT(*) FROM topic_delivery x WHERE x.group_id = p.group_id AND x.number > 0) <> p.occupied
+              OR (SELECT COUNT(x.event_key) FROM topic_delivery x WHERE x.group_id = p.group_id)
+                <> (SELECT COALESCE(SUM(b.waiting + 1), 0) FROM topic_busy_key b WHERE b.group_id = p.group_id)
+              OR EXISTS (SELECT 1 FROM topic_delivery x LEFT JOIN topic_busy_key b
+                  ON b.group_id = x.group_id AND b.event_key = x.event_key
+                WHERE x.group_id = p.group_id AND x.event_key IS NOT NULL AND (b.head IS NULL
+                  OR (b.head = x.position) = (x.state = 3) OR (b.oldest = x.position) <> (x.number > 0))))
+            FROM topic_progress p JOIN topic_group g ON g.id = p.group_id
+              JOIN topic t ON t.id = g.topic_id JOIN domain d ON d.id = t.domain_id
+            WHERE p.group_id = ?
+          """
+              .formatted(GroupStore.NEEDS_AFTER));
+
+  private static final Sql REPAIR =
+      new Sql(
+          """
+          UPDATE topic_progress p SET
+              p.dead_letters = (SELECT COUNT(*) FROM topic_dead_letter x WHERE x.group_id = p.group_id),
+              p.next_fence = ?, p.inconsistent_since = NULL
+            WHERE p.group_id = ?
+          """);
+
+  private static final Sql MARK =
+      new Sql("UPDATE topic_progress SET inconsistent_since = ? WHERE group_id = ?");
+
+  private static final Sql SKIP =
+      new Sql("UPDATE topic_progress SET next_fence = next_fence + ?, generation = generation + 1");
+
+  /** The first position of an empty topic jumps, too. Groups without lag have lost nothing. */
+  private static final Sql FOLLOW_EMPTY_TOPICS =
+      new Sql(
+          """
+          UPDATE topic_progress p JOIN topic_counter c ON c.topic_id = p.topic_id
+            SET p.checkpoint = c.first_position - 1, p.issued = c.first_position - 1
+            WHERE c.first_position = c.next_position AND p.checkpoint + 1 + ? = c.first_position
+          """);
+
+  private static final Sql COUNT_MARKED =
+      new Sql("SELECT COUNT(*) FROM topic_progress p WHERE p.inconsistent_since IS NOT NULL");
+
+  @PersistenceContext private EntityManager entities;
+  @Inject private GroupStore store;
+  @Inject private GroupRestart restart;
+
+  @Override
+  public ResourceKind kind() {
+    return ResourceKind.GROUP;
+  }
+
+  @Override
+  public Optional<Long> find(String domain, String name) {
+    int separator = name.indexOf(SEPARATOR);
+    if (separator < 0) {
+      throw new NotFoundException();
+    }
+    GroupAddress address =
+        new GroupAddress(
+            new TopicAddress(domain, name.substring(0, separator)),
+            name.substring(separator + SEPARATOR.length()));
+    return store.find(address).map(GroupEntry::id);
+  }
+
+  @Override
+  public boolean lock(long id) {
+    return store.lock(id).isPresent();
+  }
+
+  @Override
+  public List<Long> ids(String domain, NameRange names, long after, int limit) {
+    return IDS.list(
+        entities, Row::number, after, names.lowest(), names.end(), domain, domain, limit);
+  }
+
+  @Override
+  public Optional<Comparison<GroupTotals>> compare(long id) {
+    return COUNT
+        .list(
+            entities,
+            row -> {
+              String domain = row.text();
+              String name = row.text();
+              Instant inconsistentSince = row.instant();
+              GroupTotals counters = new GroupTotals(row.number(), row.number(), row.number());
+              GroupTotals rows = new GroupTotals(row.number(), row.number(), row.number());
+              return new Comparison<>(
+                  domain,
+                  name,
+                  inconsistentSince,
+                  counters,
+                  rows,
+                  row.number(),
+                  0,
+                  0,
+                  rows.unfinished());
+            },
+            id)
+        .stream()
+        .findFirst();
+  }
+
+  @Override
+  public void mark(long id, Instant now) {
+    MARK.execute(entities, now, id);
+  }
+
+  /**
+   * Lets the group begin again at its checkpoint. Events that were finished above it are delivered
+   * again, so none is lost.
+   */
+  @Override
+  public void repair(long id, GroupTotals totals) {
+    GroupProgress progress = store.read(id).progress();
+    restart.run(progress, progress.checkpoint(), progress.pause() != null);
+    REPAIR.execute(entities, totals.nextFence(), id);
+  }
+
+  /** Delivery tokens of earlier receives become invalid, because the generations rise. */
+  @Override
+  public int skipSequences(long skipped) {
+    int groups = SKIP.execute(entities, skipped);
+    FOLLOW_EMPTY_TOPICS.execute(entities, skipped);
+    return groups;
+  }
+
+  @Override
+  public long countMarked() {
+    return COUNT_MARKED.list(entities, Row::number).get(0);
+  }
+}

@@ -1,0 +1,136 @@
+package io.restante.topic.group.store;
+
+import io.restante.database.BulkInsert;
+import io.restante.database.JsonList;
+import io.restante.database.Row;
+import io.restante.database.Sql;
+import io.restante.failure.FailureDetails;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.PersistenceContext;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+
+/** Table {@code topic_dead_letter}. It is written under the lock of the group. */
+@ApplicationScoped
+public class DeadEventStore {
+  private static final String EVENTS =
+      "SELECT " + Sql.columns("x", DeadEvent.COLUMNS) + " FROM topic_dead_letter x";
+
+  private static final BulkInsert<DeadEvent> STORE =
+      BulkInsert.into("topic_dead_letter", DeadEvent.COLUMNS, DeadEvent::bindTo)
+          .orUpdate("reason", "attempts", "last_at", "redriven", "redrives");
+
+  private static final Sql DELETE =
+      new Sql(
+          """
+          DELETE x FROM JSON_TABLE(?, '$[*]' COLUMNS (
+            group_id BIGINT PATH '$[0]', position BIGINT PATH '$[1]')) k
+            STRAIGHT_JOIN topic_dead_letter x FORCE INDEX (topic_dead_letter_group)
+              ON x.group_id = k.group_id AND x.position = k.position
+          """);
+
+  private static final Sql PAGE =
+      new Sql(
+          EVENTS
+              + " FORCE INDEX (topic_dead_letter_group) WHERE x.group_id = ? AND x.position > ?"
+              + " AND (? IS NULL OR x.reason = ?) AND (? OR NOT x.redriven)"
+              + " ORDER BY x.position LIMIT ?");
+
+  private static final Sql AT =
+      new Sql(
+          EVENTS
+              + " FORCE INDEX (topic_dead_letter_group)"
+              + " JOIN JSON_TABLE(?, '$[*]' COLUMNS (position BIGINT PATH '$')) k"
+              + " ON k.position = x.position WHERE x.group_id = ? ORDER BY x.position");
+
+  private static final Sql DELETE_AFTER =
+      new Sql("DELETE FROM topic_dead_letter WHERE group_id = ? AND position > ?");
+
+  private static final Sql END_REDRIVES =
+      new Sql("UPDATE topic_dead_letter SET redriven = FALSE WHERE group_id = ? AND redriven");
+
+  private static final Sql COUNT =
+      new Sql("SELECT COUNT(*) FROM topic_dead_letter x WHERE x.group_id = ?");
+
+  /** Deletes the rows of events that outlived their removal only because of dead letters. */
+  private static final String DELETE_REMOVED =
+      """
+      DELETE e FROM JSON_TABLE(?, '$[*]' COLUMNS (
+        group_id BIGINT PATH '$[0]', position BIGINT PATH '$[1]')) k
+        STRAIGHT_JOIN %s e FORCE INDEX (PRIMARY) ON e.topic_id = ? AND e.position = k.position
+        WHERE e.position < ? AND NOT EXISTS (SELECT 1 FROM topic_dead_letter d
+          WHERE d.topic_id = e.topic_id AND d.position = e.position)
+      """;
+
+  private static final Sql DELETE_BODIES = new Sql(DELETE_REMOVED.formatted("topic_body"));
+  private static final Sql DELETE_EVENTS = new Sql(DELETE_REMOVED.formatted("topic_event"));
+
+  private static final Sql DELETED =
+      new Sql("SELECT first_position, events_from FROM topic_counter WHERE topic_id = ?");
+
+  @PersistenceContext private EntityManager entities;
+  @Inject private FailureDetails.OfGroups failures;
+
+  /** The positions before which the rows of bodies and of events may be deleted. */
+  private record Deleted(long bodies, long events) {}
+
+  /** Stores dead letters. If one exists already, it is replaced. */
+  public void store(Collection<DeadEvent> events) {
+    STORE.run(entities, events);
+  }
+
+  public void delete(Collection<UnfinishedEvent.Key> keys) {
+    if (!keys.isEmpty()) {
+      DELETE.execute(entities, JsonList.of(keys, UnfinishedEvent.Key::writeTo));
+    }
+  }
+
+  /**
+   * Deletes the rows of removed events whose last dead letter is finished.
+   *
+   * @param finished the finished dead letters of groups of the topic
+   */
+  public void deleteRemoved(long topicId, Collection<UnfinishedEvent.Key> finished) {
+    String keys = JsonList.of(finished, UnfinishedEvent.Key::writeTo);
+    for (Deleted deleted :
+        DELETED.list(entities, row -> new Deleted(row.number(), row.number()), topicId)) {
+      DELETE_BODIES.execute(entities, keys, topicId, deleted.bodies());
+      DELETE_EVENTS.execute(entities, keys, topicId, deleted.events());
+    }
+  }
+
+  /**
+   * Prepares the dead letters of a group that begins again after a position. Later ones are
+   * deleted, because the group examines their events again. Returns how many are left.
+   */
+  public long restart(long groupId, long checkpoint) {
+    DELETE_AFTER.execute(entities, groupId, checkpoint);
+    failures.deleteAfter(groupId, checkpoint);
+    END_REDRIVES.execute(entities, groupId);
+    return COUNT.list(entities, Row::number, groupId).get(0);
+  }
+
+  /**
+   * Returns dead letters after a position.
+   *
+   * @param reason selects only dead letters with this reason; null selects all
+   * @param withRedriven whether dead letters that can be leased again are included
+   */
+  public List<DeadEvent> page(
+      long groupId, long after, String reason, boolean withRedriven, int limit) {
+    return PAGE.list(
+        entities, DeadEvent::read, groupId, after, reason, reason, withRedriven, limit);
+  }
+
+  /** Returns the dead letters at these positions. */
+  public List<DeadEvent> at(long groupId, Collection<Long> positions) {
+    return AT.list(
+        entities,
+        DeadEvent::read,
+        JsonList.of(Set.copyOf(positions), (position, json) -> json.write(position)),
+        groupId);
+  }
+}

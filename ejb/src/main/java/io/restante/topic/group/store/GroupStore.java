@@ -1,0 +1,246 @@
+package io.restante.topic.group.store;
+
+import io.restante.database.Entities;
+import io.restante.database.JsonList;
+import io.restante.database.Row;
+import io.restante.database.RowLock;
+import io.restante.database.Sql;
+import io.restante.error.NotFoundException;
+import io.restante.topic.EventFilter;
+import io.restante.topic.GroupAddress;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.PersistenceContext;
+import jakarta.persistence.TypedQuery;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * Tables {@code topic_group} and {@code topic_progress}. Each transaction that changes a group or
+ * its unfinished events locks the row in {@code topic_progress} first, by ascending id.
+ */
+@ApplicationScoped
+public class GroupStore {
+  private static final String GROUP =
+      " STRAIGHT_JOIN topic_group r FORCE INDEX (PRIMARY) ON r.id = p.group_id";
+
+  private static final RowLock<StoredGroup> LOCK =
+      new RowLock<>(
+          StoredGroup.COLUMNS, "topic_progress p", "p.group_id", GROUP, StoredGroup::read);
+
+  private static final Sql IDLE =
+      new Sql(
+          "SELECT "
+              + StoredGroup.COLUMNS
+              + " FROM topic_progress p FORCE INDEX (PRIMARY)"
+              + GROUP
+              + " WHERE p.group_id > ? AND p.received_at <= ? AND p.pause IS NULL AND r.filter <> ?"
+              + " AND p.issued + 1 < (SELECT c.next_position FROM topic_counter c"
+              + " WHERE c.topic_id = p.topic_id) ORDER BY p.group_id LIMIT ?");
+
+  private static final Sql READ =
+      new Sql(
+          "SELECT "
+              + StoredGroup.COLUMNS
+              + " FROM topic_progress p"
+              + GROUP
+              + " WHERE p.group_id = ?");
+
+  private static final Sql CREATE_PROGRESS =
+      new Sql(
+          "INSERT INTO topic_progress (group_id, topic_id, generation, checkpoint, issued,"
+              + " unfinished, delivered, oldest_number, next_fence, first_due, dead_letters,"
+              + " arrivals, replay_from, occupied, received_at)"
+              + " VALUES (?, ?, 1, ?, ?, 0, 0, 0, 1, ?, 0, 0, 0, 0, ?)");
+
+  private static final Sql SAVE =
+      new Sql(
+          """
+          UPDATE JSON_TABLE(?, '$[*]' COLUMNS (
+            group_id BIGINT PATH '$[0]',
+            generation BIGINT PATH '$[1]',
+            pause VARCHAR(16) CHARACTER SET ascii PATH '$[2]',
+            checkpoint BIGINT PATH '$[3]',
+            issued BIGINT PATH '$[4]',
+            unfinished BIGINT PATH '$[5]',
+            delivered BIGINT PATH '$[6]',
+            oldest_number BIGINT PATH '$[7]',
+            next_fence BIGINT PATH '$[8]',
+            first_due DATETIME(3) PATH '$[9]',
+            dead_letters BIGINT PATH '$[10]',
+            arrivals BIGINT PATH '$[11]',
+            replay_from BIGINT PATH '$[12]',
+            received_at DATETIME(3) PATH '$[13]',
+            occupied BIGINT PATH '$[14]')) k
+            STRAIGHT_JOIN topic_progress p FORCE INDEX (PRIMARY) ON p.group_id = k.group_id
+            SET p.generation = k.generation, p.pause = k.pause, p.checkpoint = k.checkpoint,
+              p.issued = k.issued, p.unfinished = k.unfinished, p.delivered = k.delivered,
+              p.oldest_number = k.oldest_number, p.next_fence = k.next_fence,
+              p.first_due = k.first_due, p.dead_letters = k.dead_letters, p.arrivals = k.arrivals,
+              p.replay_from = k.replay_from, p.received_at = k.received_at, p.occupied = k.occupied
+          """);
+
+  /** {@link Window#needsAfter} of a progress {@code p}. */
+  public static final String NEEDS_AFTER =
+      "IF(p.replay_from = 0, p.checkpoint, LEAST(p.checkpoint, p.replay_from - 1))";
+
+  private static final Sql NEEDED =
+      new Sql(
+          "SELECT "
+              + NEEDS_AFTER
+              + " AS needs, r.name"
+              + " FROM topic_progress p FORCE INDEX (topic_progress_topic)"
+              + GROUP
+              + " WHERE p.topic_id = ? AND "
+              + NEEDS_AFTER
+              + " >= ? ORDER BY needs, p.group_id LIMIT 1");
+
+  private static final Sql WITH_HEADER =
+      new Sql(
+          "SELECT g.name FROM topic_group g WHERE g.topic_id = ?"
+              + " AND JSON_CONTAINS(JSON_KEYS(g.filter, '$.headers'), JSON_QUOTE(?)) LIMIT 1");
+
+  private static final Sql IDS = new Sql("SELECT g.id FROM topic_group g WHERE g.topic_id = ?");
+
+  private static final RowLock<Long> LOCK_ONLY =
+      new RowLock<>("p.generation", "topic_progress p", "p.group_id", "", Row::number);
+
+  private static final Sql COUNT =
+      new Sql("SELECT COUNT(*) FROM topic_group g WHERE g.topic_id = ?");
+
+  @PersistenceContext private EntityManager entities;
+
+  /**
+   * A group that needs the events after its checkpoint, or after an earlier position during a
+   * replay.
+   */
+  public record Need(long checkpoint, String group) {}
+
+  /** Creates a group that begins after a position. */
+  public void add(Group group, long checkpoint, Instant now) {
+    entities.persist(group);
+    entities.flush();
+    CREATE_PROGRESS.execute(
+        entities, group.id(), group.topicId(), checkpoint, checkpoint, now, now);
+  }
+
+  /** Returns a group by its name, read without a lock. */
+  public Optional<GroupEntry> find(GroupAddress address) {
+    return entries("where d.name = :domain and t.name = :topic and g.name = :group")
+        .setParameter("domain", address.domain())
+        .setParameter("topic", address.topic().topic())
+        .setParameter("group", address.group())
+        .getResultStream()
+        .findFirst();
+  }
+
+  /** Returns the entries of those groups that exist, read without a lock. */
+  public List<GroupEntry> entries(Collection<Long> ids) {
+    return entries("where g.id in :ids").setParameter("ids", ids).getResultList();
+  }
+
+  /**
+   * Returns a group, read without a lock.
+   *
+   * @throws NotFoundException if the group was deleted
+   */
+  public StoredGroup read(long id) {
+    if (entities.isJoinedToTransaction()) {
+      entities.flush();
+    }
+    return READ.list(entities, StoredGroup::read, id).stream()
+        .findFirst()
+        .orElseThrow(NotFoundException::new);
+  }
+
+  /**
+   * Returns running groups with a filter and with events to examine, which had no receive since a
+   * time.
+   */
+  public List<StoredGroup> idleWithFilter(long afterId, Instant since, int limit) {
+    return IDLE.list(
+        entities, StoredGroup::read, afterId, since, Group.json(EventFilter.ALL), limit);
+  }
+
+  public Optional<Group> group(long id) {
+    return Optional.ofNullable(Entities.find(entities, Group.class, id));
+  }
+
+  /**
+   * Locks groups by ascending id. Groups that do not exist are left out.
+   *
+   * @param waiting whether to wait for groups that another transaction has locked. If false, they
+   *     are left out
+   */
+  public List<StoredGroup> lock(SortedSet<Long> ids, boolean waiting) {
+    return LOCK.lock(entities, ids, waiting);
+  }
+
+  public Optional<StoredGroup> lock(long id) {
+    return lock(new TreeSet<>(List.of(id)), true).stream().findFirst();
+  }
+
+  /**
+   * Locks all groups of a locked topic by ascending id. The deletion of the topic would lock them
+   * by name.
+   *
+   * <p>It locks by the primary key. A lock by the index of topics would take the index entry before
+   * the row, and deadlock with the deletion of a group.
+   */
+  public void lockAll(long topicId) {
+    LOCK_ONLY.lock(entities, new TreeSet<>(IDS.list(entities, Row::number, topicId)), true);
+  }
+
+  /** Returns the ids of those groups that exist, read without a lock. */
+  public List<Long> existing(Collection<Long> ids) {
+    return LOCK.existing(entities, ids);
+  }
+
+  public void save(Collection<GroupProgress> changed) {
+    if (!changed.isEmpty()) {
+      SAVE.execute(entities, JsonList.of(changed, GroupProgress::writeTo));
+    }
+  }
+
+  /**
+   * Returns the group that needs the oldest events of a topic. Groups that have lost events are
+   * left out: they need a seek.
+   */
+  public Optional<Need> oldestNeed(long topicId, long firstPosition) {
+    return NEEDED
+        .list(entities, row -> new Need(row.number(), row.text()), topicId, firstPosition - 1)
+        .stream()
+        .findFirst();
+  }
+
+  /** Returns the name of a group whose filter has a header. */
+  public Optional<String> anyWithHeader(long topicId, String header) {
+    return WITH_HEADER.list(entities, Row::text, topicId, header).stream().findFirst();
+  }
+
+  public long count(long topicId) {
+    return COUNT.list(entities, Row::number, topicId).get(0);
+  }
+
+  /** Deletes a locked group with all its rows. */
+  public void delete(long id) {
+    entities
+        .createQuery("delete from Group g where g.id = :id")
+        .setParameter("id", id)
+        .executeUpdate();
+  }
+
+  private TypedQuery<GroupEntry> entries(String where) {
+    return entities.createQuery(
+        "select new io.restante.topic.group.store.GroupEntry(g.id, g.topicId,"
+            + " new io.restante.topic.GroupAddress("
+            + "new io.restante.topic.TopicAddress(d.name, t.name), g.name))"
+            + " from Group g join Topic t on t.id = g.topicId join Domain d on d.id = t.domainId "
+            + where,
+        GroupEntry.class);
+  }
+}

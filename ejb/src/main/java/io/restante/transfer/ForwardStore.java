@@ -1,0 +1,108 @@
+package io.restante.transfer;
+
+import io.restante.database.Entities;
+import io.restante.queue.QueueAddress;
+import io.restante.queue.store.QueueEntry;
+import io.restante.queue.store.QueueStore;
+import jakarta.ejb.Stateless;
+import jakarta.ejb.TransactionAttribute;
+import jakarta.ejb.TransactionAttributeType;
+import jakarta.inject.Inject;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.PersistenceContext;
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+import org.jboss.logging.Logger;
+
+/**
+ * Table {@code queue_forward}, by the id of the queue. A batch locks the row alone, in a short
+ * transaction. If a node dies during a trial, the next trial begins after 60 seconds.
+ */
+@Stateless
+public class ForwardStore {
+  private static final Logger LOG = Logger.getLogger(ForwardStore.class);
+  private static final String SOURCE =
+      """
+      select new io.restante.transfer.SourceQueue(
+          new io.restante.queue.store.QueueEntry(
+            q.id, new io.restante.queue.QueueAddress(d.name, q.name), q.incarnation),
+          q.createdAt, q.maxLeaseSeconds, f)
+        from Forward f join Queue q on q.id = f.queueId join Domain d on d.id = q.domainId
+        where f.queueId = :id
+      """;
+
+  @PersistenceContext private EntityManager entities;
+  @Inject private QueueStore queues;
+  @Inject private Clock clock;
+
+  @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
+  public List<Forward> all() {
+    return entities.createQuery("select f from Forward f", Forward.class).getResultList();
+  }
+
+  @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
+  public Optional<SourceQueue> read(long queueId) {
+    return entities
+        .createQuery(SOURCE, SourceQueue.class)
+        .setParameter("id", queueId)
+        .getResultList()
+        .stream()
+        .findFirst();
+  }
+
+  /** Returns true if a message of the queue is leased. Takes no lock. */
+  public boolean hasLeases(QueueEntry source) {
+    return queues.read(source).filter(queue -> queue.counters().inFlightMessages() > 0).isPresent();
+  }
+
+  public Optional<Forward> lock(long queueId) {
+    return Optional.ofNullable(Entities.lock(entities, Forward.class, queueId));
+  }
+
+  public void add(Forward forward) {
+    entities.persist(forward);
+  }
+
+  public void delete(Forward locked) {
+    entities.remove(locked);
+  }
+
+  /**
+   * Begins a trial. Returns nothing if the forward has changed since it was read: another node may
+   * have been first.
+   */
+  public Optional<Forward> beginTrial(Forward read) {
+    Optional<Forward> unchanged =
+        lock(read.queueId()).filter(forward -> forward.revision() == read.revision());
+    unchanged.ifPresent(forward -> forward.beginTrial(clock.instant()));
+    return unchanged;
+  }
+
+  public void retry(long queueId) {
+    lock(queueId).ifPresent(forward -> forward.retry(clock.instant()));
+  }
+
+  /** Stores the result of a batch. Logs the begin and the end of a back-off. */
+  public void apply(QueueEntry source, long begunAt, BatchResult result) {
+    lock(source.id())
+        .ifPresent(
+            forward -> {
+              boolean wasFailing = forward.isFailing();
+              forward.apply(result, begunAt, clock.instant());
+              if (forward.isFailing() != wasFailing) {
+                log(source.address(), result.failure());
+              }
+            });
+  }
+
+  private static void log(QueueAddress source, SendResult failure) {
+    if (failure == null) {
+      LOG.infof("The forward of the queue %s/%s continues.", source.domain(), source.queue());
+    } else {
+      LOG.warnf(
+          "The forward of the queue %s/%s cannot send: %s. Restante tries again.",
+          source.domain(), source.queue(), failure.code());
+    }
+  }
+}
