@@ -19,6 +19,8 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import io.restante.job.MaintenanceTimers;
 import io.restante.node.NodeStart;
 import io.restante.outbox.EventConsumer;
@@ -45,6 +47,7 @@ import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 import java.time.ZonedDateTime;
 import java.util.Date;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -68,6 +71,28 @@ class ArchitectureTest {
   @ArchTest
   static final ArchRule webFeaturesAreFreeOfCycles =
       slices().matching("io.restante.web.(*)..").should().beFreeOfCycles();
+
+  /** Each of these classes can be read without those that call it. */
+  @ArchTest
+  static final ArchRule classesOfAReceiveAreFreeOfCycles =
+      slices()
+          .assignedFrom(
+              new SliceAssignment() {
+                @Override
+                public SliceIdentifier getIdentifierOf(JavaClass type) {
+                  return List.of("io.restante.queue.service", "io.restante.topic.group")
+                          .contains(type.getPackageName())
+                      ? SliceIdentifier.of(type.getName().replaceFirst("\\$.*", ""))
+                      : SliceIdentifier.ignore();
+                }
+
+                @Override
+                public String getDescription() {
+                  return "the classes of queues and groups";
+                }
+              })
+          .should()
+          .beFreeOfCycles();
 
   /** A package has at most 25 files. */
   @ArchTest

@@ -45,7 +45,7 @@ public final class LockedMailboxes implements Participant {
   private static final int SWEEP = 500;
   private static final int MAX_SWEEPS = 20;
 
-  private final LockedMailboxesFactory beans;
+  private final MailboxStores stores;
   private final UnitOfWork work;
   private final Set<Identity> expected = new HashSet<>();
   private final Map<Identity, MailboxAddress> finalizing = new HashMap<>();
@@ -64,8 +64,8 @@ public final class LockedMailboxes implements Participant {
   private final Set<Identity> forgotten = new LinkedHashSet<>();
   private RestanteException contradiction;
 
-  LockedMailboxes(LockedMailboxesFactory beans, UnitOfWork work) {
-    this.beans = beans;
+  LockedMailboxes(MailboxStores stores, UnitOfWork work) {
+    this.stores = stores;
     this.work = work;
   }
 
@@ -94,21 +94,21 @@ public final class LockedMailboxes implements Participant {
 
   @Override
   public Set<Long> lock(SortedSet<Long> ids, boolean waiting) {
-    beans.mailboxes().lock(ids, waiting).forEach(mailbox -> mailboxes.put(mailbox.id(), mailbox));
+    stores.mailboxes().lock(ids, waiting).forEach(mailbox -> mailboxes.put(mailbox.id(), mailbox));
     return waiting
         ? Set.of()
         : Participant.skipped(
             ids,
             mailboxes.keySet().stream(),
-            absent -> beans.mailboxes().entries(absent).stream().map(MailboxEntry::id).toList());
+            absent -> stores.mailboxes().entries(absent).stream().map(MailboxEntry::id).toList());
   }
 
   @Override
   public void read() {
     long share = PageBytes.PULL.limit() / Math.max(1, finalizing.size());
-    beans.envelopes().find(expected, finalizing.keySet(), share).forEach(this::add);
+    stores.envelopes().find(expected, finalizing.keySet(), share).forEach(this::add);
     if (mailboxes.values().stream().anyMatch(Mailbox::hasQuarantined)) {
-      beans.quarantine().heads(expected).forEach(head -> quarantined.put(head.identity(), head));
+      stores.quarantine().heads(expected).forEach(head -> quarantined.put(head.identity(), head));
     }
     removeExpired();
     neededRooms.forEach(this::makeRoom);
@@ -190,7 +190,7 @@ public final class LockedMailboxes implements Participant {
   }
 
   MailboxConfig config() {
-    return beans.config();
+    return stores.config();
   }
 
   /**
@@ -210,7 +210,7 @@ public final class LockedMailboxes implements Participant {
   /** Removes up to {@code limit} expired envelopes of the mailbox. Returns how many. */
   public int sweepExpired(Mailbox mailbox, int limit) {
     writeEnvelopes();
-    List<EnvelopeHead> expired = beans.pending().expired(mailbox.id(), now(), limit);
+    List<EnvelopeHead> expired = stores.pending().expired(mailbox.id(), now(), limit);
     expired.forEach(this::removePending);
     writeEnvelopes();
     return expired.size();
@@ -221,7 +221,7 @@ public final class LockedMailboxes implements Participant {
     if (!mailbox.hasQuarantined()) {
       return 0;
     }
-    int removed = beans.quarantine().removeExpired(mailbox.id(), now(), limit);
+    int removed = stores.quarantine().removeExpired(mailbox.id(), now(), limit);
     mailbox.leftQuarantine(removed);
     return removed;
   }
@@ -289,7 +289,7 @@ public final class LockedMailboxes implements Participant {
   /** Returns the oldest pending envelopes, with the changes of this transaction. */
   List<StoredEnvelope> oldest(Mailbox mailbox, int limit) {
     writeEnvelopes();
-    return beans
+    return stores
         .pending()
         .pending(
             new PendingStore.Range(
@@ -308,7 +308,7 @@ public final class LockedMailboxes implements Participant {
    * @throws RestanteException STORAGE_DAMAGED if a body is damaged
    */
   List<PendingEnvelope> open(MailboxAddress mailbox, List<StoredEnvelope> envelopes) {
-    return beans.decryption().open(mailbox, envelopes);
+    return stores.decryption().open(mailbox, envelopes);
   }
 
   /**
@@ -320,7 +320,7 @@ public final class LockedMailboxes implements Participant {
     Identity identity = envelope.identity();
     StoredEnvelope stored = unchecked.get(identity);
     if (stored != null) {
-      if (beans.decryption().isDamaged(finalizing.get(identity), stored)) {
+      if (stores.decryption().isDamaged(finalizing.get(identity), stored)) {
         damaged.add(identity);
       }
       unchecked.remove(identity);
@@ -349,13 +349,13 @@ public final class LockedMailboxes implements Participant {
       throw contradiction;
     }
     writeEnvelopes();
-    beans.envelopes().deleteTombstones(forgotten);
+    stores.envelopes().deleteTombstones(forgotten);
     forgotten.clear();
-    beans.envelopes().insertTombstones(newTombstones.values());
+    stores.envelopes().insertTombstones(newTombstones.values());
     newTombstones.clear();
     List<Mailbox> modified = changed.stream().map(mailboxes::get).toList();
     modified.stream().filter(Mailbox::needsFirstSequence).forEach(this::updateFirstSequence);
-    beans.mailboxes().saveCounters(modified);
+    stores.mailboxes().saveCounters(modified);
     changed.clear();
     for (long id : withNewEnvelopes) {
       Mailbox mailbox = mailboxes.get(id);
@@ -384,7 +384,7 @@ public final class LockedMailboxes implements Participant {
 
   private void updateFirstSequence(Mailbox mailbox) {
     mailbox.setFirstSequence(
-        beans
+        stores
             .pending()
             .firstSequence(mailbox.id(), mailbox.firstSequence())
             .orElse(mailbox.nextSequence()));
@@ -392,9 +392,9 @@ public final class LockedMailboxes implements Participant {
 
   /** Deletes before it inserts, because a new envelope may have the identity of an expired one. */
   private void writeEnvelopes() {
-    beans.envelopes().delete(toDelete);
+    stores.envelopes().delete(toDelete);
     toDelete.clear();
-    beans.envelopes().insert(accepted.values());
+    stores.envelopes().insert(accepted.values());
     accepted.clear();
   }
 }

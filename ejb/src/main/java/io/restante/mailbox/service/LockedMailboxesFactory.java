@@ -14,7 +14,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import org.jboss.logging.Logger;
 
-/** The factory that adds mailboxes to units of work, and has the beans that they need. */
+/** The factory that adds mailboxes to units of work. */
 @ApplicationScoped
 class LockedMailboxesFactory implements ParticipantFactory {
   // The category is released, so it differs from the name of the class.
@@ -26,9 +26,11 @@ class LockedMailboxesFactory implements ParticipantFactory {
   @Inject private QuarantineStore quarantine;
   @Inject private EnvelopeDecryption decryption;
   @Inject private MailboxConfig config;
+  private MailboxStores stores;
 
   @PostConstruct
   void start() {
+    stores = new MailboxStores(mailboxes, envelopes, pending, quarantine, decryption, config);
     LOG.infof("Settings of mailboxes: %s.", config);
   }
 
@@ -39,30 +41,6 @@ class LockedMailboxesFactory implements ParticipantFactory {
 
   @Override
   public LockedMailboxes join(UnitOfWork work) {
-    return new LockedMailboxes(this, work);
-  }
-
-  MailboxStore mailboxes() {
-    return mailboxes;
-  }
-
-  EnvelopeStore envelopes() {
-    return envelopes;
-  }
-
-  PendingStore pending() {
-    return pending;
-  }
-
-  QuarantineStore quarantine() {
-    return quarantine;
-  }
-
-  EnvelopeDecryption decryption() {
-    return decryption;
-  }
-
-  MailboxConfig config() {
-    return config;
+    return new LockedMailboxes(stores, work);
   }
 }

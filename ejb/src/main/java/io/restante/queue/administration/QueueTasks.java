@@ -33,8 +33,8 @@ class QueueTasks {
   }
 
   @Produces
-  MaintenanceTask pruneReceipts(QueuePruning pruning) {
-    return MaintenanceTask.deleting("4/10", "delete old receipts", pruning::pruneReceipts);
+  MaintenanceTask pruneReceives(QueuePruning pruning) {
+    return MaintenanceTask.deleting("4/10", "delete old receipts", pruning::pruneReceives);
   }
 
   @Produces

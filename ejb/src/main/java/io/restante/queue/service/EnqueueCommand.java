@@ -171,16 +171,7 @@ record EnqueueCommand(
   private static boolean isEquivalent(LockedQueues queues, QueueMessage earlier, Item item) {
     return item.terms().origin() == null
         && Objects.equals(item.terms().orderingKey(), earlier.orderingKey())
-        && queues
-            .changes()
-            .body(earlier)
-            .filter(
-                stored ->
-                    queues
-                        .beans()
-                        .encryption()
-                        .isEquivalent(earlier, stored, item.producer(), item.body()))
-            .isPresent();
+        && queues.hasEquivalentBody(earlier, item.producer(), item.body());
   }
 
   private static EnqueueReceipt receipt(QueueMessage message, boolean duplicate) {

@@ -47,37 +47,43 @@ public final class LockedQueue {
   private final Queue queue;
   private final QueueCounterRow counters;
   private final QueuePolicy policy;
-  private final LockedQueuesFactory beans;
+  private final QueueStores stores;
   private final MessageChanges changes;
   private final FailureChanges failures;
   private final MessageIndex index;
   private final MessageRetention retention;
   private final QueueMemory memory;
-  private final QueueReceives receives;
   private final Instant now;
   private final List<OutboxIntent> intents = new ArrayList<>();
   private final long inFlightBefore;
   private final boolean wasAtLimit;
   private boolean modified;
   private boolean hasNewMessages;
+  private boolean receiving;
 
-  LockedQueue(QueueEntry entry, QueueStore.Locked locked, LockedQueues queues) {
+  /**
+   * The parts of a transaction that all its queues share.
+   *
+   * @param now when the queues were locked
+   */
+  record Shared(QueueStores stores, MessageChanges changes, FailureChanges failures, Instant now) {}
+
+  LockedQueue(
+      QueueEntry entry, QueueStore.Locked locked, Optional<QueueMemory> remembered, Shared shared) {
     this.entry = entry;
     this.queue = locked.queue();
     this.counters = locked.counters();
     this.policy = queue.policy();
-    this.beans = queues.beans();
-    this.changes = queues.changes();
-    this.failures = queues.failures();
-    this.now = queues.now();
+    this.stores = shared.stores();
+    this.changes = shared.changes();
+    this.failures = shared.failures();
+    this.now = shared.now();
     this.index = new MessageIndex(counters, policy, changes);
     this.retention =
-        new MessageRetention(counters, index, changes, beans.config().finishedMaxAge(), now);
+        new MessageRetention(counters, index, changes, stores.config().finishedMaxAge(), now);
     this.memory =
-        queues
-            .remembered(counters)
-            .orElseGet(() -> new QueueMemory(!index.isInArrivalOrder() || !counters.hasUnread()));
-    this.receives = new QueueReceives(this, beans, changes, queues.bodies(), memory);
+        remembered.orElseGet(
+            () -> new QueueMemory(!index.isInArrivalOrder() || !counters.hasUnread()));
     this.inFlightBefore = counters.inFlightMessages();
     this.wasAtLimit = !counters.hasRoomInFlight(policy.payloadLimitBytes(), policy);
   }
@@ -90,7 +96,7 @@ public final class LockedQueue {
     if (read.incarnation().equals(queue.incarnation())) {
       return read;
     }
-    beans.directory().forget(read.address());
+    stores.directory().forget(read.address());
     return new QueueEntry(read.id(), read.address(), queue.incarnation());
   }
 
@@ -107,10 +113,6 @@ public final class LockedQueue {
 
   QueueCounterRow counters() {
     return counters;
-  }
-
-  QueueReceives receives() {
-    return receives;
   }
 
   QueueMemory memory() {
@@ -147,10 +149,21 @@ public final class LockedQueue {
         });
   }
 
-  /** Completes the changes: heads of ordering keys, and the places where searches begin. */
-  void complete() {
+  /** Applies due transitions, and stores the messages that the first receive can lease. */
+  void beginReceiving() {
+    sweep(SWEEP);
     updateHeads();
-    receives.complete();
+    changes.writeDeliverable();
+    receiving = true;
+  }
+
+  /** Returns true if a receive has begun to lease messages. */
+  boolean isReceiving() {
+    return receiving;
+  }
+
+  /** Completes the counters after the last change. */
+  void complete() {
     if (canLeaseMore()) {
       counters.addArrival();
     }
@@ -215,7 +228,7 @@ public final class LockedQueue {
     QueueMessage failed =
         how.isFinal()
             ? message.nackFinal(fence, how.reason(), policy, counters, now)
-            : message.nack(fence, how.reason(), policy, counters, beans.random(), now);
+            : message.nack(fence, how.reason(), policy, counters, stores.random(), now);
     if (failed.state().isParked()) {
       failures.store(failed.failure(), how.detail());
       return failed;
@@ -246,7 +259,7 @@ public final class LockedQueue {
     }
     changes.write();
     modified = true;
-    TimerStore.Due due = beans.timers().take(entry.id(), starts.firstTimer(), now, limit);
+    TimerStore.Due due = stores.timers().take(entry.id(), starts.firstTimer(), now, limit);
     starts.beginTimersAt(due.next());
     for (QueueMessage read : due.messages()) {
       QueueMessage message = changes.track(read);
@@ -265,12 +278,12 @@ public final class LockedQueue {
       return 0;
     }
     modified = true;
-    return retention.prune(beans.lists(), limit);
+    return retention.prune(stores.lists(), limit);
   }
 
   /** Applies the transition of a message, if one is due. */
   void applyDueTransition(QueueMessage message) {
-    change(message, message.applyDueTransition(policy, counters, beans.random(), now));
+    change(message, message.applyDueTransition(policy, counters, stores.random(), now));
   }
 
   /** Parks a message whose body is damaged. */
@@ -278,9 +291,9 @@ public final class LockedQueue {
     change(message, message.parkDamaged(policy, counters, now));
   }
 
-  QueueMessage lease(QueueMessage message, ReceiveCommand receive, Duration length) {
-    QueueMessage leased = message.lease(receive.principalId(), length, counters, now);
-    return change(message, receive.forwards() ? leased.forwarded() : leased);
+  QueueMessage lease(QueueMessage message, String holder, Duration length, boolean forwards) {
+    QueueMessage leased = message.lease(holder, length, counters, now);
+    return change(message, forwards ? leased.forwarded() : leased);
   }
 
   /**
@@ -294,7 +307,7 @@ public final class LockedQueue {
 
   public Optional<QueueMessage> find(String messageId) {
     changes.write();
-    return beans.messages().message(new SentId(entry.id(), messageId)).map(changes::track);
+    return stores.messages().message(new SentId(entry.id(), messageId)).map(changes::track);
   }
 
   /** Redrives a parked message. */
@@ -344,7 +357,7 @@ public final class LockedQueue {
 
   /** Makes the first message of each changed ordering key available. */
   void updateHeads() {
-    hasNewMessages |= index.updateHeads(beans.places());
+    hasNewMessages |= index.updateHeads(stores.places());
   }
 
   /** Records a changed message. A new dead letter also gets a reference in the broker. */
@@ -358,7 +371,7 @@ public final class LockedQueue {
       failures.delete(entry.id(), after.sequence());
     }
     memory.change(after);
-    if (before.state() == MessageState.READY && !receives.hasBegun()) {
+    if (before.state() == MessageState.READY && !receiving) {
       memory.forgetUnread();
     }
     hasNewMessages |= index.change(before, after);

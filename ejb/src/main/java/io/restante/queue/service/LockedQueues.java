@@ -1,5 +1,6 @@
 package io.restante.queue.service;
 
+import io.restante.body.EncryptedBody;
 import io.restante.command.Mark;
 import io.restante.command.Participant;
 import io.restante.command.UnitOfWork;
@@ -7,6 +8,9 @@ import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.failure.FailureChanges;
+import io.restante.idempotency.StoredReceive;
+import io.restante.idempotency.StoredReceives;
+import io.restante.queue.ReceiveRequest;
 import io.restante.queue.message.ContradictionException;
 import io.restante.queue.message.MessageKey;
 import io.restante.queue.message.QueueCounterRow;
@@ -19,7 +23,6 @@ import io.restante.queue.store.ReadyMessages.Amount;
 import io.restante.queue.store.SentId;
 import io.restante.resource.ResourceId;
 import io.restante.resource.ResourceKind;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -37,7 +40,7 @@ import java.util.function.Supplier;
  * changes them, so that later commands of the transaction see its changes.
  */
 public final class LockedQueues implements Participant {
-  private final LockedQueuesFactory beans;
+  private final QueueStores stores;
   private final UnitOfWork work;
   private final MessageChanges changes;
   private final MessageBodies bodies;
@@ -46,22 +49,25 @@ public final class LockedQueues implements Participant {
   private final Map<Long, QueueEntry> entries = new HashMap<>();
   private final Set<SentId> expectedIds = new HashSet<>();
   private final Set<MessageKey> expectedMessages = new HashSet<>();
-  private final Set<QueueReceipt.Key> expectedReceipts = new HashSet<>();
   private final Map<Long, Amount> neededRooms = new HashMap<>();
-  private final List<ReceiveCommand> receives = new ArrayList<>();
+  private final List<ExpectedReceive> expectedReceives = new ArrayList<>();
+  private final Map<LockedQueue, QueueReceives> receives = new HashMap<>();
+  private final StoredReceives storedReceives;
   private final Map<SentId, MessageKey> sent = new HashMap<>();
   private boolean knowsSent;
-  private final Map<QueueReceipt.Key, QueueReceipt> receipts = new HashMap<>();
-  private final List<QueueReceipt> newReceipts = new ArrayList<>();
   private List<QueueStore.Locked> locked = List.of();
   private ContradictionException contradiction;
 
-  LockedQueues(LockedQueuesFactory beans, UnitOfWork work) {
-    this.beans = beans;
+  private record ExpectedReceive(
+      QueueEntry queue, ReceiveRequest request, Optional<StoredReceive.Key> key) {}
+
+  LockedQueues(QueueStores stores, UnitOfWork work) {
+    this.stores = stores;
     this.work = work;
-    this.changes = new MessageChanges(beans.messages(), beans.places(), beans.timers());
-    this.failures = new FailureChanges(beans.failures());
-    this.bodies = new MessageBodies(beans.messages()::bodies);
+    this.changes = new MessageChanges(stores.messages(), stores.places(), stores.timers());
+    this.failures = new FailureChanges(stores.failures());
+    this.storedReceives = new StoredReceives(stores.receives());
+    this.bodies = new MessageBodies(stores.messages()::bodies);
   }
 
   /** Returns the queues of a unit of work. */
@@ -90,39 +96,37 @@ public final class LockedQueues implements Participant {
   }
 
   /** Announces a receive, so that the messages for all receives are read at once. */
-  void expectReceive(ReceiveCommand receive) {
-    receives.add(receive);
-    receive.receipt().ifPresent(expectedReceipts::add);
+  void expectReceive(QueueEntry queue, ReceiveRequest request, Optional<StoredReceive.Key> key) {
+    expectedReceives.add(new ExpectedReceive(queue, request, key));
+    key.ifPresent(storedReceives::expect);
   }
 
   @Override
   public Set<Long> lock(SortedSet<Long> ids, boolean waiting) {
-    locked = beans.queues().lock(ids, waiting);
+    locked = stores.queues().lock(ids, waiting);
     return waiting
         ? Set.of()
         : Participant.skipped(
             ids,
             locked.stream().map(queue -> queue.counters().queueId()),
-            beans.queues()::existing);
+            stores.queues()::existing);
   }
 
   @Override
   public void read() {
+    LockedQueue.Shared shared = new LockedQueue.Shared(stores, changes, failures, work.now());
     for (QueueStore.Locked queue : locked) {
       long id = queue.counters().queueId();
-      queues.put(id, new LockedQueue(entries.get(id), queue, this));
+      queues.put(id, new LockedQueue(entries.get(id), queue, remembered(queue.counters()), shared));
     }
     if (!work.mayInsertUnchecked()) {
       findDuplicates();
     }
-    beans.messages().messages(notRemembered()).forEach(changes::track);
-    beans
-        .receipts()
-        .find(expectedReceipts)
-        .forEach(receipt -> receipts.put(receipt.key(), receipt));
-    for (ReceiveCommand receive : receives) {
-      if (receive.receipt().flatMap(this::receipt).isEmpty()) {
-        find(receive.queue()).ifPresent(queue -> queue.receives().expect(receive.request()));
+    stores.messages().messages(notRemembered()).forEach(changes::track);
+    storedReceives.read();
+    for (ExpectedReceive receive : expectedReceives) {
+      if (receive.key().flatMap(storedReceives::find).isEmpty()) {
+        find(receive.queue()).ifPresent(queue -> receives(queue).expect(receive.request()));
       }
     }
     neededRooms.forEach(this::makeRoom);
@@ -148,36 +152,15 @@ public final class LockedQueues implements Participant {
   }
 
   /** Returns what this node remembers of a locked queue. */
-  Optional<QueueMemory> remembered(QueueCounterRow counters) {
+  private Optional<QueueMemory> remembered(QueueCounterRow counters) {
     return work.isRemembering()
-        ? beans
+        ? stores
             .memories()
             .take(
                 ResourceKind.QUEUE.resource(counters.queueId()),
                 counters.stamp(),
                 QueueMemory.class)
         : Optional.empty();
-  }
-
-  /** Returns when the queues were locked. */
-  Instant now() {
-    return work.now();
-  }
-
-  MessageChanges changes() {
-    return changes;
-  }
-
-  FailureChanges failures() {
-    return failures;
-  }
-
-  MessageBodies bodies() {
-    return bodies;
-  }
-
-  LockedQueuesFactory beans() {
-    return beans;
   }
 
   /**
@@ -211,7 +194,7 @@ public final class LockedQueues implements Participant {
       return false;
     }
     knowsSent = true;
-    List<QueueMessage> earlier = beans.messages().sent(expectedIds);
+    List<QueueMessage> earlier = stores.messages().sent(expectedIds);
     earlier.forEach(message -> addSent(changes.track(message)));
     return !earlier.isEmpty();
   }
@@ -219,6 +202,14 @@ public final class LockedQueues implements Participant {
   /** Returns the earlier message with an announced id, as far as this transaction knows it. */
   Optional<QueueMessage> sent(SentId id) {
     return Optional.ofNullable(sent.get(id)).flatMap(changes::find);
+  }
+
+  /** Returns true if a producer has stored a message with the same JSON in another spelling. */
+  boolean hasEquivalentBody(QueueMessage earlier, String producer, EncryptedBody body) {
+    return changes
+        .body(earlier)
+        .filter(stored -> stores.encryption().isEquivalent(earlier, stored, producer, body))
+        .isPresent();
   }
 
   void addSent(QueueMessage message) {
@@ -239,13 +230,14 @@ public final class LockedQueues implements Participant {
                     ErrorCode.STALE_LEASE, "The message does not exist any more."));
   }
 
-  Optional<QueueReceipt> receipt(QueueReceipt.Key key) {
-    return Optional.ofNullable(receipts.get(key));
+  /** Returns the receives of this transaction from a queue. */
+  QueueReceives receives(LockedQueue queue) {
+    return receives.computeIfAbsent(
+        queue, first -> new QueueReceives(first, stores, changes, bodies));
   }
 
-  void store(QueueReceipt receipt) {
-    receipts.put(receipt.key(), receipt);
-    newReceipts.add(receipt);
+  StoredReceives storedReceives() {
+    return storedReceives;
   }
 
   /**
@@ -282,12 +274,17 @@ public final class LockedQueues implements Participant {
       throw contradiction;
     }
     List<LockedQueue> modified = queues.values().stream().filter(LockedQueue::isModified).toList();
-    modified.forEach(LockedQueue::complete);
+    for (LockedQueue queue : modified) {
+      queue.updateHeads();
+      if (queue.isReceiving()) {
+        receives(queue).complete();
+      }
+      queue.complete();
+    }
     changes.write();
     failures.write();
-    beans.queues().saveCounters(modified.stream().map(LockedQueue::counters).toList());
-    beans.receipts().insert(newReceipts);
-    newReceipts.clear();
+    stores.queues().saveCounters(modified.stream().map(LockedQueue::counters).toList());
+    storedReceives.write();
     modified.forEach(queue -> queue.intents().forEach(work::add));
     queues.forEach(
         (id, queue) -> {
@@ -297,7 +294,7 @@ public final class LockedQueues implements Participant {
           }
           if (work.isRemembering()) {
             queue.memory().stamp(queue.counters().stamp());
-            work.afterCommit(() -> beans.memories().put(resource, queue.memory()));
+            work.afterCommit(() -> stores.memories().put(resource, queue.memory()));
           }
         });
   }

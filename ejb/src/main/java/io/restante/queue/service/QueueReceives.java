@@ -4,6 +4,9 @@ import io.restante.body.EncryptedBody;
 import io.restante.body.MessageBody;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
+import io.restante.idempotency.StoredReceive;
+import io.restante.keys.MissingKeyException;
+import io.restante.queue.QueuePolicy;
 import io.restante.queue.ReceiveRequest;
 import io.restante.queue.message.Leased;
 import io.restante.queue.message.MessageKey;
@@ -14,6 +17,7 @@ import io.restante.queue.store.MessageBodies;
 import io.restante.queue.store.MessageChanges;
 import io.restante.queue.store.MessageStore;
 import io.restante.queue.store.ReadyMessages;
+import io.restante.queue.store.ReadyMessages.Amount;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -25,23 +29,31 @@ import java.util.Optional;
 final class QueueReceives {
   private final LockedQueue queue;
   private final QueueCounterRow counters;
-  private final LockedQueuesFactory beans;
+  private final QueueStores stores;
   private final MessageChanges changes;
   private final MessageBodies bodies;
   private final ReadyMessages ready;
-  private final QueueMemory memory;
-  private boolean begun;
+
+  /**
+   * The result of a receive.
+   *
+   * @param postponed whether it got nothing because the transaction has no more memory for bodies
+   * @param unfinished whether it got nothing because it had to set aside too many messages
+   * @param neededBytes the size of the first message, if it got nothing because it is too large
+   */
+  record Page(List<Leased> leased, boolean postponed, boolean unfinished, Integer neededBytes) {
+    static final Page POSTPONED = new Page(List.of(), true, false, null);
+
+    static Page of(List<Leased> leased) {
+      return new Page(leased, false, false, null);
+    }
+  }
 
   QueueReceives(
-      LockedQueue queue,
-      LockedQueuesFactory beans,
-      MessageChanges changes,
-      MessageBodies bodies,
-      QueueMemory memory) {
+      LockedQueue queue, QueueStores stores, MessageChanges changes, MessageBodies bodies) {
     this.queue = queue;
-    this.memory = memory;
     this.counters = queue.counters();
-    this.beans = beans;
+    this.stores = stores;
     this.changes = changes;
     this.bodies = bodies;
     this.ready = new ReadyMessages(this::readUnread, this::readReady, bodies);
@@ -61,45 +73,78 @@ final class QueueReceives {
    * Leases messages in their order, until there are no more or the next one does not fit. Expired
    * and damaged messages before them are set aside, even if the receive is then refused.
    *
-   * @throws io.restante.keys.MissingKeyException if this node lacks the key of the first message
+   * @throws MissingKeyException if this node lacks the key of the first message
    */
-  LeaseBatch.Page receive(ReceiveCommand command) {
+  Page receive(ReceiveRequest request, String holder, boolean forwards) {
     queue.requireRunning();
-    Duration length =
-        queue
-            .policy()
-            .requireLease(command.request().leaseWithin(queue.policy().maxLeaseSeconds()));
+    QueuePolicy policy = queue.policy();
+    Duration length = policy.requireLease(request.leaseWithin(policy.maxLeaseSeconds()));
     if (bodies.room() == 0) {
-      return LeaseBatch.Page.POSTPONED;
+      return Page.POSTPONED;
     }
-    if (!begun) {
-      queue.sweep(LockedQueue.SWEEP);
-      queue.updateHeads();
-      changes.writeDeliverable();
-      SearchStarts starts = counters.starts();
-      if (memory.knowsUnread()) {
-        memory.giveUnread(ready, bodies, starts.firstReady());
-      } else {
-        ready.beginAt(List.of(), starts.nextUnread(), starts.firstReady());
+    if (!queue.isReceiving()) {
+      beginFirstReceive();
+    }
+    List<Leased> leased = new ArrayList<>();
+    long bytes = 0;
+    while (leased.size() < request.maxMessages() && ready.maySetAside()) {
+      Amount wanted = new Amount(request.maxMessages() - leased.size(), request.maxBytes() - bytes);
+      Amount room = new Amount(counters.freeInFlight(policy), counters.freeBytesInFlight(policy));
+      QueueMessage message = ready.first(wanted, room).orElse(null);
+      if (message == null) {
+        break;
       }
-      counters.readAll();
-      begun = true;
+      if (message.isExpired(queue.now())) {
+        ready.setAside();
+        queue.applyDueTransition(message);
+        continue;
+      }
+      if (leased.isEmpty() && message.bytes() > request.maxBytes()) {
+        return new Page(leased, false, false, message.bytes());
+      }
+      if (message.bytes() > wanted.bytes() || !counters.hasRoomInFlight(message.bytes(), policy)) {
+        break;
+      }
+      if (!bodies.hasRoomFor(message.bytes())) {
+        return leased.isEmpty() ? Page.POSTPONED : Page.of(leased);
+      }
+      Optional<MessageBody> body;
+      try {
+        body = ready.body(wanted, room).flatMap(found -> decrypt(message, found));
+      } catch (MissingKeyException missing) {
+        if (leased.isEmpty()) {
+          throw missing;
+        }
+        break;
+      }
+      if (body.isPresent()) {
+        ready.give();
+        leased.add(new Leased(queue.lease(message, holder, length, forwards), body.get()));
+        bytes += message.bytes();
+      } else {
+        ready.setAside();
+        queue.parkDamaged(message);
+      }
     }
-    return new LeaseBatch(queue, ready, bodies, command, length).run();
+    return new Page(leased, false, leased.isEmpty() && !ready.maySetAside(), null);
   }
 
-  /** Returns true if a receive has begun to lease messages. */
-  boolean hasBegun() {
-    return begun;
+  private void beginFirstReceive() {
+    queue.beginReceiving();
+    SearchStarts starts = counters.starts();
+    if (queue.memory().knowsUnread()) {
+      queue.memory().giveUnread(ready, bodies, starts.firstReady());
+    } else {
+      ready.beginAt(List.of(), starts.nextUnread(), starts.firstReady());
+    }
+    counters.readAll();
   }
 
   /** Stores where the next receive begins, after all messages that this transaction has leased. */
   void complete() {
-    if (begun) {
-      memory.takeUnread(ready, bodies);
-      ready.nextUnread().ifPresent(counters.starts()::includeUnread);
-      ready.nextPlaced().ifPresent(counters.starts()::includeReady);
-    }
+    queue.memory().takeUnread(ready, bodies);
+    ready.nextUnread().ifPresent(counters.starts()::includeUnread);
+    ready.nextPlaced().ifPresent(counters.starts()::includeReady);
   }
 
   /**
@@ -108,10 +153,10 @@ final class QueueReceives {
    * @throws RestanteException STALE_LEASE or LEASE_EXPIRED if the caller does not have one of the
    *     leases any more
    */
-  LeaseBatch.Page repeat(List<DeliveryTokens.Content> deliveries) {
-    List<QueueMessage> messages = requireLeased(deliveries);
+  Page repeat(List<StoredReceive.Lease> leases) {
+    List<QueueMessage> messages = requireLeased(leases);
     if (!bodies.hasRoomFor(messages.stream().mapToLong(QueueMessage::bytes).sum())) {
-      return LeaseBatch.Page.POSTPONED;
+      return Page.POSTPONED;
     }
     bodies.read(messages);
     List<Leased> leased = new ArrayList<>();
@@ -129,32 +174,35 @@ final class QueueReceives {
                               "The body of a message is damaged. Use a new requestId."))));
       bodies.give(message);
     }
-    return LeaseBatch.Page.of(leased);
+    return Page.of(leased);
   }
 
   /**
    * Returns the body of a message, or nothing if it is damaged.
    *
-   * @throws io.restante.keys.MissingKeyException if this node lacks its key
+   * @throws MissingKeyException if this node lacks its key
    */
-  Optional<MessageBody> decrypt(QueueMessage message, EncryptedBody body) {
-    return beans.encryption().decrypt(message.key().queueId(), message.messageId(), body);
+  private Optional<MessageBody> decrypt(QueueMessage message, EncryptedBody body) {
+    return stores.encryption().decrypt(message.key().queueId(), message.messageId(), body);
   }
 
-  /** Returns the messages of deliveries, in their order. */
-  private List<QueueMessage> requireLeased(List<DeliveryTokens.Content> deliveries) {
-    Map<MessageKey, QueueMessage> found = new HashMap<>();
-    beans
+  /** Returns the messages of leases, in their order. */
+  private List<QueueMessage> requireLeased(List<StoredReceive.Lease> leases) {
+    Map<Long, QueueMessage> found = new HashMap<>();
+    stores
         .messages()
-        .messages(deliveries.stream().map(DeliveryTokens.Content::message).toList())
-        .forEach(read -> found.put(read.key(), changes.track(read)));
+        .messages(
+            leases.stream()
+                .map(lease -> new MessageKey(counters.queueId(), lease.number()))
+                .toList())
+        .forEach(read -> found.put(read.sequence(), changes.track(read)));
     List<QueueMessage> leased = new ArrayList<>();
-    for (DeliveryTokens.Content delivery : deliveries) {
-      QueueMessage message = found.get(delivery.message());
+    for (StoredReceive.Lease lease : leases) {
+      QueueMessage message = found.get(lease.number());
       if (message == null) {
         throw new RestanteException(ErrorCode.STALE_LEASE, "The message does not exist any more.");
       }
-      message.requireLeased(delivery.fence(), queue.now());
+      message.requireLeased(lease.fence(), queue.now());
       leased.add(message);
     }
     return leased;
@@ -162,12 +210,12 @@ final class QueueReceives {
 
   private List<QueueMessage> readUnread(long first, int limit, long largest) {
     return hold(
-        beans.messages().unread(counters.queueId(), first, bounded(limit), largest), largest);
+        stores.messages().unread(counters.queueId(), first, bounded(limit), largest), largest);
   }
 
   private List<QueueMessage> readReady(long first, int limit, long largest) {
     return hold(
-        beans.messages().ready(counters.queueId(), first, bounded(limit), largest), largest);
+        stores.messages().ready(counters.queueId(), first, bounded(limit), largest), largest);
   }
 
   /**

@@ -3,8 +3,7 @@ package io.restante.queue.service;
 import io.restante.access.Caller;
 import io.restante.command.Command;
 import io.restante.command.UnitOfWork;
-import io.restante.error.ErrorCode;
-import io.restante.error.RestanteException;
+import io.restante.idempotency.StoredReceive;
 import io.restante.notification.Arrivals;
 import io.restante.pipeline.RequestSize;
 import io.restante.queue.ReceiveRequest;
@@ -58,7 +57,11 @@ public record ReceiveCommand(
    * @param maxLeaseSeconds the limit of the queue
    */
   public record Received(
-      QueueEntry queue, LeaseBatch.Page page, Instant nextDue, long arrivals, int maxLeaseSeconds) {
+      QueueEntry queue,
+      QueueReceives.Page page,
+      Instant nextDue,
+      long arrivals,
+      int maxLeaseSeconds) {
 
     public List<Leased> leased() {
       return page.leased();
@@ -102,16 +105,15 @@ public record ReceiveCommand(
   }
 
   /** Returns where the deliveries are kept for retries, or nothing if the request has no id. */
-  Optional<QueueReceipt.Key> receipt() {
-    return Optional.ofNullable(request.requestId())
-        .map(id -> new QueueReceipt.Key(queue.id(), principalId, id));
+  private Optional<StoredReceive.Key> key() {
+    return StoredReceive.Key.of(queue.id(), principalId, request.requestId());
   }
 
   @Override
   public void announce(UnitOfWork work) {
     LockedQueues queues = LockedQueues.of(work);
     queues.expect(queue);
-    queues.expectReceive(this);
+    queues.expectReceive(queue, request, key());
   }
 
   @Override
@@ -120,16 +122,17 @@ public record ReceiveCommand(
     LockedQueue locked = queues.queue(queue);
     QueueEntry current = locked.current(queue);
     int limit = locked.policy().maxLeaseSeconds();
-    locked.receives().begin(request);
+    QueueReceives receives = queues.receives(locked);
+    receives.begin(request);
     if (!present.getAsBoolean()) {
       return new Received(
-          current, LeaseBatch.Page.of(List.of()), null, locked.counters().arrivals(), limit);
+          current, QueueReceives.Page.of(List.of()), null, locked.counters().arrivals(), limit);
     }
-    Optional<QueueReceipt> earlier = receipt().flatMap(queues::receipt);
-    LeaseBatch.Page page =
+    Optional<StoredReceive> earlier = key().flatMap(queues.storedReceives()::find);
+    QueueReceives.Page page =
         earlier.isPresent()
-            ? locked.receives().repeat(deliveries(earlier.get()))
-            : queues.decide(() -> locked.receives().receive(this));
+            ? receives.repeat(earlier.get().leasesFor(request.fingerprint()))
+            : queues.decide(() -> receives.receive(request, principalId, forwards));
     if (page.postponed()) {
       return new Received(current, page, null, 0, limit);
     }
@@ -138,22 +141,21 @@ public record ReceiveCommand(
       return new Received(current, page, nextDue, locked.counters().arrivals(), limit);
     }
     if (earlier.isEmpty()) {
-      receipt()
-          .map(key -> new QueueReceipt(key, request.fingerprint(), page.leased(), locked.now()))
-          .ifPresent(queues::store);
+      key().map(key -> stored(key, page, locked.now())).ifPresent(queues.storedReceives()::add);
     }
     return new Received(current, page, null, 0, limit);
   }
 
-  private static Instant next(LockedQueue locked, LeaseBatch.Page page) {
+  private static Instant next(LockedQueue locked, QueueReceives.Page page) {
     return page.unfinished() ? locked.now() : locked.nextDue().orElse(null);
   }
 
-  private List<DeliveryTokens.Content> deliveries(QueueReceipt receipt) {
-    if (!receipt.isOf(request.fingerprint())) {
-      throw new RestanteException(
-          ErrorCode.CONFLICT, "You have used this requestId with other parameters. Use a new one.");
-    }
-    return receipt.deliveries();
+  private StoredReceive stored(StoredReceive.Key key, QueueReceives.Page page, Instant now) {
+    List<StoredReceive.Lease> leases =
+        page.leased().stream()
+            .map(Leased::message)
+            .map(message -> new StoredReceive.Lease(message.sequence(), message.fence()))
+            .toList();
+    return StoredReceive.of(key, request.fingerprint(), leases, now);
   }
 }

@@ -1,5 +1,6 @@
 package io.restante.topic.group;
 
+import io.restante.idempotency.StoredReceiveStore;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.group.store.EventRun;
 import io.restante.topic.group.store.GroupEntry;
@@ -23,12 +24,10 @@ import java.util.Optional;
 @Stateless
 @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
 public class GroupReader {
-  /** A receive can be repeated with its requestId for one day. */
-  private static final Duration RECEIPTS = Duration.ofDays(1);
 
   @Inject private GroupStore store;
   @Inject private UnfinishedStore unfinished;
-  @Inject private EventReceipts receipts;
+  @Inject private StoredReceiveStore.OfGroups receives;
   @Inject private TopicStore topics;
   @Inject private EventStore events;
   @Inject private Clock clock;
@@ -68,9 +67,9 @@ public class GroupReader {
     return new EventRun(topicId, position, run.end(), run.events());
   }
 
-  /** Deletes up to {@code limit} old receipts. Returns how many. */
+  /** Deletes up to {@code limit} old stored receives. Returns how many. */
   @TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
-  public int pruneReceipts(int limit) {
-    return receipts.prune(clock.instant().minus(RECEIPTS), limit);
+  public int pruneReceives(int limit) {
+    return receives.prune(clock.instant(), limit);
   }
 }

@@ -1,6 +1,8 @@
 package io.restante.topic.group;
 
+import io.restante.topic.GroupSettings;
 import io.restante.topic.group.store.BusyKey;
+import io.restante.topic.group.store.StoredGroup;
 import io.restante.topic.group.store.UnfinishedEvent;
 import io.restante.topic.store.EventStore;
 import io.restante.topic.store.StoredEvent;
@@ -10,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -22,19 +25,23 @@ final class KeyOrder {
 
   private static final int EXAMINED_AT_ONCE = 1_000;
 
-  private final LockedGroupsFactory beans;
-  private final LockedGroup group;
+  private final GroupStores stores;
+  private final long groupId;
+  private final long topicId;
+  private final GroupSettings settings;
   private final Map<String, BusyKey> known = new HashMap<>();
   private final Map<String, BusyKey> changed = new TreeMap<>();
 
-  KeyOrder(LockedGroupsFactory beans, LockedGroup group) {
-    this.beans = beans;
-    this.group = group;
+  KeyOrder(GroupStores stores, StoredGroup group) {
+    this.stores = stores;
+    this.groupId = group.progress().groupId();
+    this.topicId = group.progress().topicId();
+    this.settings = group.group().settings();
   }
 
   /** Returns the key by which the group orders an event, or null. */
   String keyOf(StoredEvent event) {
-    return group.settings().isStrict() ? event.key() : null;
+    return settings.isStrict() ? event.key() : null;
   }
 
   /** Reads the keys of events. The other methods require this. */
@@ -45,8 +52,8 @@ final class KeyOrder {
   private void readKeys(Stream<String> keys) {
     List<String> unknown =
         keys.filter(key -> key != null && !known.containsKey(key)).distinct().toList();
-    unknown.forEach(key -> known.put(key, BusyKey.free(group.id(), key)));
-    beans.keys().find(group.id(), unknown).forEach(busy -> known.put(busy.key(), busy));
+    unknown.forEach(key -> known.put(key, BusyKey.free(groupId, key)));
+    stores.keys().find(groupId, unknown).forEach(busy -> known.put(busy.key(), busy));
   }
 
   boolean isFree(StoredEvent event) {
@@ -75,25 +82,30 @@ final class KeyOrder {
   /**
    * Makes the next event of each key available whose head is finished. Waiting rows come first,
    * because they are older than the events without a row.
+   *
+   * @param issued the last position that the group has examined
+   * @param makeReady makes an event available that has waited with a row
+   * @param take gives a row to an event that has waited without one
    */
-  void advance(List<UnfinishedEvent> finished) {
+  void advance(
+      List<UnfinishedEvent> finished,
+      long issued,
+      Consumer<UnfinishedEvent> makeReady,
+      Consumer<StoredEvent> take) {
     List<UnfinishedEvent> heads =
         finished.stream().filter(event -> event.eventKey() != null).toList();
     readKeys(heads.stream().map(UnfinishedEvent::eventKey));
     for (UnfinishedEvent head : heads) {
       BusyKey key = known.get(head.eventKey());
       Optional<UnfinishedEvent> waiting =
-          key.waiting() == 0 ? Optional.empty() : beans.unfinished().waiting(group.id(), key.key());
-      waiting.ifPresent(group::makeReady);
+          key.waiting() == 0 ? Optional.empty() : stores.unfinished().waiting(groupId, key.key());
+      waiting.ifPresent(makeReady);
       BusyKey advanced = key.replaceHead(waiting.orElse(null));
       if (key.oldest() == head.position()) {
-        Optional<StoredEvent> next = key.passedOver() == 0 ? Optional.empty() : afterOldest(key);
+        Optional<StoredEvent> next =
+            key.passedOver() == 0 ? Optional.empty() : afterOldest(key, issued);
         put(advanced.finishOldest(next.isPresent()));
-        next.ifPresent(
-            event -> {
-              group.take(event);
-              group.notifyConsumers();
-            });
+        next.ifPresent(take);
       } else {
         put(advanced);
       }
@@ -101,17 +113,16 @@ final class KeyOrder {
   }
 
   /** Returns the next examined event of a key that the filter selects. */
-  private Optional<StoredEvent> afterOldest(BusyKey key) {
+  private Optional<StoredEvent> afterOldest(BusyKey key, long issued) {
     long after = key.oldest();
     for (int limit = 1; ; limit = Math.min(10 * limit, EXAMINED_AT_ONCE)) {
       List<StoredEvent> events =
-          beans
+          stores
               .events()
               .withoutBodies(
-                  new EventStore.Range(
-                      group.topicId(), after + 1, group.window().issued() + 1, null, key.key()),
-                  limit);
-      Optional<StoredEvent> next = events.stream().filter(group::selects).findFirst();
+                  new EventStore.Range(topicId, after + 1, issued + 1, null, key.key()), limit);
+      Optional<StoredEvent> next =
+          events.stream().filter(event -> event.matches(settings.filter())).findFirst();
       if (next.isPresent() || events.size() < limit) {
         return next;
       }
@@ -120,7 +131,7 @@ final class KeyOrder {
   }
 
   void write() {
-    beans.keys().save(group.id(), changed.values());
+    stores.keys().save(groupId, changed.values());
     changed.clear();
   }
 

@@ -37,7 +37,7 @@ public final class LockedGroup {
   /** Receives without events store their time only this often, so most of them write nothing. */
   private static final Duration RECEIVE_PRECISION = Duration.ofSeconds(10);
 
-  private final LockedGroupsFactory beans;
+  private final GroupStores stores;
   private final StoredGroup stored;
   private final GroupSettings settings;
   private final Instant now;
@@ -54,14 +54,14 @@ public final class LockedGroup {
   private Instant receivedAt;
   private boolean modified;
 
-  LockedGroup(LockedGroupsFactory beans, StoredGroup stored, FailureChanges failures, Instant now) {
+  LockedGroup(GroupStores stores, StoredGroup stored, FailureChanges failures, Instant now) {
     this.failures = failures;
-    this.beans = beans;
+    this.stores = stores;
     this.stored = stored;
     this.settings = stored.group().settings();
     this.now = now;
     this.events = new KnownEvents(stored.progress(), now);
-    this.order = new KeyOrder(beans, this);
+    this.order = new KeyOrder(stores, stored);
     restore(stored.progress());
   }
 
@@ -153,7 +153,7 @@ public final class LockedGroup {
 
   /** Returns true if a forced cut has removed needed events, also since the group was locked. */
   boolean hasLostEventsNow() {
-    return beans.groups().read(id()).hasLostEvents();
+    return stores.groups().read(id()).hasLostEvents();
   }
 
   /** Begins a receive, or fails as {@link StoredGroup#requireDelivering} does. */
@@ -221,7 +221,7 @@ public final class LockedGroup {
     }
     Duration delay =
         how.delay() == null
-            ? settings.retry().randomDelay(event.attempts(), beans.random())
+            ? settings.retry().randomDelay(event.attempts(), stores.random())
             : Duration.ofMillis(how.delay().toMillis());
     change(event.schedule(now, delay));
     // Waiting consumers must know when the event can be leased again.
@@ -232,7 +232,7 @@ public final class LockedGroup {
   /** Parks up to {@code limit} events whose last lease has expired. Returns how many were due. */
   public int expire(int limit) {
     List<UnfinishedEvent> due =
-        beans.unfinished().exhausted(id(), now, settings.maxAttempts(), limit);
+        stores.unfinished().exhausted(id(), now, settings.maxAttempts(), limit);
     due.forEach(events::track);
     due.stream()
         .map(event -> events.find(event.position()))
@@ -285,7 +285,7 @@ public final class LockedGroup {
   /** Makes dead letters available again, except those whose event is lost. Returns how many. */
   public int redrive(List<DeadEvent> dead) {
     Map<Long, StoredEvent> found =
-        beans.events().at(topicId(), dead.stream().map(DeadEvent::position).toList());
+        stores.events().at(topicId(), dead.stream().map(DeadEvent::position).toList());
     order.read(found.values());
     for (DeadEvent each : dead) {
       if (found.containsKey(each.position())) {
@@ -325,13 +325,18 @@ public final class LockedGroup {
   }
 
   /** Makes an event available that has waited for its key. */
-  void makeReady(UnfinishedEvent waiting) {
+  private void makeReady(UnfinishedEvent waiting) {
     events.track(waiting);
     change(waiting.ready(now));
     notifyConsumers();
   }
 
-  void notifyConsumers() {
+  private void takeNextOfKey(StoredEvent event) {
+    take(event);
+    notifyConsumers();
+  }
+
+  private void notifyConsumers() {
     arrivals++;
   }
 
@@ -351,7 +356,7 @@ public final class LockedGroup {
     if (includes(finished, window.replayFrom()) || (first != null && first.redrives() > 0)) {
       window =
           window.withReplayFrom(
-              beans
+              stores
                   .unfinished()
                   .replayed(id(), window.replayFrom())
                   .map(UnfinishedEvent::position)
@@ -359,7 +364,7 @@ public final class LockedGroup {
     }
     boolean wasFull = !hasRoom() || window.occupied() + finished.size() >= settings.maxWindow();
     if (settings.isStrict() && !finished.isEmpty()) {
-      order.advance(finished);
+      order.advance(finished, window.issued(), this::makeReady, this::takeNextOfKey);
       store.run();
       if (hasLostEventsNow()) {
         return;
@@ -368,7 +373,7 @@ public final class LockedGroup {
 
     if (includes(finished, window.checkpoint() + 1)) {
       window =
-          beans
+          stores
               .unfinished()
               .oldest(id(), window.checkpoint())
               .map(oldest -> window.beginAt(oldest.position(), oldest.number()))

@@ -6,6 +6,7 @@ import io.restante.command.UnitOfWork;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.failure.FailureChanges;
+import io.restante.idempotency.StoredReceives;
 import io.restante.resource.ResourceKind;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.group.store.DeadEvent;
@@ -14,7 +15,6 @@ import io.restante.topic.group.store.StoredGroup;
 import io.restante.topic.group.store.UnfinishedEvent;
 import io.restante.topic.store.StoredEvent;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -30,23 +30,22 @@ import java.util.stream.Collectors;
  * earlier ones.
  */
 public final class LockedGroups implements Participant {
-  private final LockedGroupsFactory beans;
+  private final GroupStores stores;
   private final UnitOfWork work;
   private final Map<Long, LockedGroup> groups = new TreeMap<>();
   private final Map<Long, GroupAddress> addresses = new HashMap<>();
   private final EventCache cache;
   private final FailureChanges failures;
   private final Set<UnfinishedEvent.Key> expectedEvents = new HashSet<>();
-  private final Set<EventReceipt.Key> expectedReceipts = new HashSet<>();
-  private final Map<EventReceipt.Key, EventReceipt> receipts = new HashMap<>();
-  private final List<EventReceipt> newReceipts = new ArrayList<>();
+  private final StoredReceives storedReceives;
   private List<StoredGroup> locked = List.of();
 
-  LockedGroups(LockedGroupsFactory beans, UnitOfWork work) {
-    this.beans = beans;
+  LockedGroups(GroupStores stores, UnitOfWork work) {
+    this.stores = stores;
     this.work = work;
-    this.failures = new FailureChanges(beans.failures());
-    this.cache = new EventCache(beans.events(), beans.encryption());
+    this.failures = new FailureChanges(stores.failures());
+    this.storedReceives = new StoredReceives(stores.receives());
+    this.cache = new EventCache(stores.events(), stores.encryption());
   }
 
   /** Returns the groups of a unit of work. */
@@ -59,20 +58,15 @@ public final class LockedGroups implements Participant {
     expectedEvents.add(event);
   }
 
-  /** Announces a receive that can be repeated. */
-  void expect(EventReceipt.Key receipt) {
-    expectedReceipts.add(receipt);
-  }
-
   @Override
   public Set<Long> lock(SortedSet<Long> ids, boolean waiting) {
-    locked = beans.groups().lock(ids, waiting);
+    locked = stores.groups().lock(ids, waiting);
     return waiting
         ? Set.of()
         : Participant.skipped(
             ids,
             locked.stream().map(group -> group.progress().groupId()),
-            beans.groups()::existing);
+            stores.groups()::existing);
   }
 
   @Override
@@ -80,17 +74,14 @@ public final class LockedGroups implements Participant {
     locked.forEach(
         group ->
             groups.put(
-                group.progress().groupId(), new LockedGroup(beans, group, failures, work.now())));
+                group.progress().groupId(), new LockedGroup(stores, group, failures, work.now())));
     track(expectedEvents);
-    beans
-        .receipts()
-        .find(expectedReceipts)
-        .forEach(receipt -> receipts.put(receipt.key(), receipt));
+    storedReceives.read();
   }
 
   /** Reads unfinished events, unless this transaction knows them already. */
   void track(Set<UnfinishedEvent.Key> keys) {
-    beans.unfinished().find(keys).stream()
+    stores.unfinished().find(keys).stream()
         .filter(event -> groups.containsKey(event.key().groupId()))
         .forEach(event -> groups.get(event.key().groupId()).events().track(event));
   }
@@ -115,13 +106,8 @@ public final class LockedGroups implements Participant {
     return cache;
   }
 
-  Optional<EventReceipt> receipt(EventReceipt.Key key) {
-    return Optional.ofNullable(receipts.get(key));
-  }
-
-  void store(EventReceipt receipt) {
-    receipts.put(receipt.key(), receipt);
-    newReceipts.add(receipt);
+  StoredReceives storedReceives() {
+    return storedReceives;
   }
 
   /**
@@ -134,7 +120,7 @@ public final class LockedGroups implements Participant {
       flush();
     }
     if (!events.knowsAllDue()) {
-      events.readDue(beans.unfinished(), work.now());
+      events.readDue(stores.unfinished(), work.now());
     }
   }
 
@@ -157,7 +143,7 @@ public final class LockedGroups implements Participant {
       return Optional.empty();
     }
     flush();
-    return beans.unfinished().nextDue(group.id(), work.now());
+    return stores.unfinished().nextDue(group.id(), work.now());
   }
 
   @Override
@@ -182,15 +168,15 @@ public final class LockedGroups implements Participant {
     groups.values().stream()
         .filter(LockedGroup::isModified)
         .forEach(group -> group.events().moveChangesTo(changes));
-    beans.unfinished().delete(changes.removed());
-    beans.unfinished().insert(changes.added());
-    beans.unfinished().update(changes.changed());
-    beans.dead().delete(changes.forgotten());
-    beans.dead().store(changes.parked());
+    stores.unfinished().delete(changes.removed());
+    stores.unfinished().insert(changes.added());
+    stores.unfinished().update(changes.changed());
+    stores.dead().delete(changes.forgotten());
+    stores.dead().store(changes.parked());
     failures.write();
     changes.forgotten().stream()
         .collect(Collectors.groupingBy(key -> groups.get(key.groupId()).topicId()))
-        .forEach(beans.dead()::deleteRemoved);
+        .forEach(stores.dead()::deleteRemoved);
     changes.parked().stream()
         .filter(dead -> !dead.redriven())
         .collect(Collectors.groupingBy(DeadEvent::topicId))
@@ -200,7 +186,7 @@ public final class LockedGroups implements Participant {
   /** Adds references to new dead letters to the outbox. */
   private void publishReferences(long topicId, List<DeadEvent> parked) {
     Map<Long, StoredEvent> events =
-        beans.events().at(topicId, parked.stream().map(DeadEvent::position).toList());
+        stores.events().at(topicId, parked.stream().map(DeadEvent::position).toList());
     for (DeadEvent dead : parked) {
       StoredEvent event = events.get(dead.position());
       work.add(
@@ -214,9 +200,8 @@ public final class LockedGroups implements Participant {
     flush();
     List<LockedGroup> modified = groups.values().stream().filter(LockedGroup::isModified).toList();
     modified.forEach(group -> group.order().write());
-    beans.groups().save(modified.stream().map(LockedGroup::progress).toList());
-    beans.receipts().insert(newReceipts);
-    newReceipts.clear();
+    stores.groups().save(modified.stream().map(LockedGroup::progress).toList());
+    storedReceives.write();
     modified.stream()
         .filter(group -> group.progress().arrivals() > group.stored().progress().arrivals())
         .forEach(group -> work.notifyConsumers(ResourceKind.GROUP.resource(group.id())));

@@ -3,6 +3,7 @@ package io.restante.topic.group;
 import io.restante.command.ParticipantFactory;
 import io.restante.command.UnitOfWork;
 import io.restante.failure.FailureDetails;
+import io.restante.idempotency.StoredReceiveStore;
 import io.restante.resource.ResourceKind;
 import io.restante.topic.group.store.BusyKeyStore;
 import io.restante.topic.group.store.DeadEventStore;
@@ -10,24 +11,38 @@ import io.restante.topic.group.store.GroupStore;
 import io.restante.topic.group.store.UnfinishedStore;
 import io.restante.topic.store.EventEncryption;
 import io.restante.topic.store.EventStore;
+import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.security.SecureRandom;
-import java.util.random.RandomGenerator;
 
-/** The factory that adds groups to units of work, and has the beans that they need. */
+/** The factory that adds groups to units of work. */
 @ApplicationScoped
 class LockedGroupsFactory implements ParticipantFactory {
-  private final RandomGenerator random = new SecureRandom();
-
   @Inject private GroupStore groups;
   @Inject private UnfinishedStore unfinished;
   @Inject private DeadEventStore dead;
   @Inject private BusyKeyStore keys;
-  @Inject private EventReceipts receipts;
+  @Inject private StoredReceiveStore.OfGroups receives;
   @Inject private EventStore events;
   @Inject private FailureDetails.OfGroups failures;
   @Inject private EventEncryption encryption;
+  private GroupStores stores;
+
+  @PostConstruct
+  void start() {
+    stores =
+        new GroupStores(
+            groups,
+            unfinished,
+            dead,
+            keys,
+            receives,
+            events,
+            failures,
+            encryption,
+            new SecureRandom());
+  }
 
   @Override
   public ResourceKind kind() {
@@ -36,42 +51,6 @@ class LockedGroupsFactory implements ParticipantFactory {
 
   @Override
   public LockedGroups join(UnitOfWork work) {
-    return new LockedGroups(this, work);
-  }
-
-  GroupStore groups() {
-    return groups;
-  }
-
-  UnfinishedStore unfinished() {
-    return unfinished;
-  }
-
-  DeadEventStore dead() {
-    return dead;
-  }
-
-  BusyKeyStore keys() {
-    return keys;
-  }
-
-  EventReceipts receipts() {
-    return receipts;
-  }
-
-  EventStore events() {
-    return events;
-  }
-
-  EventEncryption encryption() {
-    return encryption;
-  }
-
-  FailureDetails failures() {
-    return failures;
-  }
-
-  RandomGenerator random() {
-    return random;
+    return new LockedGroups(stores, work);
   }
 }

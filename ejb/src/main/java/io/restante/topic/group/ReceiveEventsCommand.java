@@ -4,6 +4,7 @@ import io.restante.command.Command;
 import io.restante.command.UnitOfWork;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
+import io.restante.idempotency.StoredReceive;
 import io.restante.pipeline.RequestSize;
 import io.restante.queue.ReceiveRequest;
 import io.restante.resource.ResourceId;
@@ -68,7 +69,7 @@ record ReceiveEventsCommand(
 
   @Override
   public void announce(UnitOfWork work) {
-    receipt().ifPresent(LockedGroups.of(work)::expect);
+    key().ifPresent(LockedGroups.of(work).storedReceives()::expect);
   }
 
   @Override
@@ -78,7 +79,7 @@ record ReceiveEventsCommand(
     if (!present.getAsBoolean()) {
       return received(groups, locked, EventReceive.Page.of(List.of()));
     }
-    Optional<EventReceipt> earlier = receipt().flatMap(groups::receipt);
+    Optional<StoredReceive> earlier = key().flatMap(groups.storedReceives()::find);
     if (earlier.isPresent()) {
       return received(groups, locked, repeat(groups, locked, earlier.get()));
     }
@@ -88,9 +89,7 @@ record ReceiveEventsCommand(
     }
     EventReceive.Page page = new EventReceive(groups, locked, principalId, request).run();
     if (!page.leased().isEmpty()) {
-      receipt()
-          .map(key -> EventReceipt.of(key, request.fingerprint(), page.leased(), locked.now()))
-          .ifPresent(groups::store);
+      key().map(key -> stored(key, page, locked.now())).ifPresent(groups.storedReceives()::add);
     }
     return received(groups, locked, page);
   }
@@ -107,15 +106,11 @@ record ReceiveEventsCommand(
   }
 
   /** Returns the deliveries of an earlier receive again. */
-  private EventReceive.Page repeat(LockedGroups groups, LockedGroup locked, EventReceipt receipt) {
-    if (!receipt.isOf(request.fingerprint())) {
-      throw new RestanteException(
-          ErrorCode.CONFLICT, "You have used this requestId with other parameters. Use a new one.");
-    }
-    List<EventReceipt.Delivery> leases = receipt.leases();
+  private EventReceive.Page repeat(LockedGroups groups, LockedGroup locked, StoredReceive earlier) {
+    List<StoredReceive.Lease> leases = earlier.leasesFor(request.fingerprint());
     groups.track(
         leases.stream()
-            .map(lease -> new UnfinishedEvent.Key(group.id(), lease.position()))
+            .map(lease -> new UnfinishedEvent.Key(group.id(), lease.number()))
             .collect(Collectors.toSet()));
     List<UnfinishedEvent> held =
         leases.stream()
@@ -124,7 +119,7 @@ record ReceiveEventsCommand(
                     locked
                         .events()
                         .requireLeased(
-                            lease.position(), lease.fence(), locked.now(), "Use a new requestId."))
+                            lease.number(), lease.fence(), locked.now(), "Use a new requestId."))
             .toList();
     EventCache cache = groups.cache();
     Map<Long, StoredEvent> events = cache.stored(group.topicId(), held);
@@ -144,8 +139,16 @@ record ReceiveEventsCommand(
     return EventReceive.Page.of(leased);
   }
 
-  private Optional<EventReceipt.Key> receipt() {
-    return Optional.ofNullable(request.requestId())
-        .map(id -> new EventReceipt.Key(group.id(), principalId, id));
+  private Optional<StoredReceive.Key> key() {
+    return StoredReceive.Key.of(group.id(), principalId, request.requestId());
+  }
+
+  private StoredReceive stored(StoredReceive.Key key, EventReceive.Page page, Instant now) {
+    List<StoredReceive.Lease> leases =
+        page.leased().stream()
+            .map(LeasedEvent::lease)
+            .map(event -> new StoredReceive.Lease(event.position(), event.fence()))
+            .toList();
+    return StoredReceive.of(key, request.fingerprint(), leases, now);
   }
 }

@@ -27,7 +27,7 @@ class GroupTasks {
   }
 
   @Produces
-  MaintenanceTask pruneReceipts(GroupReader reader) {
-    return MaintenanceTask.deleting("4/10", "delete old receipts of groups", reader::pruneReceipts);
+  MaintenanceTask pruneReceives(GroupReader reader) {
+    return MaintenanceTask.deleting("4/10", "delete old receipts of groups", reader::pruneReceives);
   }
 }

@@ -1,0 +1,17 @@
+package io.restante.mailbox.service;
+
+import io.restante.mailbox.store.EnvelopeDecryption;
+import io.restante.mailbox.store.EnvelopeStore;
+import io.restante.mailbox.store.MailboxConfig;
+import io.restante.mailbox.store.MailboxStore;
+import io.restante.mailbox.store.PendingStore;
+import io.restante.mailbox.store.QuarantineStore;
+
+/** The stores and other beans that a transaction needs for its mailboxes. */
+record MailboxStores(
+    MailboxStore mailboxes,
+    EnvelopeStore envelopes,
+    PendingStore pending,
+    QuarantineStore quarantine,
+    EnvelopeDecryption decryption,
+    MailboxConfig config) {}

@@ -1,0 +1,27 @@
+package io.restante.queue.service;
+
+import io.restante.command.RememberedStates;
+import io.restante.failure.FailureDetails;
+import io.restante.idempotency.StoredReceiveStore;
+import io.restante.queue.store.MessageEncryption;
+import io.restante.queue.store.MessageListStore;
+import io.restante.queue.store.MessageStore;
+import io.restante.queue.store.PlaceStore;
+import io.restante.queue.store.QueueStore;
+import io.restante.queue.store.TimerStore;
+import java.util.random.RandomGenerator;
+
+/** The stores and other beans that a transaction needs for its queues. */
+record QueueStores(
+    QueueStore queues,
+    QueueDirectory directory,
+    MessageStore messages,
+    MessageListStore lists,
+    PlaceStore places,
+    TimerStore timers,
+    StoredReceiveStore receives,
+    MessageEncryption encryption,
+    FailureDetails failures,
+    QueueConfig config,
+    RememberedStates memories,
+    RandomGenerator random) {}

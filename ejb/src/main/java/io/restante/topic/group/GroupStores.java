@@ -1,0 +1,23 @@
+package io.restante.topic.group;
+
+import io.restante.failure.FailureDetails;
+import io.restante.idempotency.StoredReceiveStore;
+import io.restante.topic.group.store.BusyKeyStore;
+import io.restante.topic.group.store.DeadEventStore;
+import io.restante.topic.group.store.GroupStore;
+import io.restante.topic.group.store.UnfinishedStore;
+import io.restante.topic.store.EventEncryption;
+import io.restante.topic.store.EventStore;
+import java.util.random.RandomGenerator;
+
+/** The stores and other beans that a transaction needs for its groups. */
+record GroupStores(
+    GroupStore groups,
+    UnfinishedStore unfinished,
+    DeadEventStore dead,
+    BusyKeyStore keys,
+    StoredReceiveStore receives,
+    EventStore events,
+    FailureDetails failures,
+    EventEncryption encryption,
+    RandomGenerator random) {}
