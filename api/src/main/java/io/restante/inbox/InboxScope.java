@@ -1,6 +1,7 @@
 package io.restante.inbox;
 
 import io.restante.error.ValidationFailedException;
+import io.restante.identifier.Address;
 import io.restante.identifier.Identifiers;
 
 /**
@@ -14,7 +15,7 @@ import io.restante.identifier.Identifiers;
  * @param name the name, such as {@code orders}: 1 to 128 bytes of UTF-8 without control characters,
  *     compared byte by byte
  */
-public record InboxScope(String domain, String name) {
+public record InboxScope(String domain, String name) implements Address {
   /** The domain of {@link #of}. */
   public static final String DEFAULT_DOMAIN = "main";
 
@@ -40,6 +41,7 @@ public record InboxScope(String domain, String name) {
    * Returns the name of the scope in grants, such as {@code inbox/orders}. Characters that are not
    * allowed in identifiers are written as {@code %} and two hexadecimal digits for each byte.
    */
+  @Override
   public String resource() {
     return RESOURCES + InboxText.encode(name);
   }

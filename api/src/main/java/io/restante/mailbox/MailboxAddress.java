@@ -1,5 +1,6 @@
 package io.restante.mailbox;
 
+import io.restante.identifier.Address;
 import io.restante.identifier.Identifiers;
 
 /**
@@ -8,13 +9,14 @@ import io.restante.identifier.Identifiers;
  * @param domain the name of the domain
  * @param mailbox the name of the mailbox in the domain
  */
-public record MailboxAddress(String domain, String mailbox) {
+public record MailboxAddress(String domain, String mailbox) implements Address {
   public MailboxAddress {
     Identifiers.require("domain", domain);
     Identifiers.require("mailbox", mailbox);
   }
 
   /** Returns the name of the mailbox in grants, such as {@code mailboxes/bob}. */
+  @Override
   public String resource() {
     return "mailboxes/" + mailbox;
   }

@@ -1,5 +1,6 @@
 package io.restante.queue;
 
+import io.restante.identifier.Address;
 import io.restante.identifier.Identifiers;
 
 /**
@@ -8,13 +9,14 @@ import io.restante.identifier.Identifiers;
  * @param domain the name of the domain
  * @param queue the name of the queue in the domain
  */
-public record QueueAddress(String domain, String queue) {
+public record QueueAddress(String domain, String queue) implements Address {
   public QueueAddress {
     Identifiers.require("domain", domain);
     Identifiers.require("queue", queue);
   }
 
   /** Returns the name of the queue in grants, such as {@code queues/orders}. */
+  @Override
   public String resource() {
     return "queues/" + queue;
   }

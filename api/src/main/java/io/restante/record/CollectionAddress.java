@@ -1,6 +1,7 @@
 package io.restante.record;
 
 import io.restante.error.ValidationFailedException;
+import io.restante.identifier.Address;
 import io.restante.identifier.Identifiers;
 
 /**
@@ -9,7 +10,7 @@ import io.restante.identifier.Identifiers;
  * @param domain the name of the domain
  * @param collection the name of the collection in the domain
  */
-public record CollectionAddress(String domain, String collection) {
+public record CollectionAddress(String domain, String collection) implements Address {
   /**
    * @throws ValidationFailedException if a name is not an identifier
    */
@@ -24,6 +25,7 @@ public record CollectionAddress(String domain, String collection) {
   }
 
   /** Returns the name of the collection in grants, such as {@code collections/stock}. */
+  @Override
   public String resource() {
     return "collections/" + collection;
   }

@@ -1,6 +1,7 @@
 package io.restante.saga;
 
 import io.restante.error.ValidationFailedException;
+import io.restante.identifier.Address;
 import io.restante.identifier.Identifiers;
 
 /**
@@ -9,7 +10,7 @@ import io.restante.identifier.Identifiers;
  * @param domain the name of the domain
  * @param saga the name of the saga in the domain, an identifier of at most 100 characters
  */
-public record SagaAddress(String domain, String saga) {
+public record SagaAddress(String domain, String saga) implements Address {
   /** The name is the first part of the ids of messages. */
   private static final int LONGEST_NAME = 100;
 
@@ -22,6 +23,7 @@ public record SagaAddress(String domain, String saga) {
   }
 
   /** Returns the name of the saga in grants: {@code sagas/} and its name. */
+  @Override
   public String resource() {
     return "sagas/" + saga;
   }

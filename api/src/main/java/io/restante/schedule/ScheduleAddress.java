@@ -1,6 +1,7 @@
 package io.restante.schedule;
 
 import io.restante.error.ValidationFailedException;
+import io.restante.identifier.Address;
 import io.restante.identifier.Identifiers;
 
 /**
@@ -9,7 +10,7 @@ import io.restante.identifier.Identifiers;
  * @param domain the name of the domain
  * @param schedule the name of the schedule in the domain, an identifier of at most 100 characters
  */
-public record ScheduleAddress(String domain, String schedule) {
+public record ScheduleAddress(String domain, String schedule) implements Address {
   /** The name is the first part of the ids of messages. */
   private static final int LONGEST_NAME = 100;
 
@@ -22,6 +23,7 @@ public record ScheduleAddress(String domain, String schedule) {
   }
 
   /** Returns the name of the schedule in grants: {@code schedules/} and its name. */
+  @Override
   public String resource() {
     return "schedules/" + schedule;
   }

@@ -1,6 +1,7 @@
 package io.restante.topic;
 
 import io.restante.error.ValidationFailedException;
+import io.restante.identifier.Address;
 import io.restante.identifier.Identifiers;
 import java.util.Objects;
 
@@ -10,7 +11,7 @@ import java.util.Objects;
  * @param topic the address of its topic
  * @param group the name of the group in the topic, an identifier of at most 60 characters
  */
-public record GroupAddress(TopicAddress topic, String group) {
+public record GroupAddress(TopicAddress topic, String group) implements Address {
   private static final int LONGEST_NAME = 60;
 
   /**
@@ -26,11 +27,13 @@ public record GroupAddress(TopicAddress topic, String group) {
   }
 
   /** Returns the name of the domain. */
+  @Override
   public String domain() {
     return topic.domain();
   }
 
   /** Returns the name of the group in grants, such as {@code topics/orders/groups/billing}. */
+  @Override
   public String resource() {
     return topic.resource() + "/groups/" + group;
   }

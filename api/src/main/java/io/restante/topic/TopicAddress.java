@@ -1,6 +1,7 @@
 package io.restante.topic;
 
 import io.restante.error.ValidationFailedException;
+import io.restante.identifier.Address;
 import io.restante.identifier.Identifiers;
 
 /**
@@ -9,7 +10,7 @@ import io.restante.identifier.Identifiers;
  * @param domain the name of the domain
  * @param topic the name of the topic in the domain, an identifier of at most 60 characters
  */
-public record TopicAddress(String domain, String topic) {
+public record TopicAddress(String domain, String topic) implements Address {
   private static final int LONGEST_NAME = 60;
 
   /**
@@ -21,6 +22,7 @@ public record TopicAddress(String domain, String topic) {
   }
 
   /** Returns the name of the topic in grants, such as {@code topics/orders}. */
+  @Override
   public String resource() {
     return "topics/" + topic;
   }

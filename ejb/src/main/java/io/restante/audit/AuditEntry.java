@@ -1,5 +1,6 @@
 package io.restante.audit;
 
+import io.restante.identifier.Address;
 import org.jboss.logging.MDC;
 
 /**
@@ -43,6 +44,10 @@ public record AuditEntry(
    * Sets the resource. It is cut if it is longer than the column. This may happen to the name of an
    * inbox scope, whose special characters are encoded.
    */
+  public AuditEntry on(Address address) {
+    return in(address.domain()).on(address.resource());
+  }
+
   public AuditEntry on(String aResource) {
     String kept =
         aResource != null && aResource.length() > MAX_RESOURCE

@@ -8,16 +8,32 @@ import java.sql.Statement;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.hibernate.Session;
 
 /**
- * A statement that runs often. It uses the connection and the transaction of the entity manager,
- * but no entities, which would be slower. See ADR 22.
+ * A statement. It uses the connection and the transaction of the entity manager, but no entities,
+ * which would be slower. See ADR 22. It does not flush changed entities.
  *
  * @param text the SQL, with a question mark for each parameter
+ * @param order the index of the argument for each question mark. If it is empty, each has its own
  */
-public record Sql(String text) {
+public record Sql(String text, List<Integer> order) {
+  private static final Pattern NUMBERED = Pattern.compile("\\?(\\d+)");
+
+  public Sql(String text) {
+    this(text, List.of());
+  }
+
+  /** Returns a statement with the parameters {@code ?1}, {@code ?2}, each as often as needed. */
+  public static Sql numbered(String text) {
+    Matcher numbers = NUMBERED.matcher(text);
+    List<Integer> order = numbers.results().map(n -> Integer.parseInt(n.group(1)) - 1).toList();
+    return new Sql(numbers.replaceAll("?"), order);
+  }
+
   /** Converts a row. */
   public interface Reader<T> {
     T read(Row row) throws SQLException;
@@ -36,7 +52,7 @@ public record Sql(String text) {
             connection -> {
               try (PreparedStatement select =
                       connection.prepareStatement(text, Statement.NO_GENERATED_KEYS);
-                  ResultSet rows = bound(select, parameters).executeQuery()) {
+                  ResultSet rows = bound(select, ordered(parameters)).executeQuery()) {
                 List<T> read = new ArrayList<>();
                 while (rows.next()) {
                   read.add(reader.read(new Row(rows)));
@@ -57,9 +73,13 @@ public record Sql(String text) {
             connection -> {
               try (PreparedStatement statement =
                   connection.prepareStatement(text, Statement.NO_GENERATED_KEYS)) {
-                return bound(statement, parameters).executeUpdate();
+                return bound(statement, ordered(parameters)).executeUpdate();
               }
             });
+  }
+
+  private Object[] ordered(Object[] arguments) {
+    return order.isEmpty() ? arguments : order.stream().map(i -> arguments[i]).toArray();
   }
 
   /** Sets the first parameters of a statement. */

@@ -4,6 +4,7 @@ import io.restante.database.BulkInsert;
 import io.restante.database.Entities;
 import io.restante.database.FirstEntries;
 import io.restante.database.JsonList;
+import io.restante.database.Row;
 import io.restante.database.Sql;
 import io.restante.database.TimeIndex;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -55,20 +56,22 @@ class OutboxStore {
         ORDER BY o.due_at LIMIT :limit FOR UPDATE SKIP LOCKED
       """;
 
-  private static final String PUBLISHED =
-      """
-      SELECT COUNT(*) FROM
-        (SELECT 1 FROM outbox o FORCE INDEX (outbox_due)
-          WHERE o.event_type = :type AND o.due_at > :now AND o.state = 'PUBLISHED' LIMIT :limit) p
-      """;
+  private static final Sql PUBLISHED =
+      new Sql(
+          """
+          SELECT COUNT(*) FROM
+            (SELECT 1 FROM outbox o FORCE INDEX (outbox_due)
+              WHERE o.event_type = ? AND o.due_at > ? AND o.state = 'PUBLISHED' LIMIT ?) p
+          """);
 
-  private static final String WAITING =
-      """
-      SELECT o.coalesce_key FROM JSON_TABLE(:keys, '$[*]' COLUMNS
-          (coalesce_key VARCHAR(64) CHARACTER SET ascii COLLATE ascii_nopad_bin PATH '$')) k
-        STRAIGHT_JOIN outbox o FORCE INDEX (outbox_coalesce_key) ON o.coalesce_key = k.coalesce_key
-        FOR UPDATE
-      """;
+  private static final Sql WAITING =
+      new Sql(
+          """
+          SELECT o.coalesce_key FROM JSON_TABLE(?, '$[*]' COLUMNS
+              (coalesce_key VARCHAR(64) CHARACTER SET ascii COLLATE ascii_nopad_bin PATH '$')) k
+            STRAIGHT_JOIN outbox o FORCE INDEX (outbox_coalesce_key) ON o.coalesce_key = k.coalesce_key
+            FOR UPDATE
+          """);
 
   /** The condition has all types, because the index has the type before the time. */
   private static final Sql UNFINISHED =
@@ -105,7 +108,6 @@ class OutboxStore {
   }
 
   /** Locks the waiting events that have the coalesce keys of intents. Returns these keys. */
-  @SuppressWarnings("unchecked")
   Set<String> lockWaiting(Collection<OutboxIntent> intents) {
     SortedSet<String> keys =
         intents.stream()
@@ -115,11 +117,7 @@ class OutboxStore {
     return keys.isEmpty()
         ? Set.of()
         : new HashSet<>(
-            entities
-                .createNativeQuery(WAITING, String.class)
-                .setFlushMode(FlushModeType.COMMIT)
-                .setParameter("keys", JsonList.of(keys, (key, json) -> json.write(key)))
-                .getResultList());
+            WAITING.list(entities, Row::text, JsonList.of(keys, (key, json) -> json.write(key))));
   }
 
   /** Locks those events that exist. Waits for other transactions. */
@@ -169,16 +167,7 @@ class OutboxStore {
    * were not carried out in time.
    */
   int published(EventType type, Instant now, int limit) {
-    Number count =
-        (Number)
-            entities
-                .createNativeQuery(PUBLISHED)
-                .setFlushMode(FlushModeType.COMMIT)
-                .setParameter("type", type.name())
-                .setParameter("now", now)
-                .setParameter("limit", limit)
-                .getSingleResult();
-    return count.intValue();
+    return PUBLISHED.list(entities, Row::integer, type.name(), now, limit).get(0);
   }
 
   /** Reads an event without a lock. It may change at any time. */

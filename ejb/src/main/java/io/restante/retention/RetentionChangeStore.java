@@ -1,5 +1,6 @@
 package io.restante.retention;
 
+import io.restante.database.Sql;
 import io.restante.mailbox.administration.MailboxPattern;
 import io.restante.mailbox.administration.RetentionCut;
 import io.restante.retention.RetentionChangeState.Stage;
@@ -25,45 +26,49 @@ class RetentionChangeStore {
    * Finds the envelopes of a change. It is one statement, so that it sees one moment. Under READ
    * COMMITTED, it does not lock what it reads. It reads every envelope of the mailboxes.
    */
-  private static final String PREVIEW =
-      """
-      INSERT INTO retention_change_mailbox (change_key, mailbox_id, last_sequence, done_sequence,
-        remove_count, remove_bytes, remove_oldest, remove_newest,
-        shorten_count, shorten_bytes, shorten_oldest, shorten_newest)
-      SELECT :change, e.mailbox_id, MAX(e.sequence), 0,
-        SUM(e.accepted_at <= :cutoff), SUM(IF(e.accepted_at <= :cutoff, e.body_bytes, 0)),
-        MIN(IF(e.accepted_at <= :cutoff, e.accepted_at, NULL)),
-        MAX(IF(e.accepted_at <= :cutoff, e.accepted_at, NULL)),
-        SUM(e.accepted_at > :cutoff), SUM(IF(e.accepted_at > :cutoff, e.body_bytes, 0)),
-        MIN(IF(e.accepted_at > :cutoff, e.accepted_at, NULL)),
-        MAX(IF(e.accepted_at > :cutoff, e.accepted_at, NULL))
-        FROM mailbox m JOIN domain d ON d.id = m.domain_id
-        STRAIGHT_JOIN envelope e ON e.mailbox_id = m.id
-        WHERE m.retention = 'TIMED' AND m.name >= :lowest AND m.name < :end
-          AND (:domain IS NULL OR d.name = :domain)
-          AND e.accepted_at <= :fixedAt AND e.expires_at > :fixedAt
-          AND e.expires_at > e.accepted_at + INTERVAL :ttl SECOND
-        GROUP BY e.mailbox_id
-      """;
+  private static final Sql PREVIEW =
+      Sql.numbered(
+          """
+          INSERT INTO retention_change_mailbox (change_key, mailbox_id, last_sequence, done_sequence,
+            remove_count, remove_bytes, remove_oldest, remove_newest,
+            shorten_count, shorten_bytes, shorten_oldest, shorten_newest)
+          SELECT ?1, e.mailbox_id, MAX(e.sequence), 0,
+            SUM(e.accepted_at <= ?2), SUM(IF(e.accepted_at <= ?2, e.body_bytes, 0)),
+            MIN(IF(e.accepted_at <= ?2, e.accepted_at, NULL)),
+            MAX(IF(e.accepted_at <= ?2, e.accepted_at, NULL)),
+            SUM(e.accepted_at > ?2), SUM(IF(e.accepted_at > ?2, e.body_bytes, 0)),
+            MIN(IF(e.accepted_at > ?2, e.accepted_at, NULL)),
+            MAX(IF(e.accepted_at > ?2, e.accepted_at, NULL))
+            FROM mailbox m JOIN domain d ON d.id = m.domain_id
+            STRAIGHT_JOIN envelope e ON e.mailbox_id = m.id
+            WHERE m.retention = 'TIMED' AND m.name >= ?3 AND m.name < ?4
+              AND (?5 IS NULL OR d.name = ?5)
+              AND e.accepted_at <= ?6 AND e.expires_at > ?6
+              AND e.expires_at > e.accepted_at + INTERVAL ?7 SECOND
+            GROUP BY e.mailbox_id
+          """);
 
   private static final String CLAIM =
       "SELECT * FROM retention_change WHERE id = :id FOR UPDATE SKIP LOCKED";
+
+  private static final Sql DELETE_TARGETS =
+      new Sql("DELETE FROM retention_change_mailbox WHERE change_key = ? LIMIT ?");
 
   @PersistenceContext private EntityManager entities;
 
   /** Adds a change with its mailboxes. Returns what it would do. */
   RetentionPreview add(RetentionChange change, MailboxPattern pattern, RetentionCut cut) {
     entities.persist(change);
-    entities
-        .createNativeQuery(PREVIEW)
-        .setParameter("change", change.key())
-        .setParameter("cutoff", cut.cutoff())
-        .setParameter("lowest", pattern.lowest())
-        .setParameter("end", pattern.end())
-        .setParameter("domain", change.domain())
-        .setParameter("fixedAt", cut.fixedAt())
-        .setParameter("ttl", cut.ttl().toSeconds())
-        .executeUpdate();
+    entities.flush();
+    PREVIEW.execute(
+        entities,
+        change.key(),
+        cut.cutoff(),
+        pattern.lowest(),
+        pattern.end(),
+        change.domain(),
+        cut.fixedAt(),
+        cut.ttl().toSeconds());
     return entities
         .createQuery(
             "select new io.restante.retention.RetentionPreview("
@@ -174,11 +179,6 @@ class RetentionChangeStore {
 
   /** Deletes up to {@code limit} mailboxes of a change that was not confirmed. Returns how many. */
   int deleteTargets(long key, int limit) {
-    return entities
-        .createNativeQuery(
-            "DELETE FROM retention_change_mailbox WHERE change_key = :change LIMIT :limit")
-        .setParameter("change", key)
-        .setParameter("limit", limit)
-        .executeUpdate();
+    return DELETE_TARGETS.execute(entities, key, limit);
   }
 }

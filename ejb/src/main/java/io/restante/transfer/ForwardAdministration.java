@@ -35,7 +35,7 @@ public class ForwardAdministration {
    */
   public Change<ForwardState> put(Caller caller, QueueAddress address, ForwardTarget target) {
     QueueEntry source = requireOperator(caller, address);
-    access.require(caller, Capability.QUEUE_CONSUME, address.domain(), address.resource());
+    access.require(caller, Capability.QUEUE_CONSUME, address);
     if (target.peer() == null) {
       requireLocalTarget(caller, address, target.address());
     } else if (!peers.config().peers().containsKey(target.peer())) {
@@ -79,7 +79,7 @@ public class ForwardAdministration {
   }
 
   private QueueEntry requireOperator(Caller caller, QueueAddress address) {
-    access.require(caller, Capability.TRANSFER_OPERATE, address.domain(), address.resource());
+    access.require(caller, Capability.TRANSFER_OPERATE, address);
     return queues.find(address).orElseThrow(NotFoundException::new);
   }
 
@@ -87,7 +87,7 @@ public class ForwardAdministration {
     if (target.equals(source)) {
       throw new ValidationFailedException("queue", "must not be the source queue");
     }
-    access.require(caller, Capability.QUEUE_ENQUEUE, target.domain(), target.resource());
+    access.require(caller, Capability.QUEUE_ENQUEUE, target);
     if (queues.find(target).isEmpty()) {
       throw new NotFoundException();
     }
@@ -112,6 +112,6 @@ public class ForwardAdministration {
   }
 
   private static AuditEntry entry(Caller caller, String action, QueueAddress address) {
-    return AuditEntry.of(caller.principalId(), action).in(address.domain()).on(address.resource());
+    return AuditEntry.of(caller.principalId(), action).on(address);
   }
 }

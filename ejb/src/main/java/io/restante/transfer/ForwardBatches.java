@@ -138,8 +138,8 @@ class ForwardBatches {
     Caller caller = source.forward().runsAs();
     QueueAddress queue = source.entry().address();
     ForwardTarget target = source.forward().target();
-    return access.allows(caller, Capability.TRANSFER_OPERATE, queue.domain(), queue.resource())
-        && access.allows(caller, Capability.QUEUE_CONSUME, queue.domain(), queue.resource())
+    return access.allows(caller, Capability.TRANSFER_OPERATE, queue)
+        && access.allows(caller, Capability.QUEUE_CONSUME, queue)
         && (target.peer() != null
             || access.allows(
                 caller, Capability.QUEUE_ENQUEUE, target.domain(), target.address().resource()));

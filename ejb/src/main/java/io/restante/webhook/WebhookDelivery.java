@@ -68,11 +68,7 @@ public class WebhookDelivery {
 
   private DueWebhook due(MailboxWebhook webhook, MailboxAddress address) {
     boolean allowed =
-        access.allows(
-            new Caller(webhook.principal()),
-            Capability.MAILBOX_RECEIVE,
-            address.domain(),
-            address.resource());
+        access.allows(new Caller(webhook.principal()), Capability.MAILBOX_RECEIVE, address);
     return new DueWebhook(address, allowed, webhook.target(keys).orElse(null));
   }
 }

@@ -104,7 +104,7 @@ public class WebhookService {
   }
 
   private void requireReceiver(Caller caller, MailboxAddress address) {
-    access.require(caller, Capability.MAILBOX_RECEIVE, address.domain(), address.resource());
+    access.require(caller, Capability.MAILBOX_RECEIVE, address);
   }
 
   private static RestanteException damaged() {
@@ -114,6 +114,6 @@ public class WebhookService {
   }
 
   private static AuditEntry entry(Caller caller, String action, MailboxAddress address) {
-    return AuditEntry.of(caller.principalId(), action).in(address.domain()).on(address.resource());
+    return AuditEntry.of(caller.principalId(), action).on(address);
   }
 }

@@ -60,7 +60,7 @@ class HotStatementsIT {
       List.of(
           "DELETE FROM tombstone",
           "DELETE FROM idempotency_record",
-          "FROM mailbox m WHERE m.inconsistent_since",
+          "FROM mailbox c WHERE c.inconsistent_since",
           "FROM queue_counter c WHERE c.inconsistent_since",
           "FROM collection c WHERE c.inconsistent_since",
           "ORDER BY due_at, first_sequence LIMIT",

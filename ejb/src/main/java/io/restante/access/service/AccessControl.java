@@ -11,6 +11,7 @@ import io.restante.database.FailureLog;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
+import io.restante.identifier.Address;
 import io.restante.job.RetrySignals;
 import io.restante.jwt.JwtVerifier;
 import io.restante.ratelimit.RateLimit;
@@ -153,6 +154,11 @@ public class AccessControl {
     return proven.getIfPresent(TokenHash.of(token)) != null;
   }
 
+  /** Requires a capability, as {@link #require(Caller, Capability, String, String)} does. */
+  public void require(Caller caller, Capability wanted, Address address) {
+    require(caller, wanted, address.domain(), address.resource());
+  }
+
   /**
    * Requires that the caller has the capability on the resource.
    *
@@ -204,6 +210,10 @@ public class AccessControl {
         .filter(grant -> wanted.stream().anyMatch(grant::includes))
         .map(Grant::resource)
         .toList();
+  }
+
+  public boolean allows(Caller caller, Capability wanted, Address address) {
+    return allows(caller, wanted, address.domain(), address.resource());
   }
 
   /** Returns true if the caller has the capability on the resource. Audits nothing. */

@@ -2,6 +2,7 @@ package io.restante.access.service;
 
 import io.restante.access.Caller;
 import io.restante.access.Capability;
+import io.restante.identifier.Address;
 
 /**
  * The grant that a write needs. It is checked before the stored answer of an earlier request is
@@ -13,8 +14,8 @@ public interface Authorization {
   void check(AccessControl access, Caller caller);
 
   /** Requires a capability on a resource. */
-  static Authorization on(String domain, String resource, Capability wanted) {
-    return (access, caller) -> access.require(caller, wanted, domain, resource);
+  static Authorization on(Address address, Capability wanted) {
+    return (access, caller) -> access.require(caller, wanted, address);
   }
 
   /**

@@ -1,5 +1,7 @@
 package io.restante.access.service;
 
+import io.restante.database.Row;
+import io.restante.database.Sql;
 import io.restante.error.NotFoundException;
 import io.restante.identifier.Identifiers;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -16,6 +18,14 @@ import java.util.Optional;
  */
 @ApplicationScoped
 class PrincipalStore {
+  private static final Sql LOCK_ANOTHER_ADMINISTRATOR =
+      new Sql(
+          """
+          SELECT p.id FROM access_grant g STRAIGHT_JOIN principal p ON p.id = g.principal
+            WHERE g.domain = '*' AND g.capability = 'admin' AND g.resource = '*'
+              AND p.id <> ? AND p.disabled_at IS NULL LIMIT 1 FOR UPDATE
+          """);
+
   @PersistenceContext private EntityManager entities;
 
   void add(Object entity) {
@@ -98,14 +108,8 @@ class PrincipalStore {
    * administrator.
    */
   boolean lockAnotherAdministrator(Principal principal) {
-    return !entities
-        .createNativeQuery(
-            "SELECT p.id FROM access_grant g STRAIGHT_JOIN principal p ON p.id = g.principal"
-                + " WHERE g.domain = '*' AND g.capability = 'admin' AND g.resource = '*'"
-                + " AND p.id <> :principal AND p.disabled_at IS NULL LIMIT 1 FOR UPDATE")
-        .setParameter("principal", principal.id())
-        .getResultList()
-        .isEmpty();
+    entities.flush();
+    return !LOCK_ANOTHER_ADMINISTRATOR.list(entities, Row::text, principal.id()).isEmpty();
   }
 
   List<AccessToken> tokensOf(Principal principal) {

@@ -96,15 +96,11 @@ public class InboxOperation {
   }
 
   private void require(Caller caller, InboxScope scope) {
-    access.require(caller, Capability.INBOX_OPERATE, scope.domain(), scope.resource());
+    access.require(caller, Capability.INBOX_OPERATE, scope);
     domains.require(scope.domain());
   }
 
   private void record(Caller caller, InboxScope scope, String action, String detail) {
-    audit.record(
-        AuditEntry.of(caller.principalId(), action)
-            .in(scope.domain())
-            .on(scope.resource())
-            .withDetail(detail));
+    audit.record(AuditEntry.of(caller.principalId(), action).on(scope).withDetail(detail));
   }
 }

@@ -2,17 +2,15 @@ package io.restante.mailbox.administration;
 
 import io.restante.consistency.Comparison;
 import io.restante.consistency.CountedResources;
+import io.restante.database.Row;
+import io.restante.database.Sql;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.store.MailboxStore;
-import io.restante.resource.NameRange;
 import io.restante.resource.ResourceKind;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.persistence.EntityManager;
-import jakarta.persistence.PersistenceContext;
-import java.sql.Timestamp;
+import java.sql.SQLException;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -24,38 +22,43 @@ import java.util.Optional;
  * repair a mailbox, a transaction needs its row lock.
  */
 @ApplicationScoped
-public class MailboxCountStore implements CountedResources<MailboxTotals> {
-  private static final String IDS =
-      """
-      SELECT m.id FROM mailbox m JOIN domain d ON d.id = m.domain_id
-        WHERE m.id > :after AND m.name >= :lowest AND m.name < :end
-          AND (:domain IS NULL OR d.name = :domain)
-        ORDER BY m.id LIMIT :limit
-      """;
+class MailboxCountStore extends CountedResources<MailboxTotals> {
 
-  private static final String COUNT =
-      """
-      SELECT d.name AS domain, m.name, m.inconsistent_since, m.pending_count, m.pending_bytes,
-        m.quarantined_count, m.next_sequence, e.envelopes, e.bytes, q.quarantined,
-        GREATEST(e.highest, t.highest, q.highest) + 1, t.tombstones, e.misplaced
-        FROM mailbox m JOIN domain d ON d.id = m.domain_id,
-          (SELECT COUNT(*) AS envelopes, COALESCE(SUM(body_bytes), 0) AS bytes,
-              COALESCE(MAX(sequence), 0) AS highest,
-              COALESCE(SUM(sequence < (SELECT first_sequence FROM mailbox WHERE id = :id)), 0)
-                AS misplaced
-            FROM envelope WHERE mailbox_id = :id) e,
-          (SELECT COUNT(*) AS tombstones, COALESCE(MAX(sequence), 0) AS highest
-            FROM tombstone WHERE mailbox_id = :id) t,
-          (SELECT COUNT(*) AS quarantined, COALESCE(MAX(sequence), 0) AS highest
-            FROM quarantined_envelope WHERE mailbox_id = :id) q
-        WHERE m.id = :id
-      """;
+  private static final Sql COUNT =
+      Sql.numbered(
+          """
+          SELECT d.name AS domain, m.name, m.inconsistent_since, m.pending_count, m.pending_bytes,
+            m.quarantined_count, m.next_sequence, e.envelopes, e.bytes, q.quarantined,
+            GREATEST(e.highest, t.highest, q.highest) + 1, t.tombstones, e.misplaced
+            FROM mailbox m JOIN domain d ON d.id = m.domain_id,
+              (SELECT COUNT(*) AS envelopes, COALESCE(SUM(body_bytes), 0) AS bytes,
+                  COALESCE(MAX(sequence), 0) AS highest,
+                  COALESCE(SUM(sequence < (SELECT first_sequence FROM mailbox WHERE id = ?1)), 0)
+                    AS misplaced
+                FROM envelope WHERE mailbox_id = ?1) e,
+              (SELECT COUNT(*) AS tombstones, COALESCE(MAX(sequence), 0) AS highest
+                FROM tombstone WHERE mailbox_id = ?1) t,
+              (SELECT COUNT(*) AS quarantined, COALESCE(MAX(sequence), 0) AS highest
+                FROM quarantined_envelope WHERE mailbox_id = ?1) q
+            WHERE m.id = ?1
+          """);
 
-  private static final String INCONSISTENT =
-      "SELECT COUNT(*) FROM mailbox m WHERE m.inconsistent_since IS NOT NULL";
+  private static final Sql REPAIR =
+      Sql.numbered(
+          """
+          UPDATE mailbox SET pending_count = ?2, pending_bytes = ?3, quarantined_count = ?4,
+              next_sequence = ?5, inconsistent_since = NULL,
+              first_sequence = COALESCE((SELECT MIN(sequence) FROM envelope WHERE mailbox_id = ?1), ?5)
+            WHERE id = ?1
+          """);
 
-  @PersistenceContext private EntityManager entities;
+  private static final Sql SKIP = new Sql("UPDATE mailbox SET next_sequence = next_sequence + ?");
+
   @Inject private MailboxStore store;
+
+  MailboxCountStore() {
+    super("mailbox r", "r.id", "mailbox", "id");
+  }
 
   @Override
   public ResourceKind kind() {
@@ -73,76 +76,33 @@ public class MailboxCountStore implements CountedResources<MailboxTotals> {
   }
 
   @Override
-  @SuppressWarnings("unchecked")
-  public List<Long> ids(String domain, NameRange names, long after, int limit) {
-    return entities
-        .createNativeQuery(IDS, Long.class)
-        .setParameter("after", after)
-        .setParameter("lowest", names.lowest())
-        .setParameter("end", names.end())
-        .setParameter("domain", domain)
-        .setParameter("limit", limit)
-        .getResultList();
-  }
-
-  @Override
   public Optional<Comparison<MailboxTotals>> compare(long id) {
-    List<?> rows = entities.createNativeQuery(COUNT).setParameter("id", id).getResultList();
-    return rows.stream().findFirst().map(row -> comparison((Object[]) row));
+    return COUNT.list(entities, MailboxCountStore::comparison, id).stream().findFirst();
   }
 
   @Override
-  public void mark(long id, Instant now) {
-    entities
-        .createNativeQuery("UPDATE mailbox SET inconsistent_since = :now WHERE id = :id")
-        .setParameter("now", now)
-        .setParameter("id", id)
-        .executeUpdate();
-  }
-
-  @Override
-  public void repair(long id, MailboxTotals figures) {
-    entities
-        .createNativeQuery(
-            "UPDATE mailbox SET pending_count = :count, pending_bytes = :bytes,"
-                + " quarantined_count = :quarantined, next_sequence = :next, first_sequence ="
-                + " COALESCE((SELECT MIN(sequence) FROM envelope WHERE mailbox_id = :id), :next),"
-                + " inconsistent_since = NULL WHERE id = :id")
-        .setParameter("count", figures.count())
-        .setParameter("bytes", figures.bytes())
-        .setParameter("quarantined", figures.quarantined())
-        .setParameter("next", figures.nextSequence())
-        .setParameter("id", id)
-        .executeUpdate();
+  public void repair(long id, MailboxTotals totals) {
+    REPAIR.execute(
+        entities, id, totals.count(), totals.bytes(), totals.quarantined(), totals.nextSequence());
   }
 
   @Override
   public int skipSequences(long skipped) {
-    return entities
-        .createNativeQuery("UPDATE mailbox SET next_sequence = next_sequence + :skipped")
-        .setParameter("skipped", skipped)
-        .executeUpdate();
+    return SKIP.execute(entities, skipped);
   }
 
-  @Override
-  public long countMarked() {
-    return ((Number) entities.createNativeQuery(INCONSISTENT).getSingleResult()).longValue();
-  }
-
-  private static Comparison<MailboxTotals> comparison(Object[] row) {
+  private static Comparison<MailboxTotals> comparison(Row row) throws SQLException {
+    String domain = row.text();
+    String name = row.text();
+    Instant inconsistentSince = row.instant();
+    MailboxTotals counters = totals(row);
+    MailboxTotals rows = totals(row);
+    long rowsRead = rows.count() + rows.quarantined() + row.number();
     return new Comparison<>(
-        (String) row[0],
-        (String) row[1],
-        row[2] == null ? null : ((Timestamp) row[2]).toInstant(),
-        new MailboxTotals(number(row[3]), number(row[4]), number(row[5]), number(row[6])),
-        new MailboxTotals(number(row[7]), number(row[8]), number(row[9]), number(row[10])),
-        number(row[12]),
-        0,
-        0,
-        number(row[7]) + number(row[9]) + number(row[11]));
+        domain, name, inconsistentSince, counters, rows, row.number(), 0, 0, rowsRead);
   }
 
-  private static long number(Object value) {
-    return ((Number) value).longValue();
+  private static MailboxTotals totals(Row row) throws SQLException {
+    return new MailboxTotals(row.number(), row.number(), row.number(), row.number());
   }
 }

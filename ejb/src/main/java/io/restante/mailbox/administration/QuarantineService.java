@@ -127,7 +127,7 @@ public class QuarantineService {
    */
   @TransactionAttribute(TransactionAttributeType.SUPPORTS)
   public long require(Caller caller, MailboxAddress address) {
-    access.require(caller, Capability.ADMIN, address.domain(), address.resource());
+    access.require(caller, Capability.ADMIN, address);
     return store.requireId(address);
   }
 
@@ -162,9 +162,6 @@ public class QuarantineService {
 
   private void record(Caller caller, MailboxAddress address, String action, long sequence) {
     audit.record(
-        AuditEntry.of(caller.principalId(), action)
-            .in(address.domain())
-            .on(address.resource())
-            .withDetail("sequence " + sequence));
+        AuditEntry.of(caller.principalId(), action).on(address).withDetail("sequence " + sequence));
   }
 }

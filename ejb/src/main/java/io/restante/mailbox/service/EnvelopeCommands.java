@@ -90,7 +90,7 @@ public class EnvelopeCommands {
 
   /** Requires that the caller may receive from the mailbox. Returns the id of the mailbox. */
   long requireReceiver(Caller caller, MailboxAddress mailbox) {
-    access.require(caller, Capability.MAILBOX_RECEIVE, mailbox.domain(), mailbox.resource());
+    access.require(caller, Capability.MAILBOX_RECEIVE, mailbox);
     return directory.require(mailbox).id();
   }
 
@@ -165,7 +165,7 @@ public class EnvelopeCommands {
   }
 
   private MailboxEntry requireSubmitter(Caller caller, MailboxAddress mailbox) {
-    access.require(caller, Capability.MAILBOX_SUBMIT, mailbox.domain(), mailbox.resource());
+    access.require(caller, Capability.MAILBOX_SUBMIT, mailbox);
     return directory.require(mailbox);
   }
 

@@ -54,7 +54,7 @@ public class MailboxService {
    */
   public Change<MailboxState> put(
       Caller caller, MailboxAddress address, Function<MailboxSettings, MailboxSettings> settings) {
-    access.require(caller, Capability.MAILBOX_MANAGE, address.domain(), address.resource());
+    access.require(caller, Capability.MAILBOX_MANAGE, address);
     Optional<Mailbox> present = lock(address);
     MailboxSettings base = present.map(Mailbox::settings).orElseGet(MailboxSettings::defaults);
     MailboxSettings wanted = settings.apply(config.within(base));
@@ -81,7 +81,7 @@ public class MailboxService {
   /** Returns the committed state of a mailbox. Reads outside the caller's transaction. */
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
   public MailboxState get(Caller caller, MailboxAddress address) {
-    access.require(caller, Capability.MAILBOX_MANAGE, address.domain(), address.resource());
+    access.require(caller, Capability.MAILBOX_MANAGE, address);
     return store
         .findId(address)
         .flatMap(store::read)
@@ -96,11 +96,7 @@ public class MailboxService {
    * @throws RestanteException CONFLICT if the mailbox has envelopes and {@code force} is false
    */
   public void delete(Caller caller, MailboxAddress address, boolean force) {
-    access.require(
-        caller,
-        force ? Capability.ADMIN : Capability.MAILBOX_MANAGE,
-        address.domain(),
-        address.resource());
+    access.require(caller, force ? Capability.ADMIN : Capability.MAILBOX_MANAGE, address);
     Mailbox mailbox = lock(address).orElseThrow(NotFoundException::new);
     if (!force) {
       mailbox.requireConsistent();
@@ -148,6 +144,6 @@ public class MailboxService {
   }
 
   private static AuditEntry entry(Caller caller, String action, MailboxAddress address) {
-    return AuditEntry.of(caller.principalId(), action).in(address.domain()).on(address.resource());
+    return AuditEntry.of(caller.principalId(), action).on(address);
   }
 }

@@ -116,8 +116,7 @@ record SubmitCommand(
         .map(
             mailbox ->
                 AuditEntry.of(sender, "mailbox.submit")
-                    .in(mailbox.domain())
-                    .on(mailbox.resource())
+                    .on(mailbox)
                     .withOutcome(ErrorCode.MESSAGE_ID_CONFLICT.name())
                     .during(requestId))
         .forEach(work::audit);

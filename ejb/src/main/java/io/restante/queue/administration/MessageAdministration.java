@@ -192,8 +192,7 @@ public class MessageAdministration {
   public void auditPurge(Caller caller, QueueAddress queue, Instant before, long purged) {
     audit.record(
         AuditEntry.of(caller.principalId(), "queue.purge")
-            .in(queue.domain())
-            .on(queue.resource())
+            .on(queue)
             .withDetail("before " + before + ", purged " + purged));
   }
 
@@ -211,14 +210,13 @@ public class MessageAdministration {
             new QueueChange<>(entry, locked -> act.apply(locked, locked.require(messageId))));
     audit.record(
         AuditEntry.of(caller.principalId(), action)
-            .in(queue.domain())
-            .on(queue.resource())
+            .on(queue)
             .withDetail("message " + messageId + ", version " + message.version().stateVersion()));
     return message.details(null);
   }
 
   private QueueEntry require(Caller caller, Capability needed, QueueAddress queue) {
-    access.require(caller, needed, queue.domain(), queue.resource());
+    access.require(caller, needed, queue);
     return store.find(queue).orElseThrow(NotFoundException::new);
   }
 
@@ -278,7 +276,7 @@ public class MessageAdministration {
   /** Returns the details of dead letters. They may quote payloads, so only consumers get them. */
   private Map<Failure, String> failures(
       Caller caller, QueueAddress queue, List<QueueMessage> found) {
-    return access.allows(caller, Capability.QUEUE_CONSUME, queue.domain(), queue.resource())
+    return access.allows(caller, Capability.QUEUE_CONSUME, queue)
         ? failures.find(
             found.stream()
                 .filter(message -> message.state().isParked())

@@ -89,7 +89,7 @@ public class QueueAdministration {
   /** Returns the committed state of a queue. Reads outside the caller's transaction. */
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
   public QueueState get(Caller caller, QueueAddress address) {
-    if (!access.allows(caller, Capability.QUEUE_INSPECT, address.domain(), address.resource())) {
+    if (!access.allows(caller, Capability.QUEUE_INSPECT, address)) {
       requireManager(caller, address);
     }
     QueueEntry entry = store.find(address).orElseThrow(NotFoundException::new);
@@ -114,11 +114,7 @@ public class QueueAdministration {
    *     false
    */
   public void delete(Caller caller, QueueAddress address, boolean force) {
-    access.require(
-        caller,
-        force ? Capability.ADMIN : Capability.QUEUE_MANAGE,
-        address.domain(),
-        address.resource());
+    access.require(caller, force ? Capability.ADMIN : Capability.QUEUE_MANAGE, address);
     QueueEntry entry = store.find(address).orElseThrow(NotFoundException::new);
     Queue queue = store.lockToChange(entry.id()).orElseThrow(NotFoundException::new);
     if (!force) {
@@ -162,10 +158,10 @@ public class QueueAdministration {
   }
 
   private void requireManager(Caller caller, QueueAddress address) {
-    access.require(caller, Capability.QUEUE_MANAGE, address.domain(), address.resource());
+    access.require(caller, Capability.QUEUE_MANAGE, address);
   }
 
   private static AuditEntry entry(Caller caller, String action, QueueAddress address) {
-    return AuditEntry.of(caller.principalId(), action).in(address.domain()).on(address.resource());
+    return AuditEntry.of(caller.principalId(), action).on(address);
   }
 }

@@ -71,8 +71,7 @@ public class RedriveJobs {
     store.add(job);
     audit.record(
         AuditEntry.of(caller.principalId(), "dead-letters.redrive")
-            .in(queue.domain())
-            .on(queue.resource())
+            .on(queue)
             .withDetail(job.redriveId() + ": max " + options.max()));
     transaction.registerInterposedSynchronization(new AfterCommit(runner::startSoon));
     return job.progress();
@@ -81,8 +80,8 @@ public class RedriveJobs {
   /** Returns the progress of a redrive job. */
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
   public RedriveProgress get(Caller caller, QueueAddress queue, String redriveId) {
-    if (!access.allows(caller, Capability.DEADLETTER_REDRIVE, queue.domain(), queue.resource())) {
-      access.require(caller, Capability.DEADLETTER_READ, queue.domain(), queue.resource());
+    if (!access.allows(caller, Capability.DEADLETTER_REDRIVE, queue)) {
+      access.require(caller, Capability.DEADLETTER_READ, queue);
     }
     Identifiers.require("redrive", redriveId);
     return queues
@@ -93,7 +92,7 @@ public class RedriveJobs {
   }
 
   private QueueEntry require(Caller caller, QueueAddress queue) {
-    access.require(caller, Capability.DEADLETTER_REDRIVE, queue.domain(), queue.resource());
+    access.require(caller, Capability.DEADLETTER_REDRIVE, queue);
     return queues.find(queue).orElseThrow(NotFoundException::new);
   }
 }

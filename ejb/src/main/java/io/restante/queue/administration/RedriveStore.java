@@ -2,6 +2,7 @@ package io.restante.queue.administration;
 
 import io.restante.database.Entities;
 import io.restante.database.FirstEntries;
+import io.restante.database.Sql;
 import io.restante.database.TimeIndex;
 import io.restante.error.NotFoundException;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -22,6 +23,18 @@ import java.util.Optional;
 class RedriveStore {
   private static final TimeIndex FINISHED =
       TimeIndex.of("queue_redrive", "queue_redrive_finished", "finished_at");
+
+  private static final Sql COUNT =
+      Sql.numbered(
+          """
+          SELECT COUNT(*), COALESCE(SUM(m.expires_at <= ?1), 0)
+            FROM queue_place p FORCE INDEX (PRIMARY)
+              STRAIGHT_JOIN queue_message m FORCE INDEX (PRIMARY)
+                ON m.queue_id = p.queue_id AND m.sequence = p.sequence
+            WHERE p.queue_id = ?2 AND p.state = 4
+              AND (?3 IS NULL OR m.reason = ?3) AND (?4 IS NULL OR m.ordering_key = ?4)
+              AND (?5 IS NULL OR m.enqueued_at >= ?5) AND (?6 IS NULL OR m.enqueued_at < ?6)
+          """);
 
   @PersistenceContext private EntityManager entities;
   @Inject private FirstEntries firstEntries;
@@ -65,29 +78,23 @@ class RedriveStore {
 
   /** Counts the dead letters that a filter selects, without a lock. */
   Count count(long queueId, RedriveFilter filter, Instant now) {
-    Object[] row =
-        (Object[])
-            entities
-                .createNativeQuery(
-                    "SELECT COUNT(*), COALESCE(SUM(m.expires_at <= :now), 0)"
-                        + " FROM queue_place p FORCE INDEX (PRIMARY)"
-                        + " STRAIGHT_JOIN queue_message m FORCE INDEX (PRIMARY)"
-                        + " ON m.queue_id = p.queue_id AND m.sequence = p.sequence"
-                        + " WHERE p.queue_id = :queue AND p.state = 4"
-                        + " AND (:reason IS NULL OR m.reason = :reason)"
-                        + " AND (:key IS NULL OR m.ordering_key = :key)"
-                        + " AND (:from IS NULL OR m.enqueued_at >= :from)"
-                        + " AND (:before IS NULL OR m.enqueued_at < :before)")
-                .setParameter("now", now)
-                .setParameter("queue", queueId)
-                .setParameter("reason", filter.reason())
-                .setParameter("key", filter.orderingKey())
-                .setParameter("from", filter.firstSeenFrom())
-                .setParameter("before", filter.firstSeenBefore())
-                .getSingleResult();
-    long found = ((Number) row[0]).longValue();
-    long expired = ((Number) row[1]).longValue();
-    return new Count(found - expired, expired);
+    Sql.Reader<Count> count =
+        row -> {
+          long found = row.number();
+          long expired = row.number();
+          return new Count(found - expired, expired);
+        };
+    return COUNT
+        .list(
+            entities,
+            count,
+            now,
+            queueId,
+            filter.reason(),
+            filter.orderingKey(),
+            filter.firstSeenFrom(),
+            filter.firstSeenBefore())
+        .get(0);
   }
 
   /**

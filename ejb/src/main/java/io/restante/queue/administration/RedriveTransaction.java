@@ -98,8 +98,7 @@ public class RedriveTransaction {
     if (job.isFinished()) {
       audit.record(
           AuditEntry.of(job.principalId(), "dead-letters.redrive.end")
-              .in(entry.address().domain())
-              .on(entry.address().resource())
+              .on(entry.address())
               .withDetail(
                   job.redriveId() + ": redriven " + job.redriven() + ", skipped " + job.skipped()));
     }

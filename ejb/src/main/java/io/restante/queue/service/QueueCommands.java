@@ -180,7 +180,7 @@ public class QueueCommands {
 
   /** Requires that the caller may consume from the queue. */
   QueueEntry requireConsumer(Caller caller, QueueAddress queue) {
-    access.require(caller, Capability.QUEUE_CONSUME, queue.domain(), queue.resource());
+    access.require(caller, Capability.QUEUE_CONSUME, queue);
     return directory.require(queue);
   }
 
@@ -253,7 +253,7 @@ public class QueueCommands {
   }
 
   private QueueEntry requireProducer(Caller caller, QueueAddress queue) {
-    access.require(caller, Capability.QUEUE_ENQUEUE, queue.domain(), queue.resource());
+    access.require(caller, Capability.QUEUE_ENQUEUE, queue);
     return directory.require(queue);
   }
 }

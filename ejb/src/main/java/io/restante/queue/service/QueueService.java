@@ -7,6 +7,7 @@ import io.restante.idempotency.Answer;
 import io.restante.idempotency.Replay;
 import io.restante.notification.Arrivals;
 import io.restante.notification.LongPolls;
+import io.restante.notification.WaitingClient;
 import io.restante.pipeline.Decision;
 import io.restante.queue.Delivery;
 import io.restante.queue.DeliveryPage;
@@ -68,7 +69,11 @@ public class QueueService {
    * @param client must be connected and have a valid token before each lease
    */
   public CompletionStage<DeliveryPage<Delivery>> receive(
-      Caller caller, QueueAddress queue, ReceiveRequest request, Duration wait, Client client) {
+      Caller caller,
+      QueueAddress queue,
+      ReceiveRequest request,
+      Duration wait,
+      WaitingClient client) {
     return poll(new Poll(caller, queue, request, System.nanoTime() + wait.toNanos(), client));
   }
 
@@ -84,21 +89,13 @@ public class QueueService {
             caller, queue, settlement, deliveries, replay.map(r -> r.on(queue.resource(), false))));
   }
 
-  /** The client of a receive. It may disconnect at any time. */
-  public interface Client {
-    /**
-     * Returns false if the client has disconnected. Must not fail or block, because the queue is
-     * locked.
-     */
-    boolean isThere();
-
-    /** Fails if the client's token became invalid while the request waited. */
-    default void authenticate() {}
-  }
-
   /** A receive, which is repeated until it gets messages or its time is over. */
   private record Poll(
-      Caller caller, QueueAddress queue, ReceiveRequest request, long deadline, Client client) {
+      Caller caller,
+      QueueAddress queue,
+      ReceiveRequest request,
+      long deadline,
+      WaitingClient client) {
     Duration left() {
       return Duration.ofNanos(Math.max(0, deadline - System.nanoTime()));
     }

@@ -2,6 +2,7 @@ package io.restante.queue.store;
 
 import io.restante.database.Entities;
 import io.restante.database.JsonList;
+import io.restante.database.Row;
 import io.restante.database.RowLock;
 import io.restante.database.Sql;
 import io.restante.error.NotFoundException;
@@ -43,22 +44,24 @@ public class QueueStore {
           row -> new Locked(new QueueCounterRow(row), new Queue(row)));
 
   /** Leaves out queues with inconsistent counters. */
-  private static final String QUEUES_WITH_DUE =
-      """
-      SELECT c.queue_id FROM queue_counter c FORCE INDEX (PRIMARY)
-        WHERE c.queue_id > :after AND c.inconsistent_since IS NULL
-          AND (c.first_timer <= :now OR c.retained_since <= :sentBy)
-        ORDER BY c.queue_id LIMIT :limit
-      """;
+  private static final Sql QUEUES_WITH_DUE =
+      new Sql(
+          """
+          SELECT c.queue_id FROM queue_counter c FORCE INDEX (PRIMARY)
+            WHERE c.queue_id > ? AND c.inconsistent_since IS NULL
+              AND (c.first_timer <= ? OR c.retained_since <= ?)
+            ORDER BY c.queue_id LIMIT ?
+          """);
 
   /** Sets a new stamp in statements that change counters of queues. */
   public static final String NEW_STAMP = "stamp = FLOOR(RAND() * 9000000000000000000)";
 
   /** MariaDB assigns from left to right, so the comparison sees the old stamp. */
-  private static final String NOTIFY =
-      "UPDATE queue_counter SET arrivals = arrivals + 1,"
-          + " counted_stamp = IF(counted_stamp = stamp, :stamp, NULL), stamp = :stamp"
-          + " WHERE queue_id = :id";
+  private static final Sql NOTIFY =
+      Sql.numbered(
+          "UPDATE queue_counter SET arrivals = arrivals + 1,"
+              + " counted_stamp = IF(counted_stamp = stamp, ?1, NULL), stamp = ?1"
+              + " WHERE queue_id = ?2");
 
   private static final Sql SAVE_COUNTERS =
       new Sql(
@@ -210,15 +213,8 @@ public class QueueStore {
    *
    * @param after the last id of the page before, or 0
    */
-  @SuppressWarnings("unchecked")
   public List<Long> queuesWithDue(Instant now, Instant sentBy, long after, int limit) {
-    return entities
-        .createNativeQuery(QUEUES_WITH_DUE, Long.class)
-        .setParameter("after", after)
-        .setParameter("now", now)
-        .setParameter("sentBy", sentBy)
-        .setParameter("limit", limit)
-        .getResultList();
+    return QUEUES_WITH_DUE.list(entities, Row::number, after, now, sentBy, limit);
   }
 
   /**
@@ -226,11 +222,9 @@ public class QueueStore {
    * they remember of it.
    */
   public void notifyConsumers(long id) {
-    entities
-        .createNativeQuery(NOTIFY)
-        .setParameter("stamp", ThreadLocalRandom.current().nextLong())
-        .setParameter("id", id)
-        .executeUpdate();
+    // A later flush of changed counters would overwrite the stamp.
+    entities.flush();
+    NOTIFY.execute(entities, ThreadLocalRandom.current().nextLong(), id);
   }
 
   public void saveCounters(Collection<QueueCounterRow> changed) {
@@ -241,16 +235,11 @@ public class QueueStore {
 
   /** Deletes a locked queue with its messages. */
   public void deleteWithContent(Queue queue) {
+    entities.flush();
     for (String table : CONTENT) {
-      entities
-          .createNativeQuery("DELETE FROM " + table + " WHERE queue_id = :queue")
-          .setParameter("queue", queue.id())
-          .executeUpdate();
+      new Sql("DELETE FROM " + table + " WHERE queue_id = ?").execute(entities, queue.id());
     }
-    entities
-        .createNativeQuery("DELETE FROM queue WHERE id = :queue")
-        .setParameter("queue", queue.id())
-        .executeUpdate();
+    new Sql("DELETE FROM queue WHERE id = ?").execute(entities, queue.id());
   }
 
   private TypedQuery<QueueEntry> entries(String where) {

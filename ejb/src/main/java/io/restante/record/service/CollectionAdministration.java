@@ -104,11 +104,10 @@ public class CollectionAdministration {
   }
 
   private void require(Caller caller, Capability wanted, CollectionAddress address) {
-    access.require(caller, wanted, address.domain(), address.resource());
+    access.require(caller, wanted, address);
   }
 
   private void record(Caller caller, String action, CollectionAddress address) {
-    audit.record(
-        AuditEntry.of(caller.principalId(), action).in(address.domain()).on(address.resource()));
+    audit.record(AuditEntry.of(caller.principalId(), action).on(address));
   }
 }

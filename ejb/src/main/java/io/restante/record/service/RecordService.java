@@ -116,7 +116,7 @@ public class RecordService {
   }
 
   private long require(Caller caller, Capability wanted, CollectionAddress collection) {
-    access.require(caller, wanted, collection.domain(), collection.resource());
+    access.require(caller, wanted, collection);
     return directory.require(collection).id();
   }
 }

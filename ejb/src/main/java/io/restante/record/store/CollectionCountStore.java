@@ -5,27 +5,16 @@ import io.restante.consistency.CountedResources;
 import io.restante.database.Row;
 import io.restante.database.Sql;
 import io.restante.record.CollectionAddress;
-import io.restante.resource.NameRange;
 import io.restante.resource.ResourceKind;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.persistence.EntityManager;
-import jakarta.persistence.PersistenceContext;
 import java.sql.SQLException;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 
 /** The comparison of the counters in table {@code collection} with the rows of {@code record}. */
 @ApplicationScoped
-class CollectionCountStore implements CountedResources<CollectionTotals> {
-  private static final Sql IDS =
-      new Sql(
-          """
-          SELECT c.id FROM collection c JOIN domain d ON d.id = c.domain_id
-            WHERE c.id > ? AND c.name >= ? AND c.name < ? AND (? IS NULL OR d.name = ?)
-            ORDER BY c.id LIMIT ?
-          """);
+class CollectionCountStore extends CountedResources<CollectionTotals> {
 
   /** A record is misplaced if the search for expired records would not find it. */
   private static final Sql COUNT =
@@ -49,25 +38,18 @@ class CollectionCountStore implements CountedResources<CollectionTotals> {
               inconsistent_since = NULL
             WHERE id = ?
           """);
-  private static final Sql MARK =
-      new Sql("UPDATE collection SET inconsistent_since = ? WHERE id = ?");
   private static final Sql SKIP =
       new Sql("UPDATE collection SET next_revision = next_revision + ?");
-  private static final Sql COUNT_MARKED =
-      new Sql("SELECT COUNT(*) FROM collection c WHERE c.inconsistent_since IS NOT NULL");
 
-  @PersistenceContext private EntityManager entities;
   @Inject private CollectionStore store;
+
+  CollectionCountStore() {
+    super("collection r", "r.id", "collection", "id");
+  }
 
   @Override
   public ResourceKind kind() {
     return ResourceKind.COLLECTION;
-  }
-
-  @Override
-  public List<Long> ids(String domain, NameRange names, long after, int limit) {
-    return IDS.list(
-        entities, Row::number, after, names.lowest(), names.end(), domain, domain, limit);
   }
 
   @Override
@@ -96,11 +78,6 @@ class CollectionCountStore implements CountedResources<CollectionTotals> {
   }
 
   @Override
-  public void mark(long id, Instant now) {
-    MARK.execute(entities, now, id);
-  }
-
-  @Override
   public void repair(long id, CollectionTotals totals) {
     REPAIR.execute(
         entities, totals.recordCount(), totals.recordBytes(), totals.nextRevision(), id, id);
@@ -109,10 +86,5 @@ class CollectionCountStore implements CountedResources<CollectionTotals> {
   @Override
   public int skipSequences(long skipped) {
     return SKIP.execute(entities, skipped);
-  }
-
-  @Override
-  public long countMarked() {
-    return COUNT_MARKED.list(entities, Row::number).get(0);
   }
 }

@@ -64,7 +64,7 @@ public class SagaCommands implements DueWork {
   public ItemsCommand<SagaStatus> of(
       Caller caller, SagaRequest request, Optional<Replay<List<Decision<SagaStatus>>>> replay) {
     SagaAddress saga = request.saga();
-    access.require(caller, Capability.SAGA_MANAGE, saga.domain(), saga.resource());
+    access.require(caller, Capability.SAGA_MANAGE, saga);
     if (request.ifRevision() == 0) {
       Identifiers.requireNewName("saga", saga.saga());
     }

@@ -61,7 +61,7 @@ public class SagasBean implements Sagas {
 
   @Override
   public Optional<SagaDetails> find(Caller caller, SagaAddress saga) {
-    access.require(caller, Capability.SAGA_MANAGE, saga.domain(), saga.resource());
+    access.require(caller, Capability.SAGA_MANAGE, saga);
     return retry
         .call(() -> store.find(SagaRow.idOf(saga), SagaPart.DATA, SagaPart.DATA))
         .filter(found -> found.row().address().equals(saga))

@@ -177,11 +177,10 @@ public class ScheduleAdministration {
   }
 
   private void requireManager(Caller caller, ScheduleAddress address) {
-    access.require(caller, Capability.SCHEDULE_MANAGE, address.domain(), address.resource());
+    access.require(caller, Capability.SCHEDULE_MANAGE, address);
   }
 
   private void record(Caller caller, String action, ScheduleAddress address) {
-    audit.record(
-        AuditEntry.of(caller.principalId(), action).in(address.domain()).on(address.resource()));
+    audit.record(AuditEntry.of(caller.principalId(), action).on(address));
   }
 }

@@ -52,7 +52,7 @@ public class ScheduleHistory {
   public record Page(List<Listed> entries, boolean hasMore, String nextCursor) {}
 
   public Page page(Caller caller, ScheduleAddress address, HistoryQuery query) {
-    access.require(caller, Capability.SCHEDULE_MANAGE, address.domain(), address.resource());
+    access.require(caller, Capability.SCHEDULE_MANAGE, address);
     Schedule schedule = store.find(address).orElseThrow(NotFoundException::new);
     String list =
         "occurrences %d %s %s %s"

@@ -79,7 +79,7 @@ public class SchedulesBean implements Schedules {
   }
 
   private Optional<Schedule> read(Caller caller, ScheduleAddress schedule) {
-    access.require(caller, Capability.SCHEDULE_MANAGE, schedule.domain(), schedule.resource());
+    access.require(caller, Capability.SCHEDULE_MANAGE, schedule);
     return retry.call(() -> store.find(schedule));
   }
 }

@@ -117,11 +117,11 @@ public class UnplannedSends {
   }
 
   private Schedule require(Caller caller, ScheduleAddress address) {
-    access.require(caller, Capability.SCHEDULE_MANAGE, address.domain(), address.resource());
+    access.require(caller, Capability.SCHEDULE_MANAGE, address);
     return store.find(address).orElseThrow(NotFoundException::new);
   }
 
   private AuditEntry entry(Caller caller, String action, ScheduleAddress address) {
-    return AuditEntry.of(caller.principalId(), action).in(address.domain()).on(address.resource());
+    return AuditEntry.of(caller.principalId(), action).on(address);
   }
 }

@@ -20,10 +20,9 @@ public record Purge(long through, Long expectedGeneration, boolean upToNeeded, b
   public Authorization authorization(TopicAddress address) {
     String domain = address.domain();
     return (access, caller) -> {
-      access.require(
-          caller, force ? Capability.ADMIN : Capability.TOPIC_MANAGE, domain, address.resource());
-      if (!access.allows(caller, Capability.TOPIC_READ, domain, address.resource())) {
-        access.require(caller, Capability.TOPIC_READ, domain, address.resource());
+      access.require(caller, force ? Capability.ADMIN : Capability.TOPIC_MANAGE, address);
+      if (!access.allows(caller, Capability.TOPIC_READ, address)) {
+        access.require(caller, Capability.TOPIC_READ, address);
       }
     };
   }

@@ -115,7 +115,7 @@ public class TopicAdministration {
   /** Returns the committed state of a topic. Reads outside the caller's transaction. */
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
   public TopicState get(Caller caller, TopicAddress address) {
-    if (!access.allows(caller, Capability.TOPIC_READ, address.domain(), address.resource())) {
+    if (!access.allows(caller, Capability.TOPIC_READ, address)) {
       requireManager(caller, address);
     }
     return store
@@ -220,11 +220,7 @@ public class TopicAdministration {
    * @throws RestanteException CONFLICT if the topic has events and {@code force} is false
    */
   public void delete(Caller caller, TopicAddress address, boolean force) {
-    access.require(
-        caller,
-        force ? Capability.ADMIN : Capability.TOPIC_MANAGE,
-        address.domain(),
-        address.resource());
+    access.require(caller, force ? Capability.ADMIN : Capability.TOPIC_MANAGE, address);
     Topic topic = requireLocked(address);
     if (!force) {
       requireEmpty(counters(topic));
@@ -281,7 +277,7 @@ public class TopicAdministration {
   }
 
   private void requireManager(Caller caller, TopicAddress address) {
-    access.require(caller, Capability.TOPIC_MANAGE, address.domain(), address.resource());
+    access.require(caller, Capability.TOPIC_MANAGE, address);
   }
 
   private void record(Caller caller, String action, TopicAddress address) {
@@ -289,6 +285,6 @@ public class TopicAdministration {
   }
 
   private static AuditEntry entry(Caller caller, String action, TopicAddress address) {
-    return AuditEntry.of(caller.principalId(), action).in(address.domain()).on(address.resource());
+    return AuditEntry.of(caller.principalId(), action).on(address);
   }
 }

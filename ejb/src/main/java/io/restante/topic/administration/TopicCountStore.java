@@ -4,18 +4,14 @@ import io.restante.consistency.Comparison;
 import io.restante.consistency.CountedResources;
 import io.restante.database.Row;
 import io.restante.database.Sql;
-import io.restante.resource.NameRange;
 import io.restante.resource.ResourceKind;
 import io.restante.topic.TopicAddress;
 import io.restante.topic.store.TopicEntry;
 import io.restante.topic.store.TopicStore;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.persistence.EntityManager;
-import jakarta.persistence.PersistenceContext;
 import java.sql.SQLException;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -23,14 +19,7 @@ import java.util.Optional;
  * topic_event} and {@code topic_latest}. It reads the rows of all retained events, but no bodies.
  */
 @ApplicationScoped
-class TopicCountStore implements CountedResources<TopicTotals> {
-  private static final Sql IDS =
-      new Sql(
-          """
-          SELECT t.id FROM topic t JOIN domain d ON d.id = t.domain_id
-            WHERE t.id > ? AND t.name >= ? AND t.name < ? AND (? IS NULL OR d.name = ?)
-            ORDER BY t.id LIMIT ?
-          """);
+class TopicCountStore extends CountedResources<TopicTotals> {
 
   /** An event is misplaced if its totals are not those of the events before it and its own. */
   private static final Sql COUNT =
@@ -77,9 +66,6 @@ class TopicCountStore implements CountedResources<TopicTotals> {
               + " total_bytes = removed_bytes + ?, next_position = ?, inconsistent_since = NULL,"
               + " latest_events = ?, latest_bytes = ? WHERE topic_id = ?");
 
-  private static final Sql MARK =
-      new Sql("UPDATE topic_counter SET inconsistent_since = ? WHERE topic_id = ?");
-
   /** An empty topic begins with its next event. */
   private static final Sql SKIP =
       new Sql(
@@ -92,11 +78,11 @@ class TopicCountStore implements CountedResources<TopicTotals> {
 
   private static final Sql NEXT_TRANSACTION = new Sql("SELECT NEXTVAL(topic_transaction)");
 
-  private static final Sql COUNT_MARKED =
-      new Sql("SELECT COUNT(*) FROM topic_counter c WHERE c.inconsistent_since IS NOT NULL");
-
-  @PersistenceContext private EntityManager entities;
   @Inject private TopicStore store;
+
+  TopicCountStore() {
+    super("topic r", "r.id", "topic_counter", "topic_id");
+  }
 
   @Override
   public ResourceKind kind() {
@@ -111,12 +97,6 @@ class TopicCountStore implements CountedResources<TopicTotals> {
   @Override
   public boolean lock(long id) {
     return store.lockToChange(id).isPresent();
-  }
-
-  @Override
-  public List<Long> ids(String domain, NameRange names, long after, int limit) {
-    return IDS.list(
-        entities, Row::number, after, names.lowest(), names.end(), domain, domain, limit);
   }
 
   @Override
@@ -148,11 +128,6 @@ class TopicCountStore implements CountedResources<TopicTotals> {
   }
 
   @Override
-  public void mark(long id, Instant now) {
-    MARK.execute(entities, now, id);
-  }
-
-  @Override
   public void repair(long id, TopicTotals totals) {
     REPAIR_EVENTS.execute(entities, id, id);
     REPAIR.execute(
@@ -171,11 +146,6 @@ class TopicCountStore implements CountedResources<TopicTotals> {
     // SETVAL accepts no parameters.
     new Sql("SELECT SETVAL(topic_transaction, " + transaction + ")").list(entities, Row::number);
     return SKIP.execute(entities, skipped, skipped);
-  }
-
-  @Override
-  public long countMarked() {
-    return COUNT_MARKED.list(entities, Row::number).get(0);
   }
 
   private static TopicTotals totals(Row row) throws SQLException {

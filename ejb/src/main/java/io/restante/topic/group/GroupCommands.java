@@ -106,7 +106,7 @@ public class GroupCommands {
   }
 
   GroupEntry requireConsumer(Caller caller, GroupAddress group) {
-    access.require(caller, Capability.GROUP_CONSUME, group.domain(), group.resource());
+    access.require(caller, Capability.GROUP_CONSUME, group);
     return directory.require(group);
   }
 }

@@ -8,6 +8,7 @@ import io.restante.idempotency.Answer;
 import io.restante.idempotency.Replay;
 import io.restante.notification.Arrivals;
 import io.restante.notification.LongPolls;
+import io.restante.notification.WaitingClient;
 import io.restante.pipeline.Decision;
 import io.restante.queue.DeliveryPage;
 import io.restante.queue.DeliverySettlement;
@@ -27,7 +28,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.BooleanSupplier;
 
 /**
  * The operations of consumers of a group. A remote caller is answered after the commit of a shared
@@ -57,8 +57,7 @@ public class GroupService {
       GroupAddress group,
       ReceiveRequest request,
       long deadline,
-      BooleanSupplier client,
-      Runnable authentication) {
+      WaitingClient client) {
     Duration left() {
       return Duration.ofNanos(Math.max(0, deadline - System.nanoTime()));
     }
@@ -68,20 +67,15 @@ public class GroupService {
    * Leases events. If there are none, the request waits up to {@code wait}, without a thread or a
    * connection.
    *
-   * @param client returns false if the client has disconnected
-   * @param authentication fails if the client's token became invalid while the request waited
+   * @param client must be connected and have a valid token before each lease
    */
   public CompletionStage<Deliveries> receive(
       Caller caller,
       GroupAddress group,
       ReceiveRequest request,
       Duration wait,
-      BooleanSupplier client,
-      Runnable authentication) {
-    return poll(
-        new Poll(
-            caller, group, request, System.nanoTime() + wait.toNanos(), client, authentication),
-        null);
+      WaitingClient client) {
+    return poll(new Poll(caller, group, request, System.nanoTime() + wait.toNanos(), client), null);
   }
 
   /** Settles deliveries. Each has its own result. */
@@ -134,14 +128,19 @@ public class GroupService {
 
   private CompletionStage<Deliveries> poll(Poll poll, Excluded excluded) {
     boolean waits = !poll.left().isZero();
-    poll.authentication().run();
-    if (!poll.client().getAsBoolean()) {
+    poll.client().authenticate();
+    if (!poll.client().isThere()) {
       return CompletableFuture.completedStage(new Deliveries(DeliveryPage.of(List.of()), null));
     }
     GroupEntry entry = commands.requireConsumer(poll.caller(), poll.group());
     ReceiveEventsCommand command =
         new ReceiveEventsCommand(
-            entry, poll.caller().principalId(), poll.request(), waits, poll.client(), excluded);
+            entry,
+            poll.caller().principalId(),
+            poll.request(),
+            waits,
+            poll.client()::isThere,
+            excluded);
     Listeners listeners = new Listeners(entry);
     return CompletableFuture.completedStage(command)
         .thenCompose(bus::run)

@@ -83,7 +83,7 @@ public class TopicCommands {
 
   /** Requires that the caller may read the topic. */
   TopicEntry requireReader(Caller caller, TopicAddress topic) {
-    access.require(caller, Capability.TOPIC_READ, topic.domain(), topic.resource());
+    access.require(caller, Capability.TOPIC_READ, topic);
     return directory.require(topic);
   }
 
@@ -138,7 +138,7 @@ public class TopicCommands {
   }
 
   private TopicEntry requireProducer(Caller caller, TopicAddress topic) {
-    access.require(caller, Capability.TOPIC_PUBLISH, topic.domain(), topic.resource());
+    access.require(caller, Capability.TOPIC_PUBLISH, topic);
     return directory.require(topic);
   }
 }

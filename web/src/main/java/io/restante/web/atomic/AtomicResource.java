@@ -8,21 +8,19 @@ import io.restante.idempotency.Answer;
 import io.restante.idempotency.Replay;
 import io.restante.ratelimit.RateLimit;
 import io.restante.ratelimit.RateLimits;
+import io.restante.web.call.Call;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.error.ProblemMapper;
 import io.restante.web.idempotency.Idempotency;
 import io.restante.web.idempotency.Responses;
 import io.restante.web.request.BodyLimit;
-import io.restante.web.request.RequestFacts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.concurrent.CompletionStage;
@@ -64,25 +62,24 @@ public class AtomicResource {
       responseCode = "200",
       description = "All members were committed",
       content = @Content(schema = @Schema(implementation = AtomicView.class)))
-  public CompletionStage<Response> run(
-      @PathParam("domain") String domain, AtomicRequest request, @Context HttpServletRequest http) {
-    RequestFacts facts = RequestFacts.of(http);
-    if (request.keepRefusals() && facts.idempotencyKey().isEmpty()) {
+  public CompletionStage<Response> run(@BeanParam Call call, AtomicRequest request) {
+    if (request.keepRefusals() && call.facts().idempotencyKey().isEmpty()) {
       throw new ValidationFailedException("keepRefusals", "needs an Idempotency-Key");
     }
-    AtomicMembers members = request.toMembers(domain);
-    String principal = facts.caller().principalId();
+    AtomicMembers members = request.toMembers(call.domain());
+    String principal = call.caller().principalId();
     if (request.submits() > 0) {
       limits.require(RateLimit.SUBMIT, principal);
       limits.takeMore(RateLimit.SUBMIT, principal, request.submits());
     }
-    Answer.Renderer<AtomicResult> renderer = result -> AtomicView.render(result, facts.requestId());
+    Answer.Renderer<AtomicResult> renderer =
+        result -> AtomicView.render(result, call.facts().requestId());
     return commands
         .run(
-            facts.caller(),
+            call.caller(),
             members,
-            idempotency.key(facts, request).map(key -> new Replay<>(key, renderer)))
-        .thenApply(answer -> respond(answer, renderer, facts.requestId()));
+            idempotency.key(call.facts(), request).map(key -> new Replay<>(key, renderer)))
+        .thenApply(answer -> respond(answer, renderer, call.facts().requestId()));
   }
 
   private static Response respond(

@@ -2,21 +2,20 @@ package io.restante.web.deprecated;
 
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
+import io.restante.web.call.MailboxCall;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.webhook.WebhookRequest;
 import io.restante.web.webhook.WebhookResource;
 import io.restante.web.webhook.WebhookView;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.eclipse.microprofile.openapi.annotations.Operation;
@@ -50,13 +49,9 @@ public class WakeResource {
       description = "Registered",
       content = @Content(schema = @Schema(implementation = WebhookView.Registered.class)))
   @SuppressWarnings("deprecation")
-  public Response put(
-      @PathParam("domain") String domain,
-      @PathParam("mailbox") String mailbox,
-      WebhookRequest request,
-      @Context HttpServletRequest http) {
+  public Response put(@BeanParam MailboxCall call, WebhookRequest request) {
     try {
-      return webhooks.put(domain, mailbox, request, http);
+      return webhooks.put(call, request);
     } catch (RestanteException refusal) {
       if (refusal.code() == ErrorCode.WEBHOOK_REFUSED) {
         throw new RestanteException(
@@ -69,21 +64,15 @@ public class WakeResource {
   @GET
   @Extension(name = OpenApiRefusals.ALSO, value = "STORAGE_DAMAGED")
   @Operation(operationId = "getWake", summary = "Use GET …/webhook", deprecated = true)
-  public WebhookView get(
-      @PathParam("domain") String domain,
-      @PathParam("mailbox") String mailbox,
-      @Context HttpServletRequest http) {
-    return webhooks.get(domain, mailbox, http);
+  public WebhookView get(@BeanParam MailboxCall call) {
+    return webhooks.get(call);
   }
 
   @DELETE
   @Operation(operationId = "deleteWake", summary = "Use DELETE …/webhook", deprecated = true)
   @Produces(MediaType.WILDCARD)
   @APIResponse(responseCode = "204", description = "Removed")
-  public Response remove(
-      @PathParam("domain") String domain,
-      @PathParam("mailbox") String mailbox,
-      @Context HttpServletRequest http) {
-    return webhooks.remove(domain, mailbox, http);
+  public Response remove(@BeanParam MailboxCall call) {
+    return webhooks.remove(call);
   }
 }

@@ -5,6 +5,7 @@ import io.restante.ratelimit.RateLimit;
 import io.restante.resource.Change;
 import io.restante.resource.DomainService;
 import io.restante.resource.DomainState;
+import io.restante.web.call.Call;
 import io.restante.web.idempotency.Responses;
 import io.restante.web.idempotency.Writes;
 import io.restante.web.request.Limited;
@@ -12,11 +13,11 @@ import io.restante.web.request.RequestFacts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
@@ -52,15 +53,13 @@ public class DomainResource {
       responseCode = "201",
       description = "Created",
       content = @Content(schema = @Schema(implementation = DomainView.class)))
-  public Response put(
-      @PathParam("domain") String domain, DomainRequest request, @Context HttpServletRequest http) {
-    RequestFacts facts = RequestFacts.of(http);
+  public Response put(@BeanParam Call call, DomainRequest request) {
     return writes.run(
-        facts,
+        call.facts(),
         request,
         Authorization.administrator("domain.create"),
         () -> {
-          Change<DomainState> change = domains.ensure(facts.caller(), domain);
+          Change<DomainState> change = domains.ensure(call.caller(), call.domain());
           return Responses.json(change.created() ? 201 : 200, DomainView.of(change.state()));
         });
   }

@@ -13,15 +13,15 @@ import io.restante.inbox.OpenMessageQuery;
 import io.restante.inbox.service.InboxOperation;
 import io.restante.ratelimit.RateLimit;
 import io.restante.resource.Cursors;
+import io.restante.web.call.Call;
 import io.restante.web.idempotency.Responses;
 import io.restante.web.idempotency.Writes;
 import io.restante.web.request.Limited;
 import io.restante.web.request.QueryNumbers;
 import io.restante.web.request.QueryValues;
-import io.restante.web.request.RequestFacts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -29,7 +29,6 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.time.Instant;
@@ -59,18 +58,17 @@ public class InboxResource {
       operationId = "listDeadInboxMessages",
       summary = "List the dead messages of a scope, by the time at which they died, oldest first")
   public InboxView.Page dead(
-      @PathParam("domain") String domain,
+      @BeanParam Call call,
       @PathParam("scope") String scope,
       @Parameter(description = "`nextCursor` of the previous page") @QueryParam("cursor")
           String cursor,
       @Parameter(description = "1 to 1000. Default: 100") @QueryParam("limit") String limit,
       @Parameter(description = "Only messages of this type") @QueryParam("type") String type,
       @Parameter(description = "Only messages that died before this time") @QueryParam("before")
-          String before,
-      @Context HttpServletRequest http) {
-    Caller caller = RequestFacts.of(http).caller();
-    InboxScope wanted = new InboxScope(domain, scope);
-    String resource = domain + "/" + wanted.resource() + "/dead";
+          String before) {
+    Caller caller = call.caller();
+    InboxScope wanted = new InboxScope(call.domain(), scope);
+    String resource = call.domain() + "/" + wanted.resource() + "/dead";
     DeadLetterPage page =
         inbox.page(
             caller,
@@ -94,18 +92,17 @@ public class InboxResource {
           "Open messages are neither completed nor dead: their last attempt failed, or their"
               + " consumer committed without completing them.")
   public InboxView.Page open(
-      @PathParam("domain") String domain,
+      @BeanParam Call call,
       @PathParam("scope") String scope,
       @Parameter(description = "`nextCursor` of the previous page") @QueryParam("cursor")
           String cursor,
       @Parameter(description = "1 to 1000. Default: 100") @QueryParam("limit") String limit,
       @Parameter(description = "Only messages whose record last changed before this time")
           @QueryParam("before")
-          String before,
-      @Context HttpServletRequest http) {
-    Caller caller = RequestFacts.of(http).caller();
-    InboxScope wanted = new InboxScope(domain, scope);
-    String resource = domain + "/" + wanted.resource() + "/open";
+          String before) {
+    Caller caller = call.caller();
+    InboxScope wanted = new InboxScope(call.domain(), scope);
+    String resource = call.domain() + "/" + wanted.resource() + "/open";
     OpenMessagePage page =
         inbox.page(
             caller,
@@ -130,11 +127,8 @@ public class InboxResource {
       description = "The ids of the messages that were dead",
       content = @Content(schema = @Schema(implementation = InboxView.Changed.class)))
   public Response retry(
-      @PathParam("domain") String domain,
-      @PathParam("scope") String scope,
-      InboxIdsRequest request,
-      @Context HttpServletRequest http) {
-    return change(domain, scope, request, http, inbox::retry);
+      @BeanParam Call call, @PathParam("scope") String scope, InboxIdsRequest request) {
+    return change(call, scope, request, inbox::retry);
   }
 
   @POST
@@ -148,26 +142,19 @@ public class InboxResource {
       description = "The ids of the messages that were dead",
       content = @Content(schema = @Schema(implementation = InboxView.Changed.class)))
   public Response purgeDead(
-      @PathParam("domain") String domain,
-      @PathParam("scope") String scope,
-      InboxIdsRequest request,
-      @Context HttpServletRequest http) {
-    return change(domain, scope, request, http, inbox::purge);
+      @BeanParam Call call, @PathParam("scope") String scope, InboxIdsRequest request) {
+    return change(call, scope, request, inbox::purge);
   }
 
   @GET
   @Path("messages/{messageId}")
   @Operation(operationId = "getInboxMessage", summary = "Show the record of a message")
   public InboxView get(
-      @PathParam("domain") String domain,
+      @BeanParam Call call,
       @PathParam("scope") String scope,
-      @PathParam("messageId") String messageId,
-      @Context HttpServletRequest http) {
+      @PathParam("messageId") String messageId) {
     return InboxView.of(
-        inbox.get(
-            RequestFacts.of(http).caller(),
-            new InboxScope(domain, scope),
-            new MessageId(messageId)));
+        inbox.get(call.caller(), new InboxScope(call.domain(), scope), new MessageId(messageId)));
   }
 
   @POST
@@ -183,34 +170,27 @@ public class InboxResource {
       description = "The number of deleted records of each kind",
       content = @Content(schema = @Schema(implementation = InboxView.Purged.class)))
   public Response purge(
-      @PathParam("domain") String domain,
-      @PathParam("scope") String scope,
-      InboxPurgeForm form,
-      @Context HttpServletRequest http) {
-    RequestFacts facts = RequestFacts.of(http);
-    InboxPurgeRequest request = form.request(new InboxScope(domain, scope));
+      @BeanParam Call call, @PathParam("scope") String scope, InboxPurgeForm form) {
+    InboxPurgeRequest request = form.request(new InboxScope(call.domain(), scope));
     return writes.runInBatches(
-        facts,
+        call.facts(),
         form,
-        Authorization.on(
-            request.scope().domain(), request.scope().resource(), Capability.INBOX_OPERATE),
-        () -> inbox.purge(facts.caller(), request),
+        Authorization.on(request.scope(), Capability.INBOX_OPERATE),
+        () -> inbox.purge(call.caller(), request),
         report -> {
-          inbox.recordPurge(facts.caller(), request.scope(), report);
+          inbox.recordPurge(call.caller(), request.scope(), report);
           return Responses.json(200, InboxView.Purged.of(report));
         });
   }
 
-  private Response change(
-      String domain, String scope, InboxIdsRequest request, HttpServletRequest http, Act act) {
-    RequestFacts facts = RequestFacts.of(http);
-    InboxScope of = new InboxScope(domain, scope);
+  private Response change(Call call, String scope, InboxIdsRequest request, Act act) {
+    InboxScope of = new InboxScope(call.domain(), scope);
     List<MessageId> ids = request.messageIds();
     return writes.run(
-        facts,
+        call.facts(),
         request,
-        Authorization.on(of.domain(), of.resource(), Capability.INBOX_OPERATE),
-        () -> Responses.json(200, InboxView.Changed.of(act.on(facts.caller(), of, ids))));
+        Authorization.on(of, Capability.INBOX_OPERATE),
+        () -> Responses.json(200, InboxView.Changed.of(act.on(call.caller(), of, ids))));
   }
 
   private static String text(DeadLetterQuery.Position position) {

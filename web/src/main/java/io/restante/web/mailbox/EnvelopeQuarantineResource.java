@@ -5,20 +5,19 @@ import io.restante.access.service.Authorization;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.administration.QuarantineService;
 import io.restante.ratelimit.RateLimit;
+import io.restante.web.call.MailboxCall;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Responses;
 import io.restante.web.idempotency.Writes;
 import io.restante.web.request.Limited;
 import io.restante.web.request.QueryNumbers;
-import io.restante.web.request.RequestFacts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.eclipse.microprofile.openapi.annotations.Operation;
@@ -50,20 +49,15 @@ public class EnvelopeQuarantineResource {
       responseCode = "200",
       description = "Quarantined",
       content = @Content(schema = @Schema(implementation = QuarantineView.class)))
-  public Response add(
-      @PathParam("domain") String domain,
-      @PathParam("mailbox") String mailbox,
-      @PathParam("sequence") String sequence,
-      @Context HttpServletRequest http) {
-    RequestFacts facts = RequestFacts.of(http);
-    MailboxAddress address = new MailboxAddress(domain, mailbox);
+  public Response add(@BeanParam MailboxCall call, @PathParam("sequence") String sequence) {
+    MailboxAddress address = call.address();
     long place = QueryNumbers.parse("sequence", sequence, 0, 1, Long.MAX_VALUE);
     return writes.run(
-        facts,
+        call.facts(),
         new Addition(),
-        Authorization.on(address.domain(), address.resource(), Capability.ADMIN),
+        Authorization.on(address, Capability.ADMIN),
         () ->
-            Responses.json(200, QuarantineView.of(quarantine.add(facts.caller(), address, place))));
+            Responses.json(200, QuarantineView.of(quarantine.add(call.caller(), address, place))));
   }
 
   private record Addition() {}

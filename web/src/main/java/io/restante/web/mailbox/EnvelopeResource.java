@@ -6,19 +6,17 @@ import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.PullQuery;
 import io.restante.mailbox.service.EnvelopeService;
 import io.restante.resource.Cursors;
+import io.restante.web.call.MailboxCall;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.request.Authentication;
 import io.restante.web.request.QueryNumbers;
-import io.restante.web.request.RequestFacts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import java.time.Duration;
@@ -50,8 +48,7 @@ public class EnvelopeResource {
               + " up to `waitSeconds` for one. If bodies are large, a page may be shorter than"
               + " `limit`.")
   public CompletionStage<EnvelopeView.Page> pull(
-      @PathParam("domain") String domain,
-      @PathParam("mailbox") String mailbox,
+      @BeanParam MailboxCall call,
       @Parameter(description = "`nextCursor` of the previous page") @QueryParam("cursor")
           String cursor,
       @Parameter(description = "Only envelopes after this sequence") @QueryParam("after")
@@ -60,10 +57,10 @@ public class EnvelopeResource {
       @Parameter(description = "Only envelopes of the sender with this principal id")
           @QueryParam("sender")
           String sender,
-      @Parameter(description = "0 to 25. Default: 0") @QueryParam("waitSeconds") String waitSeconds,
-      @Context HttpServletRequest http) {
-    Caller caller = RequestFacts.of(http).caller();
-    MailboxAddress address = new MailboxAddress(domain, mailbox);
+      @Parameter(description = "0 to 25. Default: 0") @QueryParam("waitSeconds")
+          String waitSeconds) {
+    Caller caller = call.caller();
+    MailboxAddress address = call.address();
     if (cursor != null && after != null) {
       throw new ValidationFailedException("after", "must be absent if cursor is present");
     }
@@ -75,7 +72,7 @@ public class EnvelopeResource {
     PullQuery query = new PullQuery(address, position, limit(limit), sender);
     Duration wait =
         Duration.ofSeconds(QueryNumbers.parse("waitSeconds", waitSeconds, 0, 0, MAX_WAIT_SECONDS));
-    String authorization = http.getHeader(HttpHeaders.AUTHORIZATION);
+    String authorization = call.header(HttpHeaders.AUTHORIZATION);
     return envelopes
         .pull(caller, query, wait)
         .thenApply(
@@ -94,15 +91,11 @@ public class EnvelopeResource {
       summary = "Count the pending envelopes",
       description = "Reads no bodies.")
   public EnvelopeView.Count count(
-      @PathParam("domain") String domain,
-      @PathParam("mailbox") String mailbox,
+      @BeanParam MailboxCall call,
       @Parameter(description = "Only envelopes of the sender with this principal id")
           @QueryParam("sender")
-          String sender,
-      @Context HttpServletRequest http) {
-    return new EnvelopeView.Count(
-        envelopes.count(
-            RequestFacts.of(http).caller(), new MailboxAddress(domain, mailbox), sender));
+          String sender) {
+    return new EnvelopeView.Count(envelopes.count(call.caller(), call.address(), sender));
   }
 
   /**

@@ -5,25 +5,22 @@ import io.restante.idempotency.Replay;
 import io.restante.mailbox.AcknowledgeResult;
 import io.restante.mailbox.DiscardReceipt;
 import io.restante.mailbox.EnvelopeIdentity;
-import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.PendingEnvelope;
 import io.restante.mailbox.PullQuery;
 import io.restante.mailbox.service.EnvelopeService;
+import io.restante.web.call.MailboxCall;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Idempotency;
 import io.restante.web.idempotency.Responses;
 import io.restante.web.request.QueryNumbers;
-import io.restante.web.request.RequestFacts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
@@ -62,20 +59,16 @@ public class FinalizeResource {
       description = "The result for each envelope, in the order of the request",
       content = @Content(schema = @Schema(implementation = FinalizeView.Acknowledged.class)))
   public CompletionStage<Response> acknowledge(
-      @PathParam("domain") String domain,
-      @PathParam("mailbox") String mailbox,
-      FinalizeView.AcknowledgeRequest request,
-      @Context HttpServletRequest http) {
-    RequestFacts facts = RequestFacts.of(http);
+      @BeanParam MailboxCall call, FinalizeView.AcknowledgeRequest request) {
     List<EnvelopeIdentity> identities = request.toIdentities();
     Answer.Renderer<List<AcknowledgeResult>> renderer =
         results -> Responses.json(200, FinalizeView.Acknowledged.of(identities, results));
     return envelopes
         .acknowledge(
-            facts.caller(),
-            new MailboxAddress(domain, mailbox),
+            call.caller(),
+            call.address(),
             identities,
-            idempotency.key(facts, request).map(key -> new Replay<>(key, renderer)))
+            idempotency.key(call.facts(), request).map(key -> new Replay<>(key, renderer)))
         .thenApply(answer -> Responses.of(answer, renderer::render));
   }
 
@@ -94,20 +87,16 @@ public class FinalizeResource {
       description = "The result",
       content = @Content(schema = @Schema(implementation = FinalizeView.Discarded.class)))
   public CompletionStage<Response> discard(
-      @PathParam("domain") String domain,
-      @PathParam("mailbox") String mailbox,
-      FinalizeView.DiscardRequest request,
-      @Context HttpServletRequest http) {
-    RequestFacts facts = RequestFacts.of(http);
+      @BeanParam MailboxCall call, FinalizeView.DiscardRequest request) {
     Answer.Renderer<DiscardReceipt> renderer =
         receipt -> Responses.json(200, FinalizeView.Discarded.of(receipt));
     return envelopes
         .discard(
-            facts.caller(),
-            new MailboxAddress(domain, mailbox),
+            call.caller(),
+            call.address(),
             request.toIdentity(),
             request.reason(),
-            idempotency.key(facts, request).map(key -> new Replay<>(key, renderer)))
+            idempotency.key(call.facts(), request).map(key -> new Replay<>(key, renderer)))
         .thenApply(answer -> Responses.of(answer, renderer::render));
   }
 
@@ -126,21 +115,18 @@ public class FinalizeResource {
       description = "The envelopes, which are acknowledged now",
       content = @Content(schema = @Schema(implementation = EnvelopeView.Drained.class)))
   public CompletionStage<Response> drain(
-      @PathParam("domain") String domain,
-      @PathParam("mailbox") String mailbox,
-      @Parameter(description = "1 to 100. Default: 50") @QueryParam("limit") String limit,
-      @Context HttpServletRequest http) {
-    RequestFacts facts = RequestFacts.of(http);
+      @BeanParam MailboxCall call,
+      @Parameter(description = "1 to 100. Default: 50") @QueryParam("limit") String limit) {
     int max =
         (int) QueryNumbers.parse("limit", limit, PullQuery.DEFAULT_LIMIT, 1, PullQuery.MAX_LIMIT);
     Answer.Renderer<List<PendingEnvelope>> renderer =
         taken -> Responses.json(200, EnvelopeView.Drained.of(taken));
     return envelopes
         .drain(
-            facts.caller(),
-            new MailboxAddress(domain, mailbox),
+            call.caller(),
+            call.address(),
             max,
-            idempotency.key(facts, new Drain(max)).map(key -> new Replay<>(key, renderer)))
+            idempotency.key(call.facts(), new Drain(max)).map(key -> new Replay<>(key, renderer)))
         .thenApply(answer -> Responses.of(answer, renderer::render));
   }
 

@@ -2,17 +2,14 @@ package io.restante.web.mailbox;
 
 import io.restante.mailbox.administration.MailboxList;
 import io.restante.resource.ResourceLists;
+import io.restante.web.call.Call;
 import io.restante.web.request.ListParameters;
-import io.restante.web.request.RequestFacts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
@@ -30,11 +27,8 @@ public class MailboxListResource {
       operationId = "listMailboxes",
       summary = "List the mailboxes that the caller may read, with their counters",
       description = "`sort` is `name`, `pendingCount`, `fullPercent` or `quarantinedCount`.")
-  public MailboxView.Page list(
-      @PathParam("domain") String domain,
-      @BeanParam ListParameters parameters,
-      @Context HttpServletRequest http) {
+  public MailboxView.Page list(@BeanParam Call call, @BeanParam ListParameters parameters) {
     return MailboxView.Page.of(
-        lists.page(RequestFacts.of(http).caller(), new MailboxList(), parameters.of(domain)));
+        lists.page(call.caller(), new MailboxList(), parameters.of(call.domain())));
   }
 }

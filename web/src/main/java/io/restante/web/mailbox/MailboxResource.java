@@ -7,23 +7,21 @@ import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.MailboxState;
 import io.restante.mailbox.service.MailboxService;
 import io.restante.resource.Change;
+import io.restante.web.call.MailboxCall;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Responses;
 import io.restante.web.idempotency.Writes;
-import io.restante.web.request.RequestFacts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.eclipse.microprofile.openapi.annotations.Operation;
@@ -58,28 +56,19 @@ public class MailboxResource {
       responseCode = "201",
       description = "Created",
       content = @Content(schema = @Schema(implementation = MailboxView.class)))
-  public Response put(
-      @PathParam("domain") String domain,
-      @PathParam("mailbox") String mailbox,
-      MailboxRequest request,
-      @Context HttpServletRequest http) {
-    RequestFacts facts = RequestFacts.of(http);
-    MailboxAddress address = new MailboxAddress(domain, mailbox);
+  public Response put(@BeanParam MailboxCall call, MailboxRequest request) {
+    MailboxAddress address = call.address();
     return writes.run(
-        facts,
+        call.facts(),
         request,
-        Authorization.on(address.domain(), address.resource(), Capability.MAILBOX_MANAGE),
-        () -> answer(mailboxes.put(facts.caller(), address, request::applyTo)));
+        Authorization.on(address, Capability.MAILBOX_MANAGE),
+        () -> answer(mailboxes.put(call.caller(), address, request::applyTo)));
   }
 
   @GET
   @Operation(operationId = "getMailbox", summary = "Show a mailbox and its counters")
-  public MailboxView get(
-      @PathParam("domain") String domain,
-      @PathParam("mailbox") String mailbox,
-      @Context HttpServletRequest http) {
-    return MailboxView.of(
-        mailboxes.get(RequestFacts.of(http).caller(), new MailboxAddress(domain, mailbox)));
+  public MailboxView get(@BeanParam MailboxCall call) {
+    return MailboxView.of(mailboxes.get(call.caller(), call.address()));
   }
 
   @DELETE
@@ -93,24 +82,18 @@ public class MailboxResource {
   @Produces(MediaType.WILDCARD)
   @APIResponse(responseCode = "204", description = "Deleted")
   public Response delete(
-      @PathParam("domain") String domain,
-      @PathParam("mailbox") String mailbox,
+      @BeanParam MailboxCall call,
       @Parameter(description = "Also delete a mailbox with envelopes. Needs the grant `admin`")
           @QueryParam("force")
           @DefaultValue("false")
-          boolean force,
-      @Context HttpServletRequest http) {
-    RequestFacts facts = RequestFacts.of(http);
-    MailboxAddress address = new MailboxAddress(domain, mailbox);
+          boolean force) {
+    MailboxAddress address = call.address();
     return writes.run(
-        facts,
+        call.facts(),
         new Deletion(force),
-        Authorization.on(
-            address.domain(),
-            address.resource(),
-            force ? Capability.ADMIN : Capability.MAILBOX_MANAGE),
+        Authorization.on(address, force ? Capability.ADMIN : Capability.MAILBOX_MANAGE),
         () -> {
-          mailboxes.delete(facts.caller(), address, force);
+          mailboxes.delete(call.caller(), address, force);
           return new StoredAnswer(Response.Status.NO_CONTENT.getStatusCode(), null);
         });
   }

@@ -8,14 +8,14 @@ import io.restante.mailbox.administration.QuarantinePage;
 import io.restante.mailbox.administration.QuarantineService;
 import io.restante.ratelimit.RateLimit;
 import io.restante.resource.Cursors;
+import io.restante.web.call.MailboxCall;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Writes;
 import io.restante.web.request.Limited;
 import io.restante.web.request.QueryNumbers;
-import io.restante.web.request.RequestFacts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -23,7 +23,6 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.eclipse.microprofile.openapi.annotations.Operation;
@@ -48,16 +47,18 @@ public class QuarantineResource {
       operationId = "listQuarantinedEnvelopes",
       summary = "List the quarantined envelopes of a mailbox, oldest first, without their bodies")
   public QuarantineView.Page list(
-      @PathParam("domain") String domain,
-      @PathParam("mailbox") String mailbox,
+      @BeanParam MailboxCall call,
       @Parameter(description = "`nextCursor` of the previous page") @QueryParam("cursor")
           String cursor,
-      @Parameter(description = "1 to 100. Default: 50") @QueryParam("limit") String limit,
-      @Context HttpServletRequest http) {
-    Caller caller = RequestFacts.of(http).caller();
-    MailboxAddress address = new MailboxAddress(domain, mailbox);
+      @Parameter(description = "1 to 100. Default: 50") @QueryParam("limit") String limit) {
+    Caller caller = call.caller();
+    MailboxAddress address = call.address();
     String resource =
-        domain + "/" + address.resource() + "/quarantine#" + quarantine.require(caller, address);
+        call.domain()
+            + "/"
+            + address.resource()
+            + "/quarantine#"
+            + quarantine.require(caller, address);
     long after = cursor == null ? 0 : cursors.decrypt(resource, cursor, caller);
     QuarantinePage page =
         quarantine.page(
@@ -77,12 +78,8 @@ public class QuarantineResource {
               + " must start again without a cursor to get it.")
   @Produces(MediaType.WILDCARD)
   @APIResponse(responseCode = "204", description = "The envelope is pending again")
-  public Response release(
-      @PathParam("domain") String domain,
-      @PathParam("mailbox") String mailbox,
-      @PathParam("sequence") String sequence,
-      @Context HttpServletRequest http) {
-    return change(domain, mailbox, sequence, http, quarantine::release);
+  public Response release(@BeanParam MailboxCall call, @PathParam("sequence") String sequence) {
+    return change(call, sequence, quarantine::release);
   }
 
   @DELETE
@@ -93,23 +90,17 @@ public class QuarantineResource {
       description = "Its sender can submit the same message id again, as a new envelope.")
   @Produces(MediaType.WILDCARD)
   @APIResponse(responseCode = "204", description = "Deleted")
-  public Response drop(
-      @PathParam("domain") String domain,
-      @PathParam("mailbox") String mailbox,
-      @PathParam("sequence") String sequence,
-      @Context HttpServletRequest http) {
-    return change(domain, mailbox, sequence, http, quarantine::drop);
+  public Response drop(@BeanParam MailboxCall call, @PathParam("sequence") String sequence) {
+    return change(call, sequence, quarantine::drop);
   }
 
-  private Response change(
-      String domain, String mailbox, String sequence, HttpServletRequest http, Act act) {
-    RequestFacts facts = RequestFacts.of(http);
-    MailboxAddress address = new MailboxAddress(domain, mailbox);
+  private Response change(MailboxCall call, String sequence, Act act) {
+    MailboxAddress address = call.address();
     long place = QueryNumbers.parse("sequence", sequence, 0, 1, Long.MAX_VALUE);
     return writes.run(
-        facts,
-        Authorization.on(address.domain(), address.resource(), Capability.ADMIN),
-        () -> act.on(facts.caller(), address, place));
+        call.facts(),
+        Authorization.on(address, Capability.ADMIN),
+        () -> act.on(call.caller(), address, place));
   }
 
   private interface Act {

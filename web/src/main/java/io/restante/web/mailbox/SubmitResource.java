@@ -3,27 +3,24 @@ package io.restante.web.mailbox;
 import io.restante.command.ItemOrder;
 import io.restante.idempotency.Answer;
 import io.restante.idempotency.Replay;
-import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.Submission;
 import io.restante.mailbox.SubmitReceipt;
 import io.restante.mailbox.service.EnvelopeService;
 import io.restante.pipeline.Decision;
 import io.restante.ratelimit.RateLimit;
+import io.restante.web.call.MailboxCall;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Idempotency;
 import io.restante.web.idempotency.Responses;
 import io.restante.web.request.BodyLimit;
 import io.restante.web.request.Limited;
-import io.restante.web.request.RequestFacts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
@@ -68,23 +65,19 @@ public class SubmitResource {
       responseCode = "200",
       description = "Stored by an earlier request",
       content = @Content(schema = @Schema(implementation = SubmitView.class)))
-  public CompletionStage<Response> submit(
-      @PathParam("domain") String domain,
-      @PathParam("mailbox") String mailbox,
-      SubmitRequest request,
-      @Context HttpServletRequest http) {
-    RequestFacts facts = RequestFacts.of(http);
+  public CompletionStage<Response> submit(@BeanParam MailboxCall call, SubmitRequest request) {
     SubmitRequest.requireNoMailbox(request);
-    Submission submission = request.toSubmission(new MailboxAddress(domain, mailbox));
+    Submission submission = request.toSubmission(call.address());
     Answer.Renderer<List<Decision<SubmitReceipt>>> renderer =
         Responses.single(
-            receipt -> Responses.json(SubmitView.status(receipt), SubmitView.of(receipt)), facts);
+            receipt -> Responses.json(SubmitView.status(receipt), SubmitView.of(receipt)),
+            call.facts());
     return envelopes
         .submit(
-            facts.caller(),
+            call.caller(),
             List.of(Decision.of(submission)),
             ItemOrder.NONE,
-            idempotency.key(facts, request).map(key -> new Replay<>(key, renderer)))
+            idempotency.key(call.facts(), request).map(key -> new Replay<>(key, renderer)))
         .thenApply(answer -> Responses.ofSingle(answer, renderer));
   }
 }

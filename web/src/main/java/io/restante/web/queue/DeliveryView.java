@@ -1,6 +1,5 @@
 package io.restante.web.queue;
 
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.restante.error.RestanteException;
 import io.restante.queue.Delivery;
 import io.restante.queue.DeliveryPage;
@@ -60,9 +59,6 @@ public record DeliveryView(
       List<DeliveryView> deliveries,
       Integer neededBytes,
       Integer leaseSeconds) {}
-
-  /** The problem document of a refused receive, with the results of its acknowledgements. */
-  record Refused(List<SettleView.Item> acks, @JsonUnwrapped Problem problem) {}
 
   /** The outcome of a lane. */
   @Schema(name = "LaneOutcome")

@@ -9,6 +9,7 @@ import io.restante.queue.OutgoingMessage;
 import io.restante.queue.service.QueueService;
 import io.restante.ratelimit.RateLimit;
 import io.restante.ratelimit.RateLimits;
+import io.restante.web.call.Call;
 import io.restante.web.idempotency.Idempotency;
 import io.restante.web.idempotency.Responses;
 import io.restante.web.request.BodyLimit;
@@ -16,13 +17,11 @@ import io.restante.web.request.Limited;
 import io.restante.web.request.RequestFacts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
@@ -62,21 +61,17 @@ public class EnqueueBatchResource {
       responseCode = "200",
       description = "The result for each message",
       content = @Content(schema = @Schema(implementation = EnqueueView.Batch.class)))
-  public CompletionStage<Response> enqueueBatch(
-      @PathParam("domain") String domain,
-      EnqueueBatchRequest request,
-      @Context HttpServletRequest http) {
-    RequestFacts facts = RequestFacts.of(http);
-    List<Decision<OutgoingMessage>> messages = request.toMessages(domain);
-    limits.takeMore(RateLimit.SUBMIT, facts.caller().principalId(), messages.size() - 1);
+  public CompletionStage<Response> enqueueBatch(@BeanParam Call call, EnqueueBatchRequest request) {
+    List<Decision<OutgoingMessage>> messages = request.toMessages(call.domain());
+    limits.takeMore(RateLimit.SUBMIT, call.caller().principalId(), messages.size() - 1);
     Answer.Renderer<List<Decision<EnqueueReceipt>>> renderer =
-        outcome -> batch(outcome, request, facts);
+        outcome -> batch(outcome, request, call.facts());
     return queues
         .enqueue(
-            facts.caller(),
+            call.caller(),
             messages,
             request.order(),
-            idempotency.key(facts, request).map(key -> new Replay<>(key, renderer)))
+            idempotency.key(call.facts(), request).map(key -> new Replay<>(key, renderer)))
         .thenApply(answer -> Responses.of(answer, renderer::render));
   }
 

@@ -6,24 +6,21 @@ import io.restante.idempotency.Replay;
 import io.restante.pipeline.Decision;
 import io.restante.queue.EnqueueReceipt;
 import io.restante.queue.OutgoingMessage;
-import io.restante.queue.QueueAddress;
 import io.restante.queue.service.QueueService;
 import io.restante.ratelimit.RateLimit;
+import io.restante.web.call.QueueCall;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Idempotency;
 import io.restante.web.idempotency.Responses;
 import io.restante.web.request.BodyLimit;
 import io.restante.web.request.Limited;
-import io.restante.web.request.RequestFacts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
@@ -66,23 +63,19 @@ public class EnqueueResource {
       responseCode = "200",
       description = "Stored by an earlier request",
       content = @Content(schema = @Schema(implementation = EnqueueView.class)))
-  public CompletionStage<Response> enqueue(
-      @PathParam("domain") String domain,
-      @PathParam("queue") String queue,
-      EnqueueRequest request,
-      @Context HttpServletRequest http) {
-    RequestFacts facts = RequestFacts.of(http);
+  public CompletionStage<Response> enqueue(@BeanParam QueueCall call, EnqueueRequest request) {
     EnqueueRequest.requireNoQueue(request);
-    OutgoingMessage message = request.toMessage(new QueueAddress(domain, queue));
+    OutgoingMessage message = request.toMessage(call.address());
     Answer.Renderer<List<Decision<EnqueueReceipt>>> renderer =
         Responses.single(
-            receipt -> Responses.json(EnqueueView.status(receipt), EnqueueView.of(receipt)), facts);
+            receipt -> Responses.json(EnqueueView.status(receipt), EnqueueView.of(receipt)),
+            call.facts());
     return queues
         .enqueue(
-            facts.caller(),
+            call.caller(),
             List.of(Decision.of(message)),
             ItemOrder.NONE,
-            idempotency.key(facts, request).map(key -> new Replay<>(key, renderer)))
+            idempotency.key(call.facts(), request).map(key -> new Replay<>(key, renderer)))
         .thenApply(answer -> Responses.ofSingle(answer, renderer));
   }
 }

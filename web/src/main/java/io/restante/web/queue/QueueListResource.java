@@ -2,17 +2,14 @@ package io.restante.web.queue;
 
 import io.restante.queue.administration.QueueList;
 import io.restante.resource.ResourceLists;
+import io.restante.web.call.Call;
 import io.restante.web.request.ListParameters;
-import io.restante.web.request.RequestFacts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
@@ -31,11 +28,8 @@ public class QueueListResource {
       summary = "List the queues that the caller may read, with their counters",
       description =
           "`sort` is `name`, `storedMessages`, `inFlightMessages` or `deadLetterMessages`.")
-  public QueueView.Page list(
-      @PathParam("domain") String domain,
-      @BeanParam ListParameters parameters,
-      @Context HttpServletRequest http) {
+  public QueueView.Page list(@BeanParam Call call, @BeanParam ListParameters parameters) {
     return QueueView.Page.of(
-        lists.page(RequestFacts.of(http).caller(), new QueueList(), parameters.of(domain)));
+        lists.page(call.caller(), new QueueList(), parameters.of(call.domain())));
   }
 }

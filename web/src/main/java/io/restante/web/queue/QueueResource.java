@@ -8,13 +8,13 @@ import io.restante.queue.QueueAddress;
 import io.restante.queue.QueueState;
 import io.restante.queue.administration.QueueAdministration;
 import io.restante.resource.Change;
+import io.restante.web.call.QueueCall;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Responses;
 import io.restante.web.idempotency.Writes;
-import io.restante.web.request.RequestFacts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.DefaultValue;
@@ -22,10 +22,8 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.eclipse.microprofile.openapi.annotations.Operation;
@@ -60,31 +58,22 @@ public class QueueResource {
       responseCode = "201",
       description = "Created",
       content = @Content(schema = @Schema(implementation = QueueView.class)))
-  public Response put(
-      @PathParam("domain") String domain,
-      @PathParam("queue") String queue,
-      QueueRequest request,
-      @Context HttpServletRequest http) {
-    RequestFacts facts = RequestFacts.of(http);
-    QueueAddress address = new QueueAddress(domain, queue);
+  public Response put(@BeanParam QueueCall call, QueueRequest request) {
+    QueueAddress address = call.address();
     return writes.run(
-        facts,
+        call.facts(),
         request,
-        Authorization.on(address.domain(), address.resource(), Capability.QUEUE_MANAGE),
+        Authorization.on(address, Capability.QUEUE_MANAGE),
         () -> {
-          Change<QueueState> change = queues.put(facts.caller(), address, request::applyTo);
+          Change<QueueState> change = queues.put(call.caller(), address, request::applyTo);
           return Responses.json(change.created() ? 201 : 200, QueueView.of(change.state()));
         });
   }
 
   @GET
   @Operation(operationId = "getQueue", summary = "Show a queue and its counters")
-  public QueueView get(
-      @PathParam("domain") String domain,
-      @PathParam("queue") String queue,
-      @Context HttpServletRequest http) {
-    return QueueView.of(
-        queues.get(RequestFacts.of(http).caller(), new QueueAddress(domain, queue)));
+  public QueueView get(@BeanParam QueueCall call) {
+    return QueueView.of(queues.get(call.caller(), call.address()));
   }
 
   @DELETE
@@ -97,24 +86,18 @@ public class QueueResource {
   @Produces(MediaType.WILDCARD)
   @APIResponse(responseCode = "204", description = "Deleted")
   public Response delete(
-      @PathParam("domain") String domain,
-      @PathParam("queue") String queue,
+      @BeanParam QueueCall call,
       @Parameter(description = "Also delete a queue with messages. Needs the grant `admin`")
           @QueryParam("force")
           @DefaultValue("false")
-          boolean force,
-      @Context HttpServletRequest http) {
-    RequestFacts facts = RequestFacts.of(http);
-    QueueAddress address = new QueueAddress(domain, queue);
+          boolean force) {
+    QueueAddress address = call.address();
     return writes.run(
-        facts,
+        call.facts(),
         new Deletion(force),
-        Authorization.on(
-            address.domain(),
-            address.resource(),
-            force ? Capability.ADMIN : Capability.QUEUE_MANAGE),
+        Authorization.on(address, force ? Capability.ADMIN : Capability.QUEUE_MANAGE),
         () -> {
-          queues.delete(facts.caller(), address, force);
+          queues.delete(call.caller(), address, force);
           return new StoredAnswer(Response.Status.NO_CONTENT.getStatusCode(), null);
         });
   }
@@ -131,11 +114,8 @@ public class QueueResource {
       responseCode = "200",
       description = "The paused queue",
       content = @Content(schema = @Schema(implementation = QueueView.class)))
-  public Response pause(
-      @PathParam("domain") String domain,
-      @PathParam("queue") String queue,
-      @Context HttpServletRequest http) {
-    return change(domain, queue, http, queues::pause);
+  public Response pause(@BeanParam QueueCall call) {
+    return change(call, queues::pause);
   }
 
   @POST
@@ -148,21 +128,17 @@ public class QueueResource {
       responseCode = "200",
       description = "The resumed queue",
       content = @Content(schema = @Schema(implementation = QueueView.class)))
-  public Response resume(
-      @PathParam("domain") String domain,
-      @PathParam("queue") String queue,
-      @Context HttpServletRequest http) {
-    return change(domain, queue, http, queues::resume);
+  public Response resume(@BeanParam QueueCall call) {
+    return change(call, queues::resume);
   }
 
-  private Response change(String domain, String queue, HttpServletRequest http, Act act) {
-    RequestFacts facts = RequestFacts.of(http);
-    QueueAddress address = new QueueAddress(domain, queue);
+  private Response change(QueueCall call, Act act) {
+    QueueAddress address = call.address();
     return writes.run(
-        facts,
+        call.facts(),
         new Nothing(),
-        Authorization.on(address.domain(), address.resource(), Capability.QUEUE_MANAGE),
-        () -> Responses.json(200, QueueView.of(act.on(facts.caller(), address))));
+        Authorization.on(address, Capability.QUEUE_MANAGE),
+        () -> Responses.json(200, QueueView.of(act.on(call.caller(), address))));
   }
 
   private interface Act {

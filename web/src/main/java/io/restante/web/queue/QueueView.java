@@ -1,11 +1,10 @@
 package io.restante.web.queue;
 
-import io.restante.queue.ParkedHead;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.restante.queue.QueueBacklog;
 import io.restante.queue.QueueCounters;
-import io.restante.queue.QueueOrdering;
 import io.restante.queue.QueuePolicy;
 import io.restante.queue.QueueState;
-import io.restante.queue.RetryJitter;
 import io.restante.resource.ResourcePage;
 import java.time.Instant;
 import java.util.List;
@@ -21,65 +20,21 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 public record QueueView(
     String domain,
     String queue,
-    int maxAttempts,
-    long maxStoredMessages,
-    long maxStoredBytes,
-    long maxInFlightMessages,
-    long maxInFlightBytes,
-    int maxLeaseSeconds,
-    long retryBaseMillis,
-    long retryMaxMillis,
-    double retryFactor,
-    RetryJitter retryJitter,
-    Long maxDeadLetterMessages,
-    Long maxDeadLetterBytes,
-    QueueOrdering ordering,
-    ParkedHead parkedHead,
-    int payloadLimitBytes,
+    @JsonUnwrapped QueuePolicy policy,
     boolean paused,
     boolean inconsistent,
-    long storedMessages,
-    long storedBytes,
-    long inFlightMessages,
-    long inFlightBytes,
-    long deadLetterMessages,
-    long deadLetterBytes,
-    Long readyMessages,
-    Long scheduledMessages,
-    Long oldestSeconds,
+    @JsonUnwrapped QueueCounters counters,
+    @JsonUnwrapped QueueBacklog backlog,
     Instant createdAt) {
   static QueueView of(QueueState state) {
-    QueuePolicy policy = state.policy();
-    QueueCounters counters = state.counters();
     return new QueueView(
         state.address().domain(),
         state.address().queue(),
-        policy.maxAttempts(),
-        policy.maxStoredMessages(),
-        policy.maxStoredBytes(),
-        policy.maxInFlightMessages(),
-        policy.maxInFlightBytes(),
-        policy.maxLeaseSeconds(),
-        policy.retryBaseMillis(),
-        policy.retryMaxMillis(),
-        policy.retryFactor(),
-        policy.retryJitter(),
-        policy.maxDeadLetterMessages(),
-        policy.maxDeadLetterBytes(),
-        policy.ordering(),
-        policy.parkedHead(),
-        policy.payloadLimitBytes(),
+        state.policy(),
         state.paused(),
         state.inconsistent(),
-        counters.storedMessages(),
-        counters.storedBytes(),
-        counters.inFlightMessages(),
-        counters.inFlightBytes(),
-        counters.deadLetterMessages(),
-        counters.deadLetterBytes(),
-        state.backlog().readyMessages(),
-        state.backlog().scheduledMessages(),
-        state.backlog().oldestSeconds(),
+        state.counters(),
+        state.backlog(),
         state.createdAt());
   }
 

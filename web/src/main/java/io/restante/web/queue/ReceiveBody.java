@@ -1,6 +1,5 @@
 package io.restante.web.queue;
 
-import io.restante.error.ValidationFailedException;
 import io.restante.queue.ReceiveRequest;
 import java.time.Duration;
 import java.util.List;
@@ -18,32 +17,14 @@ public record ReceiveBody(
     Integer maxMessages,
     Integer maxBytes,
     Integer leaseSeconds,
-    Integer waitSeconds) {
-  private static final int LONGEST_WAIT = 25;
-  private static final int MAX_ACKS = 100;
-
-  /** Returns the tokens of the deliveries to acknowledge. Empty if there are none. */
-  List<String> tokens() {
-    if (ack != null && ack.size() > MAX_ACKS) {
-      throw new ValidationFailedException("ack", "must have at most " + MAX_ACKS + " tokens");
-    }
-    return ack == null ? List.of() : ack;
-  }
+    Integer waitSeconds)
+    implements Receives.Body {
 
   ReceiveRequest toRequest() {
     return request(requestId, maxMessages, maxBytes, leaseSeconds);
   }
 
-  /** Returns how long the request waits if the queue has no message. */
-  Duration longestWait() {
-    int seconds = waitSeconds == null ? 0 : waitSeconds;
-    if (seconds < 0 || seconds > LONGEST_WAIT) {
-      throw new ValidationFailedException("waitSeconds", "must be 0 to " + LONGEST_WAIT);
-    }
-    return Duration.ofSeconds(seconds);
-  }
-
-  static ReceiveRequest request(
+  public static ReceiveRequest request(
       String requestId, Integer maxMessages, Integer maxBytes, Integer leaseSeconds) {
     return new ReceiveRequest(
         requestId,

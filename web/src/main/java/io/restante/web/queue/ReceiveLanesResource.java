@@ -7,19 +7,18 @@ import io.restante.queue.Delivery;
 import io.restante.queue.DeliveryPage;
 import io.restante.queue.service.QueueService;
 import io.restante.ratelimit.RateLimit;
+import io.restante.web.call.Call;
 import io.restante.web.error.ProblemMapper;
 import io.restante.web.request.ClientPresence;
 import io.restante.web.request.Limited;
 import io.restante.web.request.RequestFacts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -50,12 +49,11 @@ public class ReceiveLanesResource {
           "The response has the outcome of each lane, in the order of the request. Each lane needs"
               + " a `requestId`, which makes it safe to repeat. An `Idempotency-Key` is refused.")
   public CompletionStage<DeliveryView.Lanes> receive(
-      @PathParam("domain") String domain,
-      ReceiveLanesRequest request,
-      @Context HttpServletRequest http) {
-    RequestFacts facts = RequestFacts.of(http);
-    requireNoKey(facts);
-    return next(new Lanes(facts, request.toAsked(domain), ClientPresence.current()), List.of());
+      @BeanParam Call call, ReceiveLanesRequest request) {
+    requireNoKey(call.facts());
+    return next(
+        new Lanes(call.facts(), request.toAsked(call.domain()), ClientPresence.current()),
+        List.of());
   }
 
   /**

@@ -3,17 +3,16 @@ package io.restante.web.queue;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.Settlement;
 import io.restante.queue.service.QueueService;
+import io.restante.web.call.QueueCall;
 import io.restante.web.request.BodyLimit;
 import io.restante.web.request.RequestFacts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.concurrent.CompletionStage;
@@ -47,12 +46,8 @@ public class SettleResource {
       responseCode = "200",
       description = "The result for each delivery, in the order of the request",
       content = @Content(schema = @Schema(implementation = SettleView.class)))
-  public CompletionStage<Response> ack(
-      @PathParam("domain") String domain,
-      @PathParam("queue") String queue,
-      SettleRequest request,
-      @Context HttpServletRequest http) {
-    return settle(Settlement.ACK, new QueueAddress(domain, queue), request, http);
+  public CompletionStage<Response> ack(@BeanParam QueueCall call, SettleRequest request) {
+    return settle(Settlement.ACK, call, request);
   }
 
   @POST
@@ -68,12 +63,8 @@ public class SettleResource {
       responseCode = "200",
       description = "The result for each delivery, in the order of the request",
       content = @Content(schema = @Schema(implementation = SettleView.class)))
-  public CompletionStage<Response> nack(
-      @PathParam("domain") String domain,
-      @PathParam("queue") String queue,
-      SettleRequest request,
-      @Context HttpServletRequest http) {
-    return settle(Settlement.NACK, new QueueAddress(domain, queue), request, http);
+  public CompletionStage<Response> nack(@BeanParam QueueCall call, SettleRequest request) {
+    return settle(Settlement.NACK, call, request);
   }
 
   @POST
@@ -87,12 +78,8 @@ public class SettleResource {
       responseCode = "200",
       description = "The result for each delivery, in the order of the request",
       content = @Content(schema = @Schema(implementation = SettleView.class)))
-  public CompletionStage<Response> renew(
-      @PathParam("domain") String domain,
-      @PathParam("queue") String queue,
-      SettleRequest request,
-      @Context HttpServletRequest http) {
-    return settle(Settlement.RENEW, new QueueAddress(domain, queue), request, http);
+  public CompletionStage<Response> renew(@BeanParam QueueCall call, SettleRequest request) {
+    return settle(Settlement.RENEW, call, request);
   }
 
   @POST
@@ -107,17 +94,14 @@ public class SettleResource {
       responseCode = "200",
       description = "The result for each delivery, in the order of the request",
       content = @Content(schema = @Schema(implementation = SettleView.class)))
-  public CompletionStage<Response> release(
-      @PathParam("domain") String domain,
-      @PathParam("queue") String queue,
-      SettleRequest request,
-      @Context HttpServletRequest http) {
-    return settle(Settlement.RELEASE, new QueueAddress(domain, queue), request, http);
+  public CompletionStage<Response> release(@BeanParam QueueCall call, SettleRequest request) {
+    return settle(Settlement.RELEASE, call, request);
   }
 
   private CompletionStage<Response> settle(
-      Settlement settlement, QueueAddress queue, SettleRequest request, HttpServletRequest http) {
-    RequestFacts facts = RequestFacts.of(http);
+      Settlement settlement, QueueCall call, SettleRequest request) {
+    QueueAddress queue = call.address();
+    RequestFacts facts = call.facts();
     return settlements.settle(
         facts,
         settlement,

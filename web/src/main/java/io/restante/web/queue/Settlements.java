@@ -4,6 +4,7 @@ import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.idempotency.Answer;
 import io.restante.idempotency.Replay;
+import io.restante.idempotency.StoredReceive;
 import io.restante.pipeline.Decision;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.MessageState;
@@ -51,7 +52,7 @@ public class Settlements {
    *
    * @param requestId if a retry has the same id, it gets the same results. Can be null
    */
-  public CompletionStage<List<SettleView.Item>> run(
+  public CompletionStage<List<SettleView.Item>> acknowledge(
       RequestFacts facts, List<String> tokens, String requestId, Settler settler) {
     SettleRequest request = SettleRequest.ofTokens(tokens);
     Answer.Renderer<List<Decision<MessageState>>> renderer =
@@ -77,8 +78,7 @@ public class Settlements {
       List<String> tokens, Throwable failure, String requestId) {
     RestanteException refusal = ProblemMapper.refusal(failure, requestId);
     if (refusal.code() == ErrorCode.IDEMPOTENCY_KEY_REUSED) {
-      throw new RestanteException(
-          ErrorCode.CONFLICT, "You have used this requestId with other parameters. Use a new one.");
+      throw StoredReceive.requestIdReused();
     }
     return tokens.stream().map(token -> SettleView.Item.refused(refusal)).toList();
   }

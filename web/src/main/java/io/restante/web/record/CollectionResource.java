@@ -8,14 +8,14 @@ import io.restante.record.store.CollectionList;
 import io.restante.record.store.CollectionRow;
 import io.restante.resource.Change;
 import io.restante.resource.ResourceLists;
+import io.restante.web.call.Call;
+import io.restante.web.call.CollectionCall;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Responses;
 import io.restante.web.idempotency.Writes;
 import io.restante.web.request.ListParameters;
-import io.restante.web.request.RequestFacts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
@@ -23,10 +23,8 @@ import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.eclipse.microprofile.openapi.annotations.Operation;
@@ -52,14 +50,11 @@ public class CollectionResource {
       operationId = "listCollections",
       summary = "List the collections that the caller may manage, with their counters",
       description = "`sort` is `name`, `recordCount` or `recordBytes`.")
-  public CollectionView.Page list(
-      @PathParam("domain") String domain,
-      @BeanParam ListParameters parameters,
-      @Context HttpServletRequest http) {
+  public CollectionView.Page list(@BeanParam Call call, @BeanParam ListParameters parameters) {
     return CollectionView.Page.of(
         lists
-            .page(RequestFacts.of(http).caller(), new CollectionList(), parameters.of(domain))
-            .map(row -> CollectionView.of(domain, row)));
+            .page(call.caller(), new CollectionList(), parameters.of(call.domain()))
+            .map(row -> CollectionView.of(call.domain(), row)));
   }
 
   @PUT
@@ -77,34 +72,24 @@ public class CollectionResource {
       responseCode = "201",
       description = "Created",
       content = @Content(schema = @Schema(implementation = CollectionView.class)))
-  public Response put(
-      @PathParam("domain") String domain,
-      @PathParam("collection") String collection,
-      CollectionRequest request,
-      @Context HttpServletRequest http) {
-    RequestFacts facts = RequestFacts.of(http);
-    CollectionAddress address = new CollectionAddress(domain, collection);
+  public Response put(@BeanParam CollectionCall call, CollectionRequest request) {
+    CollectionAddress address = call.address();
     return writes.run(
-        facts,
+        call.facts(),
         request,
-        Authorization.on(domain, address.resource(), Capability.RECORD_MANAGE),
+        Authorization.on(address, Capability.RECORD_MANAGE),
         () -> {
-          Change<CollectionRow> change = collections.put(facts.caller(), address, request::applyTo);
+          Change<CollectionRow> change = collections.put(call.caller(), address, request::applyTo);
           return Responses.json(
-              change.created() ? 201 : 200, CollectionView.of(domain, change.state()));
+              change.created() ? 201 : 200, CollectionView.of(call.domain(), change.state()));
         });
   }
 
   @GET
   @Path("{collection}")
   @Operation(operationId = "getCollection", summary = "Show a collection and its counters")
-  public CollectionView get(
-      @PathParam("domain") String domain,
-      @PathParam("collection") String collection,
-      @Context HttpServletRequest http) {
-    return CollectionView.of(
-        domain,
-        collections.get(RequestFacts.of(http).caller(), new CollectionAddress(domain, collection)));
+  public CollectionView get(@BeanParam CollectionCall call) {
+    return CollectionView.of(call.domain(), collections.get(call.caller(), call.address()));
   }
 
   @DELETE
@@ -117,22 +102,18 @@ public class CollectionResource {
   @Produces(MediaType.WILDCARD)
   @APIResponse(responseCode = "204", description = "Deleted")
   public Response delete(
-      @PathParam("domain") String domain,
-      @PathParam("collection") String collection,
+      @BeanParam CollectionCall call,
       @Parameter(description = "Also delete a collection with records. Needs the grant `admin`")
           @QueryParam("force")
           @DefaultValue("false")
-          boolean force,
-      @Context HttpServletRequest http) {
-    RequestFacts facts = RequestFacts.of(http);
-    CollectionAddress address = new CollectionAddress(domain, collection);
+          boolean force) {
+    CollectionAddress address = call.address();
     return writes.run(
-        facts,
+        call.facts(),
         new Deletion(force),
-        Authorization.on(
-            domain, address.resource(), force ? Capability.ADMIN : Capability.RECORD_MANAGE),
+        Authorization.on(address, force ? Capability.ADMIN : Capability.RECORD_MANAGE),
         () -> {
-          collections.delete(facts.caller(), address, force);
+          collections.delete(call.caller(), address, force);
           return Responses.NO_CONTENT;
         });
   }

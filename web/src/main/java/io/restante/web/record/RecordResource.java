@@ -6,12 +6,12 @@ import io.restante.idempotency.Answer;
 import io.restante.idempotency.Replay;
 import io.restante.idempotency.StoredAnswer;
 import io.restante.pipeline.Decision;
-import io.restante.record.CollectionAddress;
 import io.restante.record.StoredRecord;
 import io.restante.record.WriteOptions;
 import io.restante.record.service.RecordChange;
 import io.restante.record.service.RecordService;
 import io.restante.resource.Change;
+import io.restante.web.call.CollectionCall;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Idempotency;
 import io.restante.web.idempotency.Responses;
@@ -22,7 +22,6 @@ import io.restante.web.request.QueryNumbers;
 import io.restante.web.request.RequestFacts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
@@ -33,7 +32,6 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
@@ -75,21 +73,16 @@ public class RecordResource {
       operationId = "listRecords",
       summary = "List records without their values, in the order of their keys")
   public RecordView.Page list(
-      @PathParam("domain") String domain,
-      @PathParam("collection") String collection,
+      @BeanParam CollectionCall call,
       @Parameter(description = "Only keys with this prefix") @QueryParam("prefix") @DefaultValue("")
           String prefix,
       @Parameter(description = "`nextCursor` of the previous page") @QueryParam("cursor")
           String cursor,
-      @Parameter(description = "1 to 100. Default: 50") @QueryParam("limit") String limit,
-      @Context HttpServletRequest http) {
+      @Parameter(description = "1 to 100. Default: 50") @QueryParam("limit") String limit) {
     RecordService.Query query =
         new RecordService.Query(
-            new CollectionAddress(domain, collection),
-            prefix,
-            cursor,
-            (int) QueryNumbers.parse("limit", limit, 50, 1, 100));
-    return RecordView.Page.of(records.list(RequestFacts.of(http).caller(), query));
+            call.address(), prefix, cursor, (int) QueryNumbers.parse("limit", limit, 50, 1, 100));
+    return RecordView.Page.of(records.list(call.caller(), query));
   }
 
   @GET
@@ -105,16 +98,10 @@ public class RecordResource {
               description = "The revision, for `If-Match`",
               schema = @Schema(type = SchemaType.STRING)),
       content = @Content(schema = @Schema(implementation = RecordView.class)))
-  public Response get(
-      @PathParam("domain") String domain,
-      @PathParam("collection") String collection,
-      @PathParam("key") String key,
-      @Context HttpServletRequest http) {
+  public Response get(@BeanParam CollectionCall call, @PathParam("key") String key) {
     StoredRecord record =
         records
-            .get(
-                RequestFacts.of(http).caller(),
-                new CollectionAddress(domain, collection).record(key))
+            .get(call.caller(), call.address().record(key))
             .orElseThrow(
                 () ->
                     new RestanteException(
@@ -140,16 +127,14 @@ public class RecordResource {
       description = "Created",
       content = @Content(schema = @Schema(implementation = RecordView.Written.class)))
   public CompletionStage<Response> put(
-      @PathParam("domain") String domain,
-      @PathParam("collection") String collection,
+      @BeanParam CollectionCall call,
       @PathParam("key") String key,
       @BeanParam Preconditions preconditions,
-      RecordRequest request,
-      @Context HttpServletRequest http) {
+      RecordRequest request) {
     return change(
-        RequestFacts.of(http),
+        call.facts(),
         RecordChange.put(
-            new CollectionAddress(domain, collection).record(key),
+            call.address().record(key),
             request.value() == null ? null : request.value().text(),
             new WriteOptions(preconditions.ifRevision(), request.ttlSeconds())),
         written -> Responses.json(written.created() ? 201 : 200, RecordView.Written.of(written)));
@@ -162,15 +147,12 @@ public class RecordResource {
   @Produces(MediaType.WILDCARD)
   @APIResponse(responseCode = "204", description = "Deleted, or there was no such record")
   public CompletionStage<Response> delete(
-      @PathParam("domain") String domain,
-      @PathParam("collection") String collection,
+      @BeanParam CollectionCall call,
       @PathParam("key") String key,
-      @BeanParam Preconditions preconditions,
-      @Context HttpServletRequest http) {
+      @BeanParam Preconditions preconditions) {
     return change(
-        RequestFacts.of(http),
-        RecordChange.deletion(
-            new CollectionAddress(domain, collection).record(key), preconditions.ifRevision()),
+        call.facts(),
+        RecordChange.deletion(call.address().record(key), preconditions.ifRevision()),
         deleted -> Responses.NO_CONTENT);
   }
 

@@ -14,6 +14,8 @@ import io.restante.saga.Sagas;
 import io.restante.saga.service.SagaCommands;
 import io.restante.saga.service.SagaList;
 import io.restante.saga.service.SagaRequest;
+import io.restante.web.call.Call;
+import io.restante.web.call.SagaCall;
 import io.restante.web.due.StateListParameters;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Idempotency;
@@ -23,7 +25,6 @@ import io.restante.web.request.Preconditions;
 import io.restante.web.request.RequestFacts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DefaultValue;
@@ -31,10 +32,8 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.time.Clock;
@@ -69,30 +68,26 @@ public class SagaResource {
       operationId = "listSagas",
       summary = "List the sagas that the caller may manage, without their content")
   public SagaView.Page list(
-      @PathParam("domain") String domain,
+      @BeanParam Call call,
       @BeanParam StateListParameters parameters,
       @Parameter(description = "Only running sagas whose deadline has passed")
           @QueryParam("overdue")
           @DefaultValue("false")
-          boolean overdue,
-      @Context HttpServletRequest http) {
+          boolean overdue) {
     return SagaView.Page.of(
         lists.page(
-            RequestFacts.of(http).caller(),
+            call.caller(),
             new SagaList(parameters.state(SagaState.class), overdue ? clock.instant() : null),
-            parameters.of(domain)));
+            parameters.of(call.domain())));
   }
 
   @GET
   @Path("{saga}")
   @Extension(name = OpenApiRefusals.ALSO, value = "STORAGE_DAMAGED")
   @Operation(operationId = "getSaga", summary = "Show a saga with its data, steps and deadline")
-  public SagaView get(
-      @PathParam("domain") String domain,
-      @PathParam("saga") String saga,
-      @Context HttpServletRequest http) {
+  public SagaView get(@BeanParam SagaCall call) {
     return sagas
-        .find(RequestFacts.of(http).caller(), new SagaAddress(domain, saga))
+        .find(call.caller(), call.address())
         .map(SagaView::of)
         .orElseThrow(NotFoundException::new);
   }
@@ -117,19 +112,13 @@ public class SagaResource {
       description = "Begun",
       content = @Content(schema = @Schema(implementation = SagaStatus.class)))
   public CompletionStage<Response> put(
-      @PathParam("domain") String domain,
-      @PathParam("saga") String saga,
-      @BeanParam Preconditions preconditions,
-      SagaBody body,
-      @Context HttpServletRequest http) {
+      @BeanParam SagaCall call, @BeanParam Preconditions preconditions, SagaBody body) {
     Long revision = preconditions.ifRevision();
     if (revision == null) {
       throw new ValidationFailedException(
           "If-Match", "is required. To begin a saga, send If-None-Match: *");
     }
-    return run(
-        RequestFacts.of(http),
-        SagaRequest.change(new SagaAddress(domain, saga), revision, body.toChange()));
+    return run(call.facts(), SagaRequest.change(call.address(), revision, body.toChange()));
   }
 
   @POST
@@ -146,14 +135,8 @@ public class SagaResource {
       description = "The saga in its final state",
       content = @Content(schema = @Schema(implementation = SagaStatus.class)))
   public CompletionStage<Response> complete(
-      @PathParam("domain") String domain,
-      @PathParam("saga") String saga,
-      @BeanParam Preconditions preconditions,
-      SagaBody.SagaEnd body,
-      @Context HttpServletRequest http) {
-    return run(
-        RequestFacts.of(http),
-        end(new SagaAddress(domain, saga), preconditions, SagaState.COMPLETED, body));
+      @BeanParam SagaCall call, @BeanParam Preconditions preconditions, SagaBody.SagaEnd body) {
+    return run(call.facts(), end(call.address(), preconditions, SagaState.COMPLETED, body));
   }
 
   @POST
@@ -175,14 +158,8 @@ public class SagaResource {
       description = "The saga in its final state",
       content = @Content(schema = @Schema(implementation = SagaStatus.class)))
   public CompletionStage<Response> cancel(
-      @PathParam("domain") String domain,
-      @PathParam("saga") String saga,
-      @BeanParam Preconditions preconditions,
-      SagaBody.SagaEnd body,
-      @Context HttpServletRequest http) {
-    return run(
-        RequestFacts.of(http),
-        end(new SagaAddress(domain, saga), preconditions, SagaState.CANCELLED, body));
+      @BeanParam SagaCall call, @BeanParam Preconditions preconditions, SagaBody.SagaEnd body) {
+    return run(call.facts(), end(call.address(), preconditions, SagaState.CANCELLED, body));
   }
 
   private static SagaRequest end(

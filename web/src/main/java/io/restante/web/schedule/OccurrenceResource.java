@@ -8,23 +8,21 @@ import io.restante.schedule.service.HistoryEntry;
 import io.restante.schedule.service.HistoryQuery;
 import io.restante.schedule.service.ScheduleHistory;
 import io.restante.schedule.service.UnplannedSends;
+import io.restante.web.call.ScheduleCall;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Responses;
 import io.restante.web.idempotency.Writes;
 import io.restante.web.request.QueryNumbers;
 import io.restante.web.request.QueryValues;
-import io.restante.web.request.RequestFacts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.eclipse.microprofile.openapi.annotations.Operation;
@@ -55,17 +53,15 @@ public class OccurrenceResource {
       operationId = "listNextOccurrences",
       summary = "Show the next occurrences of a schedule's plan")
   public OccurrenceView.Next next(
-      @PathParam("domain") String domain,
-      @PathParam("schedule") String schedule,
+      @BeanParam ScheduleCall call,
       @Parameter(description = "A time, which is left out. Default: now") @QueryParam("after")
           String after,
-      @Parameter(description = "1 to 100. Default: 10") @QueryParam("count") String count,
-      @Context HttpServletRequest http) {
+      @Parameter(description = "1 to 100. Default: 10") @QueryParam("count") String count) {
     return new OccurrenceView.Next(
         OccurrenceView.of(
             schedules.next(
-                RequestFacts.of(http).caller(),
-                new ScheduleAddress(domain, schedule),
+                call.caller(),
+                call.address(),
                 QueryValues.time("after", after),
                 (int) QueryNumbers.parse("count", count, 10, 1, 100))));
   }
@@ -76,8 +72,7 @@ public class OccurrenceResource {
       operationId = "listOccurrences",
       summary = "Show the occurrences that were sent or skipped, the newest first")
   public OccurrenceView.History occurrences(
-      @PathParam("domain") String domain,
-      @PathParam("schedule") String schedule,
+      @BeanParam ScheduleCall call,
       @Parameter(description = "The earliest `dueAt`") @QueryParam("from") String from,
       @Parameter(description = "The first `dueAt` that is left out") @QueryParam("to") String to,
       @Parameter(
@@ -87,8 +82,7 @@ public class OccurrenceResource {
           String outcome,
       @Parameter(description = "`nextCursor` of the previous page") @QueryParam("cursor")
           String cursor,
-      @Parameter(description = "1 to 100. Default: 50") @QueryParam("limit") String limit,
-      @Context HttpServletRequest http) {
+      @Parameter(description = "1 to 100. Default: 50") @QueryParam("limit") String limit) {
     HistoryQuery query =
         new HistoryQuery(
             QueryValues.time("from", from),
@@ -96,8 +90,7 @@ public class OccurrenceResource {
             QueryValues.constant("outcome", outcome, HistoryEntry.Outcome.class),
             cursor,
             (int) QueryNumbers.parse("limit", limit, 50, 1, 100));
-    return OccurrenceView.History.of(
-        history.page(RequestFacts.of(http).caller(), new ScheduleAddress(domain, schedule), query));
+    return OccurrenceView.History.of(history.page(call.caller(), call.address(), query));
   }
 
   @POST
@@ -110,18 +103,14 @@ public class OccurrenceResource {
       responseCode = "201",
       description = "Sent",
       content = @Content(schema = @Schema(implementation = OccurrenceView.Run.class)))
-  public Response run(
-      @PathParam("domain") String domain,
-      @PathParam("schedule") String schedule,
-      @Context HttpServletRequest http) {
-    RequestFacts facts = RequestFacts.of(http);
-    ScheduleAddress address = new ScheduleAddress(domain, schedule);
+  public Response run(@BeanParam ScheduleCall call) {
+    ScheduleAddress address = call.address();
     return writes.run(
-        facts,
+        call.facts(),
         address,
         ScheduleResource.manager(address),
         () -> {
-          Occurrence run = sends.run(facts.caller(), address);
+          Occurrence run = sends.run(call.caller(), address);
           return Responses.json(
               201, new OccurrenceView.Run(run.dueAt().toInstant(), run.messageId()));
         });
@@ -139,18 +128,13 @@ public class OccurrenceResource {
       responseCode = "200",
       description = "The numbers of sent and skipped occurrences",
       content = @Content(schema = @Schema(implementation = OccurrenceView.Backfilled.class)))
-  public Response backfill(
-      @PathParam("domain") String domain,
-      @PathParam("schedule") String schedule,
-      Backfill request,
-      @Context HttpServletRequest http) {
-    RequestFacts facts = RequestFacts.of(http);
-    ScheduleAddress address = new ScheduleAddress(domain, schedule);
+  public Response backfill(@BeanParam ScheduleCall call, Backfill request) {
+    ScheduleAddress address = call.address();
     return writes.runInBatches(
-        facts,
+        call.facts(),
         request,
         ScheduleResource.manager(address),
-        () -> history.backfill(facts.caller(), address, request),
+        () -> history.backfill(call.caller(), address, request),
         result -> Responses.json(200, OccurrenceView.Backfilled.of(result)));
   }
 }

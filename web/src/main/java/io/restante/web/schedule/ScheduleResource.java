@@ -12,16 +12,16 @@ import io.restante.schedule.ScheduleState;
 import io.restante.schedule.Schedules;
 import io.restante.schedule.service.ScheduleAdministration;
 import io.restante.schedule.service.ScheduleList;
+import io.restante.web.call.Call;
+import io.restante.web.call.ScheduleCall;
 import io.restante.web.due.StateListParameters;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Responses;
 import io.restante.web.idempotency.Writes;
 import io.restante.web.request.BodyLimit;
 import io.restante.web.request.Preconditions;
-import io.restante.web.request.RequestFacts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
@@ -30,10 +30,8 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.time.Clock;
@@ -67,15 +65,10 @@ public class ScheduleResource {
   @Operation(
       operationId = "listSchedules",
       summary = "List the schedules that the caller may manage")
-  public ScheduleView.Page list(
-      @PathParam("domain") String domain,
-      @BeanParam StateListParameters parameters,
-      @Context HttpServletRequest http) {
+  public ScheduleView.Page list(@BeanParam Call call, @BeanParam StateListParameters parameters) {
     ScheduleList list = new ScheduleList(parameters.state(ScheduleState.class), clock.instant());
     return ScheduleView.Page.of(
-        lists
-            .page(RequestFacts.of(http).caller(), list, parameters.of(domain))
-            .map(ScheduleView::of));
+        lists.page(call.caller(), list, parameters.of(call.domain())).map(ScheduleView::of));
   }
 
   @PUT
@@ -99,23 +92,20 @@ public class ScheduleResource {
       description = "Created",
       content = @Content(schema = @Schema(implementation = ScheduleView.class)))
   public Response put(
-      @PathParam("domain") String domain,
-      @PathParam("schedule") String schedule,
+      @BeanParam ScheduleCall call,
       @Parameter(description = "Stores nothing") @QueryParam("dryRun") @DefaultValue("false")
           boolean dryRun,
       @BeanParam Preconditions preconditions,
-      ScheduleRequest request,
-      @Context HttpServletRequest http) {
-    RequestFacts facts = RequestFacts.of(http);
-    ScheduleAddress address = new ScheduleAddress(domain, schedule);
+      ScheduleRequest request) {
+    ScheduleAddress address = call.address();
     Put put = new Put(request.toChange(preconditions.ifRevision()), dryRun);
     return writes.run(
-        facts,
+        call.facts(),
         put,
         manager(address),
         () -> {
           Change<ScheduleDetails> change =
-              administration.put(facts.caller(), address, put.change(), put.dryRun());
+              administration.put(call.caller(), address, put.change(), put.dryRun());
           return Responses.json(change.created() ? 201 : 200, ScheduleView.of(change.state()));
         });
   }
@@ -123,12 +113,9 @@ public class ScheduleResource {
   @GET
   @Path("{schedule}")
   @Operation(operationId = "getSchedule", summary = "Show a schedule")
-  public ScheduleView get(
-      @PathParam("domain") String domain,
-      @PathParam("schedule") String schedule,
-      @Context HttpServletRequest http) {
+  public ScheduleView get(@BeanParam ScheduleCall call) {
     return schedules
-        .find(RequestFacts.of(http).caller(), new ScheduleAddress(domain, schedule))
+        .find(call.caller(), call.address())
         .map(ScheduleView::of)
         .orElseThrow(NotFoundException::new);
   }
@@ -138,14 +125,10 @@ public class ScheduleResource {
   @Operation(operationId = "deleteSchedule", summary = "Delete a schedule and its history")
   @Produces(MediaType.WILDCARD)
   @APIResponse(responseCode = "204", description = "Deleted")
-  public Response delete(
-      @PathParam("domain") String domain,
-      @PathParam("schedule") String schedule,
-      @Context HttpServletRequest http) {
-    RequestFacts facts = RequestFacts.of(http);
-    ScheduleAddress address = new ScheduleAddress(domain, schedule);
+  public Response delete(@BeanParam ScheduleCall call) {
+    ScheduleAddress address = call.address();
     return writes.run(
-        facts, manager(address), () -> administration.delete(facts.caller(), address));
+        call.facts(), manager(address), () -> administration.delete(call.caller(), address));
   }
 
   @POST
@@ -159,21 +142,16 @@ public class ScheduleResource {
       responseCode = "200",
       description = "The paused schedule",
       content = @Content(schema = @Schema(implementation = ScheduleView.class)))
-  public Response pause(
-      @PathParam("domain") String domain,
-      @PathParam("schedule") String schedule,
-      PauseRequest request,
-      @Context HttpServletRequest http) {
-    RequestFacts facts = RequestFacts.of(http);
-    ScheduleAddress address = new ScheduleAddress(domain, schedule);
+  public Response pause(@BeanParam ScheduleCall call, PauseRequest request) {
+    ScheduleAddress address = call.address();
     return writes.run(
-        facts,
+        call.facts(),
         request,
         manager(address),
         () ->
             Responses.json(
                 200,
-                ScheduleView.of(administration.pause(facts.caller(), address, request.note()))));
+                ScheduleView.of(administration.pause(call.caller(), address, request.note()))));
   }
 
   @POST
@@ -186,21 +164,17 @@ public class ScheduleResource {
       responseCode = "200",
       description = "The resumed schedule",
       content = @Content(schema = @Schema(implementation = ScheduleView.class)))
-  public Response resume(
-      @PathParam("domain") String domain,
-      @PathParam("schedule") String schedule,
-      @Context HttpServletRequest http) {
-    RequestFacts facts = RequestFacts.of(http);
-    ScheduleAddress address = new ScheduleAddress(domain, schedule);
+  public Response resume(@BeanParam ScheduleCall call) {
+    ScheduleAddress address = call.address();
     return writes.run(
-        facts,
+        call.facts(),
         address,
         manager(address),
-        () -> Responses.json(200, ScheduleView.of(administration.resume(facts.caller(), address))));
+        () -> Responses.json(200, ScheduleView.of(administration.resume(call.caller(), address))));
   }
 
   static Authorization manager(ScheduleAddress schedule) {
-    return Authorization.on(schedule.domain(), schedule.resource(), Capability.SCHEDULE_MANAGE);
+    return Authorization.on(schedule, Capability.SCHEDULE_MANAGE);
   }
 
   private record Put(ScheduleChange change, boolean dryRun) {}

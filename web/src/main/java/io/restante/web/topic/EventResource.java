@@ -5,15 +5,14 @@ import io.restante.resource.Cursors;
 import io.restante.topic.EventQuery;
 import io.restante.topic.TopicAddress;
 import io.restante.topic.service.TopicService;
+import io.restante.web.call.TopicCall;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.request.Authentication;
 import io.restante.web.request.QueryNumbers;
-import io.restante.web.request.RequestFacts;
 import io.restante.web.topic.cloudevents.CloudEvent;
 import io.restante.web.topic.cloudevents.CloudEventPage;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
@@ -78,21 +77,22 @@ public class EventResource {
             schema = @Schema(type = SchemaType.ARRAY, implementation = Object.class))
       })
   public CompletionStage<Response> read(
-      @PathParam("domain") String domain,
-      @PathParam("topic") String topic,
+      @BeanParam TopicCall call,
       @BeanParam EventParameters parameters,
-      @Context HttpHeaders headers,
-      @Context HttpServletRequest http) {
-    Caller caller = RequestFacts.of(http).caller();
-    TopicAddress address = new TopicAddress(domain, topic);
+      @Context HttpHeaders headers) {
+    Caller caller = call.caller();
+    TopicAddress address = call.address();
     // The id is part of it, because a topic that is created again begins with position 1.
     String list =
-        "%s/%s#%d".formatted(domain, address.resource(), topics.requireReader(caller, address));
+        "%s/%s#%d"
+            .formatted(call.domain(), address.resource(), topics.requireReader(caller, address));
     EventQuery query = parameters.query(cursor -> cursors.decrypt(list, cursor));
     Duration wait = parameters.waiting();
-    String authorization = http.getHeader(HttpHeaders.AUTHORIZATION);
+    String authorization = call.header(HttpHeaders.AUTHORIZATION);
     boolean cloudEvents = CloudEventPage.isPreferred(headers);
-    String path = http.getContextPath() + "/v1/domains/" + domain + "/topics/" + topic + "/events?";
+    String path =
+        "%s/v1/domains/%s/%s/events?"
+            .formatted(call.http().getContextPath(), call.domain(), address.resource());
     return topics
         .read(caller, address, query, wait)
         .thenApply(
@@ -112,15 +112,11 @@ public class EventResource {
   @Path("{position}")
   @Extension(name = OpenApiRefusals.ALSO, value = "HISTORY_UNAVAILABLE STORAGE_DAMAGED")
   @Operation(operationId = "getEvent", summary = "Read one event")
-  public EventView event(
-      @PathParam("domain") String domain,
-      @PathParam("topic") String topic,
-      @PathParam("position") String position,
-      @Context HttpServletRequest http) {
+  public EventView event(@BeanParam TopicCall call, @PathParam("position") String position) {
     return EventView.of(
         topics.event(
-            RequestFacts.of(http).caller(),
-            new TopicAddress(domain, topic),
+            call.caller(),
+            call.address(),
             QueryNumbers.parse("position", position, 0, 1, Long.MAX_VALUE)));
   }
 }

@@ -8,13 +8,13 @@ import io.restante.topic.EventQuery;
 import io.restante.topic.TopicAddress;
 import io.restante.topic.administration.TopicAdministration;
 import io.restante.topic.service.LatestReader;
+import io.restante.web.call.TopicCall;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Writes;
 import io.restante.web.request.QueryNumbers;
-import io.restante.web.request.RequestFacts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
@@ -22,7 +22,6 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
@@ -62,8 +61,7 @@ public class LatestResource {
           "Needs a topic with `latestPerKey`. All pages, followed by the events of the topic"
               + " after `through`, are the state of all keys.")
   public LatestPage read(
-      @PathParam("domain") String domain,
-      @PathParam("topic") String topic,
+      @BeanParam TopicCall call,
       @Parameter(description = "`nextCursor` of the previous page") @QueryParam("cursor")
           String cursor,
       @Parameter(description = "1 to 1000. Default: 100") @QueryParam("limit") String limit,
@@ -72,10 +70,9 @@ public class LatestResource {
                   "Continues with the retained events, so that no removal interrupts the pass")
           @QueryParam("withRetained")
           @DefaultValue("false")
-          boolean withRetained,
-      @Context HttpServletRequest http) {
-    Caller caller = RequestFacts.of(http).caller();
-    TopicAddress address = new TopicAddress(domain, topic);
+          boolean withRetained) {
+    Caller caller = call.caller();
+    TopicAddress address = call.address();
     int size =
         (int) QueryNumbers.parse("limit", limit, EventQuery.DEFAULT_LIMIT, 1, EventQuery.MAX_LIMIT);
     LatestReader.Page page =
@@ -98,19 +95,14 @@ public class LatestResource {
       description = "Events of the key that are still in the topic stay there.")
   @Produces(MediaType.WILDCARD)
   @APIResponse(responseCode = "204", description = "Deleted")
-  public Response delete(
-      @PathParam("domain") String domain,
-      @PathParam("topic") String topic,
-      @PathParam("key") String key,
-      @Context HttpServletRequest http) {
-    RequestFacts facts = RequestFacts.of(http);
-    TopicAddress address = new TopicAddress(domain, topic);
+  public Response delete(@BeanParam TopicCall call, @PathParam("key") String key) {
+    TopicAddress address = call.address();
     return writes.run(
-        facts,
+        call.facts(),
         new Deletion(key),
-        Authorization.on(address.domain(), address.resource(), Capability.TOPIC_MANAGE),
+        Authorization.on(address, Capability.TOPIC_MANAGE),
         () -> {
-          topics.deleteLatest(facts.caller(), address, key);
+          topics.deleteLatest(call.caller(), address, key);
           return new StoredAnswer(Response.Status.NO_CONTENT.getStatusCode(), null);
         });
   }

@@ -1,18 +1,16 @@
 package io.restante.web.topic;
 
 import io.restante.ratelimit.RateLimit;
+import io.restante.web.call.Call;
 import io.restante.web.request.BodyLimit;
 import io.restante.web.request.Limited;
-import io.restante.web.request.RequestFacts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.concurrent.CompletionStage;
@@ -45,11 +43,8 @@ public class PublishBatchResource {
       responseCode = "200",
       description = "The result for each event",
       content = @Content(schema = @Schema(implementation = PublishView.Batch.class)))
-  public CompletionStage<Response> publish(
-      @PathParam("domain") String domain,
-      PublishRequest.Batch request,
-      @Context HttpServletRequest http) {
+  public CompletionStage<Response> publish(@BeanParam Call call, PublishRequest.Batch request) {
     return batches.publish(
-        RequestFacts.of(http), request, request.toEvents(domain), request::eventId);
+        call.facts(), request, request.toEvents(call.domain()), request::eventId);
   }
 }

@@ -10,6 +10,8 @@ import io.restante.topic.OutgoingEvent;
 import io.restante.topic.PublishReceipt;
 import io.restante.topic.TopicAddress;
 import io.restante.topic.service.TopicService;
+import io.restante.web.call.Call;
+import io.restante.web.call.TopicCall;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Idempotency;
 import io.restante.web.idempotency.Responses;
@@ -23,12 +25,11 @@ import io.restante.web.topic.cloudevents.CloudEvent;
 import io.restante.web.topic.cloudevents.StructuredForm;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.NotSupportedException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
@@ -99,27 +100,23 @@ public class PublishResource {
       description = "Published by an earlier request, or the results of a batch of CloudEvents",
       content = @Content(schema = @Schema(oneOf = {PublishView.class, PublishView.Batch.class})))
   public CompletionStage<Response> publish(
-      @PathParam("domain") String domain,
-      @PathParam("topic") String topic,
-      InputStream body,
-      @Context HttpHeaders headers,
-      @Context HttpServletRequest http) {
-    RequestFacts facts = RequestFacts.of(http);
-    TopicAddress address = new TopicAddress(domain, topic);
+      @BeanParam TopicCall call, InputStream body, @Context HttpHeaders headers) {
+    TopicAddress address = call.address();
     MediaType type = headers.getMediaType();
-    if (BinaryForm.isUsed(http)) {
-      return publishCloudEvent(facts, BinaryForm.read(http, body).toEvent(address));
+    if (BinaryForm.isUsed(call.http())) {
+      return publishCloudEvent(call.facts(), BinaryForm.read(call.http(), body).toEvent(address));
     }
     if (is(type, CloudEvent.STRUCTURED)) {
       return publishCloudEvent(
-          facts, JsonBodyReader.read(body, type, StructuredForm.class).read().toEvent(address));
+          call.facts(),
+          JsonBodyReader.read(body, type, StructuredForm.class).read().toEvent(address));
     }
     if (!is(type, MediaType.APPLICATION_JSON)) {
       throw new NotSupportedException();
     }
-    PublishRequest request = readPlain(body, type, http);
+    PublishRequest request = readPlain(body, type, call);
     request.requireNoTopic();
-    return publishOne(facts, request, request.toEvent(address));
+    return publishOne(call.facts(), request, request.toEvent(address));
   }
 
   /** Has its own limit for the body. In OpenAPI, it is a part of {@link #publish}. */
@@ -129,20 +126,16 @@ public class PublishResource {
   @Limited(RateLimit.SUBMIT)
   @Operation(hidden = true)
   public CompletionStage<Response> publishBatch(
-      @PathParam("domain") String domain,
-      @PathParam("topic") String topic,
-      InputStream body,
-      @Context HttpHeaders headers,
-      @Context HttpServletRequest http) {
+      @BeanParam TopicCall call, InputStream body, @Context HttpHeaders headers) {
     if (!is(headers.getMediaType(), CloudEvent.BATCH)) {
       // JAX-RS also selects this method if the media type is absent or has a wildcard.
-      return publish(domain, topic, BodyLimitFilter.limit(body, SINGLE_LIMIT), headers, http);
+      return publish(call, BodyLimitFilter.limit(body, SINGLE_LIMIT), headers);
     }
     StructuredForm.Batch request =
         JsonBodyReader.read(body, headers.getMediaType(), StructuredForm.Batch.class);
-    List<Decision<OutgoingEvent>> events = request.toEvents(new TopicAddress(domain, topic));
+    List<Decision<OutgoingEvent>> events = request.toEvents(call.address());
     return batches.publish(
-        RequestFacts.of(http),
+        call.facts(),
         request,
         events,
         item -> events.get(item).refusal() == null ? events.get(item).result().eventId() : null);
@@ -179,12 +172,11 @@ public class PublishResource {
   /**
    * Reads a plain event. If it looks like a CloudEvent, the refusal says what the request lacks.
    */
-  private static PublishRequest readPlain(
-      InputStream body, MediaType type, HttpServletRequest http) {
+  private static PublishRequest readPlain(InputStream body, MediaType type, Call call) {
     try {
       return JsonBodyReader.read(body, type, PublishRequest.class);
     } catch (ValidationFailedException refusal) {
-      if (http.getHeader("ce-id") != null) {
+      if (call.header("ce-id") != null) {
         throw new ValidationFailedException(
             "ce-specversion", "is required for a CloudEvent. Send 1.0");
       }

@@ -5,19 +5,17 @@ import io.restante.topic.TopicAddress;
 import io.restante.topic.administration.Purge;
 import io.restante.topic.administration.Purged;
 import io.restante.topic.administration.TopicAdministration;
+import io.restante.web.call.TopicCall;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Responses;
 import io.restante.web.idempotency.Writes;
-import io.restante.web.request.RequestFacts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.eclipse.microprofile.openapi.annotations.Operation;
@@ -69,18 +67,13 @@ public class TopicPurgeResource {
       responseCode = "200",
       description = "The number and the size of the removed events",
       content = @Content(schema = @Schema(implementation = Purged.class)))
-  public Response purge(
-      @PathParam("domain") String domain,
-      @PathParam("topic") String topic,
-      PurgeRequest request,
-      @Context HttpServletRequest http) {
-    RequestFacts facts = RequestFacts.of(http);
-    TopicAddress address = new TopicAddress(domain, topic);
+  public Response purge(@BeanParam TopicCall call, PurgeRequest request) {
+    TopicAddress address = call.address();
     Purge purge = request.toPurge();
     return writes.run(
-        facts,
+        call.facts(),
         request,
         purge.authorization(address),
-        () -> Responses.json(200, topics.purge(facts.caller(), address, purge)));
+        () -> Responses.json(200, topics.purge(call.caller(), address, purge)));
   }
 }

@@ -8,13 +8,13 @@ import io.restante.resource.Change;
 import io.restante.topic.TopicAddress;
 import io.restante.topic.TopicState;
 import io.restante.topic.administration.TopicAdministration;
+import io.restante.web.call.TopicCall;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Responses;
 import io.restante.web.idempotency.Writes;
-import io.restante.web.request.RequestFacts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.DefaultValue;
@@ -22,10 +22,8 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.eclipse.microprofile.openapi.annotations.Operation;
@@ -60,31 +58,22 @@ public class TopicResource {
       responseCode = "201",
       description = "Created",
       content = @Content(schema = @Schema(implementation = TopicView.class)))
-  public Response put(
-      @PathParam("domain") String domain,
-      @PathParam("topic") String topic,
-      TopicRequest request,
-      @Context HttpServletRequest http) {
-    RequestFacts facts = RequestFacts.of(http);
-    TopicAddress address = new TopicAddress(domain, topic);
+  public Response put(@BeanParam TopicCall call, TopicRequest request) {
+    TopicAddress address = call.address();
     return writes.run(
-        facts,
+        call.facts(),
         request,
-        Authorization.on(address.domain(), address.resource(), Capability.TOPIC_MANAGE),
+        Authorization.on(address, Capability.TOPIC_MANAGE),
         () -> {
-          Change<TopicState> change = topics.put(facts.caller(), address, request::applyTo);
+          Change<TopicState> change = topics.put(call.caller(), address, request::applyTo);
           return Responses.json(change.created() ? 201 : 200, TopicView.of(change.state()));
         });
   }
 
   @GET
   @Operation(operationId = "getTopic", summary = "Show a topic and its counters")
-  public TopicView get(
-      @PathParam("domain") String domain,
-      @PathParam("topic") String topic,
-      @Context HttpServletRequest http) {
-    return TopicView.of(
-        topics.get(RequestFacts.of(http).caller(), new TopicAddress(domain, topic)));
+  public TopicView get(@BeanParam TopicCall call) {
+    return TopicView.of(topics.get(call.caller(), call.address()));
   }
 
   @DELETE
@@ -97,24 +86,18 @@ public class TopicResource {
   @Produces(MediaType.WILDCARD)
   @APIResponse(responseCode = "204", description = "Deleted")
   public Response delete(
-      @PathParam("domain") String domain,
-      @PathParam("topic") String topic,
+      @BeanParam TopicCall call,
       @Parameter(description = "Also delete a topic with events. Needs the grant `admin`")
           @QueryParam("force")
           @DefaultValue("false")
-          boolean force,
-      @Context HttpServletRequest http) {
-    RequestFacts facts = RequestFacts.of(http);
-    TopicAddress address = new TopicAddress(domain, topic);
+          boolean force) {
+    TopicAddress address = call.address();
     return writes.run(
-        facts,
+        call.facts(),
         new Deletion(force),
-        Authorization.on(
-            address.domain(),
-            address.resource(),
-            force ? Capability.ADMIN : Capability.TOPIC_MANAGE),
+        Authorization.on(address, force ? Capability.ADMIN : Capability.TOPIC_MANAGE),
         () -> {
-          topics.delete(facts.caller(), address, force);
+          topics.delete(call.caller(), address, force);
           return new StoredAnswer(Response.Status.NO_CONTENT.getStatusCode(), null);
         });
   }
@@ -130,11 +113,8 @@ public class TopicResource {
       responseCode = "200",
       description = "The paused topic",
       content = @Content(schema = @Schema(implementation = TopicView.class)))
-  public Response pause(
-      @PathParam("domain") String domain,
-      @PathParam("topic") String topic,
-      @Context HttpServletRequest http) {
-    return change(domain, topic, http, topics::pause);
+  public Response pause(@BeanParam TopicCall call) {
+    return change(call, topics::pause);
   }
 
   @POST
@@ -147,21 +127,17 @@ public class TopicResource {
       responseCode = "200",
       description = "The resumed topic",
       content = @Content(schema = @Schema(implementation = TopicView.class)))
-  public Response resume(
-      @PathParam("domain") String domain,
-      @PathParam("topic") String topic,
-      @Context HttpServletRequest http) {
-    return change(domain, topic, http, topics::resume);
+  public Response resume(@BeanParam TopicCall call) {
+    return change(call, topics::resume);
   }
 
-  private Response change(String domain, String topic, HttpServletRequest http, Act act) {
-    RequestFacts facts = RequestFacts.of(http);
-    TopicAddress address = new TopicAddress(domain, topic);
+  private Response change(TopicCall call, Act act) {
+    TopicAddress address = call.address();
     return writes.run(
-        facts,
+        call.facts(),
         new Nothing(),
-        Authorization.on(address.domain(), address.resource(), Capability.TOPIC_MANAGE),
-        () -> Responses.json(200, TopicView.of(act.on(facts.caller(), address))));
+        Authorization.on(address, Capability.TOPIC_MANAGE),
+        () -> Responses.json(200, TopicView.of(act.on(call.caller(), address))));
   }
 
   private interface Act {

@@ -5,19 +5,17 @@ import io.restante.topic.EventQuery;
 import io.restante.topic.PublishedEvent;
 import io.restante.topic.TopicAddress;
 import io.restante.topic.stream.TopicWatches;
+import io.restante.web.call.TopicCall;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.json.Json;
-import io.restante.web.request.RequestFacts;
 import io.restante.web.stream.EventStreams;
 import io.restante.web.stream.Heartbeat;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
@@ -92,16 +90,17 @@ public class TopicStreamResource {
               mediaType = MediaType.SERVER_SENT_EVENTS,
               schema = @Schema(implementation = String.class)))
   public void stream(
-      @PathParam("domain") String domain,
-      @PathParam("topic") String topic,
+      @BeanParam TopicCall call,
       @BeanParam Selection selection,
       @Context SseEventSink sink,
-      @Context Sse sse,
-      @Context HttpServletRequest http) {
-    Caller caller = RequestFacts.of(http).caller();
-    TopicAddress address = new TopicAddress(domain, topic);
+      @Context Sse sse) {
+    Caller caller = call.caller();
+    TopicAddress address = call.address();
     streams.begin(
-        http, sink, sse, () -> source(watches.open(caller, address, selection.query()), sse));
+        call.http(),
+        sink,
+        sse,
+        () -> source(watches.open(caller, address, selection.query()), sse));
   }
 
   private static EventStreams.Source source(TopicWatches.Watch watch, Sse sse) {

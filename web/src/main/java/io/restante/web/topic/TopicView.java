@@ -1,10 +1,10 @@
 package io.restante.web.topic;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.restante.resource.ResourcePage;
 import io.restante.topic.NeededBy;
 import io.restante.topic.TopicSettings;
 import io.restante.topic.TopicState;
-import io.restante.topic.WhenFull;
 import java.time.Instant;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -21,15 +21,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 public record TopicView(
     String domain,
     String topic,
-    long maxEvents,
-    long maxBytes,
-    int payloadLimitBytes,
-    WhenFull whenFull,
-    long retainSeconds,
-    long pinSeconds,
-    int maxGroups,
-    boolean latestPerKey,
-    List<String> filterHeaders,
+    @JsonUnwrapped TopicSettings settings,
     boolean paused,
     boolean inconsistent,
     long generation,
@@ -43,19 +35,10 @@ public record TopicView(
     NeededBy neededBy,
     Instant createdAt) {
   static TopicView of(TopicState state) {
-    TopicSettings settings = state.settings();
     return new TopicView(
         state.address().domain(),
         state.address().topic(),
-        settings.maxEvents(),
-        settings.maxBytes(),
-        settings.payloadLimitBytes(),
-        settings.whenFull(),
-        settings.retainSeconds(),
-        settings.pinSeconds(),
-        settings.maxGroups(),
-        settings.latestPerKey(),
-        settings.filterHeaders(),
+        state.settings(),
         state.paused(),
         state.inconsistent(),
         state.generation(),

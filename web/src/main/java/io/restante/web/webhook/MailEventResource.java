@@ -1,18 +1,16 @@
 package io.restante.web.webhook;
 
 import io.restante.access.Caller;
-import io.restante.mailbox.MailboxAddress;
+import io.restante.web.call.MailboxCall;
 import io.restante.web.error.OpenApiRefusals;
-import io.restante.web.request.RequestFacts;
 import io.restante.web.stream.EventStreams;
 import io.restante.webhook.MailWatch;
 import io.restante.webhook.MailWatches;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
@@ -54,18 +52,10 @@ public class MailEventResource {
           @Content(
               mediaType = MediaType.SERVER_SENT_EVENTS,
               schema = @Schema(implementation = String.class)))
-  public void listen(
-      @PathParam("domain") String domain,
-      @PathParam("mailbox") String mailbox,
-      @Context SseEventSink sink,
-      @Context Sse sse,
-      @Context HttpServletRequest http) {
-    Caller caller = RequestFacts.of(http).caller();
+  public void listen(@BeanParam MailboxCall call, @Context SseEventSink sink, @Context Sse sse) {
+    Caller caller = call.caller();
     streams.begin(
-        http,
-        sink,
-        sse,
-        () -> new MailEvents(watches.open(caller, new MailboxAddress(domain, mailbox)), sse));
+        call.http(), sink, sse, () -> new MailEvents(watches.open(caller, call.address()), sse));
   }
 
   private static final class MailEvents implements EventStreams.Source {

@@ -5,24 +5,22 @@ import io.restante.access.service.Authorization;
 import io.restante.idempotency.StoredAnswer;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.resource.Change;
+import io.restante.web.call.MailboxCall;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Responses;
 import io.restante.web.idempotency.Writes;
-import io.restante.web.request.RequestFacts;
 import io.restante.webhook.WebhookService;
 import io.restante.webhook.WebhookService.RegisteredWebhook;
 import io.restante.webhook.WebhookUrl;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.eclipse.microprofile.openapi.annotations.Operation;
@@ -59,20 +57,15 @@ public class WebhookResource {
       responseCode = "201",
       description = "Registered",
       content = @Content(schema = @Schema(implementation = WebhookView.Registered.class)))
-  public Response put(
-      @PathParam("domain") String domain,
-      @PathParam("mailbox") String mailbox,
-      WebhookRequest request,
-      @Context HttpServletRequest http) {
-    RequestFacts facts = RequestFacts.of(http);
-    MailboxAddress address = new MailboxAddress(domain, mailbox);
+  public Response put(@BeanParam MailboxCall call, WebhookRequest request) {
+    MailboxAddress address = call.address();
     WebhookUrl url = WebhookUrl.parse(request.url());
     return writes.runSecretAfter(
-        facts,
+        call.facts(),
         request,
-        Authorization.on(address.domain(), address.resource(), Capability.MAILBOX_RECEIVE),
-        () -> webhooks.requireAllowed(facts.caller(), address, url),
-        () -> answer(webhooks.put(facts.caller(), address, url)));
+        Authorization.on(address, Capability.MAILBOX_RECEIVE),
+        () -> webhooks.requireAllowed(call.caller(), address, url),
+        () -> answer(webhooks.put(call.caller(), address, url)));
   }
 
   @GET
@@ -80,28 +73,20 @@ public class WebhookResource {
   @Operation(
       operationId = "getWebhook",
       summary = "Show the webhook of a mailbox and the results of its last calls")
-  public WebhookView get(
-      @PathParam("domain") String domain,
-      @PathParam("mailbox") String mailbox,
-      @Context HttpServletRequest http) {
-    return WebhookView.of(
-        webhooks.get(RequestFacts.of(http).caller(), new MailboxAddress(domain, mailbox)));
+  public WebhookView get(@BeanParam MailboxCall call) {
+    return WebhookView.of(webhooks.get(call.caller(), call.address()));
   }
 
   @DELETE
   @Operation(operationId = "deleteWebhook", summary = "Remove the webhook of a mailbox")
   @Produces(MediaType.WILDCARD)
   @APIResponse(responseCode = "204", description = "Removed")
-  public Response remove(
-      @PathParam("domain") String domain,
-      @PathParam("mailbox") String mailbox,
-      @Context HttpServletRequest http) {
-    RequestFacts facts = RequestFacts.of(http);
-    MailboxAddress address = new MailboxAddress(domain, mailbox);
+  public Response remove(@BeanParam MailboxCall call) {
+    MailboxAddress address = call.address();
     return writes.run(
-        facts,
-        Authorization.on(address.domain(), address.resource(), Capability.MAILBOX_RECEIVE),
-        () -> webhooks.remove(facts.caller(), address));
+        call.facts(),
+        Authorization.on(address, Capability.MAILBOX_RECEIVE),
+        () -> webhooks.remove(call.caller(), address));
   }
 
   private static StoredAnswer answer(Change<RegisteredWebhook> change) {

@@ -67,7 +67,7 @@ public class DeadEvents {
 
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
   public Page list(Caller caller, GroupAddress address, String cursor, int limit) {
-    access.require(caller, Capability.DEADLETTER_READ, address.domain(), address.resource());
+    access.require(caller, Capability.DEADLETTER_READ, address);
     GroupEntry group = groups.find(address).orElseThrow(NotFoundException::new);
     String list = address.domain() + "/" + address.resource() + "/dead-letters#" + group.id();
     long after = cursor == null ? 0 : cursors.decrypt(list, cursor);
@@ -90,7 +90,7 @@ public class DeadEvents {
 
   /** The detail of a failure may quote the payload. */
   private boolean mayReadPayloads(Caller caller, GroupAddress group) {
-    return access.allows(caller, Capability.GROUP_CONSUME, group.domain(), group.resource())
+    return access.allows(caller, Capability.GROUP_CONSUME, group)
         || access.allows(caller, Capability.TOPIC_READ, group.domain(), group.topic().resource());
   }
 
@@ -110,7 +110,7 @@ public class DeadEvents {
       Selection selection,
       String action,
       BiFunction<LockedGroup, List<DeadEvent>, Integer> change) {
-    access.require(caller, Capability.DEADLETTER_REDRIVE, address.domain(), address.resource());
+    access.require(caller, Capability.DEADLETTER_REDRIVE, address);
     GroupEntry group =
         groups
             .find(address)
@@ -130,10 +130,7 @@ public class DeadEvents {
                 taken.stream().map(DeadEvent::position).toList(),
                 locked -> change.apply(locked, taken)));
     audit.record(
-        AuditEntry.of(caller.principalId(), action)
-            .in(address.domain())
-            .on(address.resource())
-            .withDetail(changed + " events"));
+        AuditEntry.of(caller.principalId(), action).on(address).withDetail(changed + " events"));
     return new Changed(changed, changed > 0 && found.size() > taken.size());
   }
 }

@@ -178,7 +178,7 @@ public class GroupAdministration {
    */
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
   public ResourcePage<GroupState> list(Caller caller, TopicAddress topic, ResourceQuery query) {
-    access.require(caller, Capability.TOPIC_READ, topic.domain(), topic.resource());
+    access.require(caller, Capability.TOPIC_READ, topic);
     long topicId = topics.find(topic).orElseThrow(NotFoundException::new).id();
     return lists
         .page(caller, new GroupList(topic, topicId), query)
@@ -332,8 +332,8 @@ public class GroupAdministration {
   }
 
   private void requireManager(Caller caller, GroupAddress address) {
-    access.require(caller, Capability.GROUP_MANAGE, address.domain(), address.resource());
-    access.require(caller, Capability.TOPIC_READ, address.domain(), address.topic().resource());
+    access.require(caller, Capability.GROUP_MANAGE, address);
+    access.require(caller, Capability.TOPIC_READ, address.topic());
   }
 
   /** Requires that the caller may read the checkpoint of the group that a place names. */
@@ -348,6 +348,6 @@ public class GroupAdministration {
   }
 
   private static AuditEntry entry(Caller caller, String action, GroupAddress address) {
-    return AuditEntry.of(caller.principalId(), action).in(address.domain()).on(address.resource());
+    return AuditEntry.of(caller.principalId(), action).on(address);
   }
 }

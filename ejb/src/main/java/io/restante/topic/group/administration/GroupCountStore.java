@@ -2,10 +2,8 @@ package io.restante.topic.group.administration;
 
 import io.restante.consistency.Comparison;
 import io.restante.consistency.CountedResources;
-import io.restante.database.Row;
 import io.restante.database.Sql;
 import io.restante.error.NotFoundException;
-import io.restante.resource.NameRange;
 import io.restante.resource.ResourceKind;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.TopicAddress;
@@ -14,10 +12,7 @@ import io.restante.topic.group.store.GroupProgress;
 import io.restante.topic.group.store.GroupStore;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.persistence.EntityManager;
-import jakarta.persistence.PersistenceContext;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -26,17 +21,8 @@ import java.util.Optional;
  * orders/groups/billing}.
  */
 @ApplicationScoped
-class GroupCountStore implements CountedResources<GroupTotals> {
+class GroupCountStore extends CountedResources<GroupTotals> {
   private static final String SEPARATOR = "/groups/";
-
-  private static final Sql IDS =
-      new Sql(
-          """
-          SELECT g.id FROM topic_group g JOIN topic t ON t.id = g.topic_id
-              JOIN domain d ON d.id = t.domain_id
-            WHERE g.id > ? AND t.name >= ? AND t.name < ? AND (? IS NULL OR d.name = ?)
-            ORDER BY g.id LIMIT ?
-          """);
 
   /**
    * The first unfinished event above the checkpoint must have the next position. Replayed and
@@ -76,9 +62,6 @@ class GroupCountStore implements CountedResources<GroupTotals> {
             WHERE p.group_id = ?
           """);
 
-  private static final Sql MARK =
-      new Sql("UPDATE topic_progress SET inconsistent_since = ? WHERE group_id = ?");
-
   private static final Sql SKIP =
       new Sql("UPDATE topic_progress SET next_fence = next_fence + ?, generation = generation + 1");
 
@@ -91,12 +74,12 @@ class GroupCountStore implements CountedResources<GroupTotals> {
             WHERE c.first_position = c.next_position AND p.checkpoint + 1 + ? = c.first_position
           """);
 
-  private static final Sql COUNT_MARKED =
-      new Sql("SELECT COUNT(*) FROM topic_progress p WHERE p.inconsistent_since IS NOT NULL");
-
-  @PersistenceContext private EntityManager entities;
   @Inject private GroupStore store;
   @Inject private GroupRestart restart;
+
+  GroupCountStore() {
+    super("topic_group g JOIN topic r ON r.id = g.topic_id", "g.id", "topic_progress", "group_id");
+  }
 
   @Override
   public ResourceKind kind() {
@@ -119,12 +102,6 @@ class GroupCountStore implements CountedResources<GroupTotals> {
   @Override
   public boolean lock(long id) {
     return store.lock(id).isPresent();
-  }
-
-  @Override
-  public List<Long> ids(String domain, NameRange names, long after, int limit) {
-    return IDS.list(
-        entities, Row::number, after, names.lowest(), names.end(), domain, domain, limit);
   }
 
   @Override
@@ -154,11 +131,6 @@ class GroupCountStore implements CountedResources<GroupTotals> {
         .findFirst();
   }
 
-  @Override
-  public void mark(long id, Instant now) {
-    MARK.execute(entities, now, id);
-  }
-
   /**
    * Lets the group begin again at its checkpoint. Events that were finished above it are delivered
    * again, so none is lost.
@@ -176,10 +148,5 @@ class GroupCountStore implements CountedResources<GroupTotals> {
     int groups = SKIP.execute(entities, skipped);
     FOLLOW_EMPTY_TOPICS.execute(entities, skipped);
     return groups;
-  }
-
-  @Override
-  public long countMarked() {
-    return COUNT_MARKED.list(entities, Row::number).get(0);
   }
 }

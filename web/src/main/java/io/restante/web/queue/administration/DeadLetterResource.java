@@ -5,17 +5,15 @@ import io.restante.queue.QueueAddress;
 import io.restante.queue.administration.MessageAdministration;
 import io.restante.queue.administration.MessagePage;
 import io.restante.resource.Cursors;
+import io.restante.web.call.QueueCall;
 import io.restante.web.request.QueryNumbers;
-import io.restante.web.request.RequestFacts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
@@ -35,16 +33,14 @@ public class DeadLetterResource {
       operationId = "listDeadLetters",
       summary = "List the dead letters of a queue in the order in which they were parked")
   public DeadLetterView.Page list(
-      @PathParam("domain") String domain,
-      @PathParam("queue") String queue,
+      @BeanParam QueueCall call,
       @Parameter(description = "`nextCursor` of the previous page") @QueryParam("cursor")
           String cursor,
-      @Parameter(description = "1 to 100. Default: 50") @QueryParam("limit") String limit,
-      @Context HttpServletRequest http) {
-    Caller caller = RequestFacts.of(http).caller();
-    QueueAddress address = new QueueAddress(domain, queue);
+      @Parameter(description = "1 to 100. Default: 50") @QueryParam("limit") String limit) {
+    Caller caller = call.caller();
+    QueueAddress address = call.address();
     String resource =
-        domain
+        call.domain()
             + "/"
             + address.resource()
             + "/dead-letters#"

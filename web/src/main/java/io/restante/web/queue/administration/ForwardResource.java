@@ -7,20 +7,18 @@ import io.restante.resource.Change;
 import io.restante.transfer.ForwardAdministration;
 import io.restante.transfer.ForwardState;
 import io.restante.transfer.ForwardTarget;
+import io.restante.web.call.QueueCall;
 import io.restante.web.idempotency.Responses;
 import io.restante.web.idempotency.Writes;
-import io.restante.web.request.RequestFacts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.eclipse.microprofile.openapi.annotations.Operation;
@@ -53,30 +51,22 @@ public class ForwardResource {
       responseCode = "201",
       description = "Created",
       content = @Content(schema = @Schema(implementation = ForwardState.class)))
-  public Response put(
-      @PathParam("domain") String domain,
-      @PathParam("queue") String queue,
-      ForwardTarget target,
-      @Context HttpServletRequest http) {
-    RequestFacts facts = RequestFacts.of(http);
-    QueueAddress source = new QueueAddress(domain, queue);
+  public Response put(@BeanParam QueueCall call, ForwardTarget target) {
+    QueueAddress source = call.address();
     return writes.run(
-        facts,
+        call.facts(),
         target,
         operator(source),
         () -> {
-          Change<ForwardState> change = forwards.put(facts.caller(), source, target);
+          Change<ForwardState> change = forwards.put(call.caller(), source, target);
           return Responses.json(change.created() ? 201 : 200, change.state());
         });
   }
 
   @GET
   @Operation(operationId = "getForward", summary = "Show the forward of a queue")
-  public ForwardState get(
-      @PathParam("domain") String domain,
-      @PathParam("queue") String queue,
-      @Context HttpServletRequest http) {
-    return forwards.get(RequestFacts.of(http).caller(), new QueueAddress(domain, queue));
+  public ForwardState get(@BeanParam QueueCall call) {
+    return forwards.get(call.caller(), call.address());
   }
 
   @DELETE
@@ -86,16 +76,12 @@ public class ForwardResource {
       description = "The messages stay in the queue.")
   @Produces(MediaType.WILDCARD)
   @APIResponse(responseCode = "204", description = "Deleted")
-  public Response delete(
-      @PathParam("domain") String domain,
-      @PathParam("queue") String queue,
-      @Context HttpServletRequest http) {
-    RequestFacts facts = RequestFacts.of(http);
-    QueueAddress source = new QueueAddress(domain, queue);
-    return writes.run(facts, operator(source), () -> forwards.delete(facts.caller(), source));
+  public Response delete(@BeanParam QueueCall call) {
+    QueueAddress source = call.address();
+    return writes.run(call.facts(), operator(source), () -> forwards.delete(call.caller(), source));
   }
 
   private static Authorization operator(QueueAddress queue) {
-    return Authorization.on(queue.domain(), queue.resource(), Capability.TRANSFER_OPERATE);
+    return Authorization.on(queue, Capability.TRANSFER_OPERATE);
   }
 }

@@ -9,15 +9,16 @@ import io.restante.queue.administration.MessageAdministration;
 import io.restante.queue.administration.MessagePage;
 import io.restante.queue.message.MessageDetails;
 import io.restante.resource.Cursors;
+import io.restante.web.call.Call;
+import io.restante.web.call.QueueCall;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Responses;
 import io.restante.web.idempotency.Writes;
 import io.restante.web.request.QueryNumbers;
 import io.restante.web.request.QueryValues;
-import io.restante.web.request.RequestFacts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -25,7 +26,6 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.function.Supplier;
@@ -52,8 +52,7 @@ public class MessageResource {
       operationId = "listMessages",
       summary = "List the messages of a queue in the order in which they were sent")
   public MessageView.Page list(
-      @PathParam("domain") String domain,
-      @PathParam("queue") String queue,
+      @BeanParam QueueCall call,
       @Parameter(
               description = "Only messages in this state",
               schema = @Schema(implementation = MessageState.class))
@@ -61,12 +60,11 @@ public class MessageResource {
           String state,
       @Parameter(description = "`nextCursor` of the previous page") @QueryParam("cursor")
           String cursor,
-      @Parameter(description = "1 to 100. Default: 50") @QueryParam("limit") String limit,
-      @Context HttpServletRequest http) {
-    Caller caller = RequestFacts.of(http).caller();
-    QueueAddress address = new QueueAddress(domain, queue);
+      @Parameter(description = "1 to 100. Default: 50") @QueryParam("limit") String limit) {
+    Caller caller = call.caller();
+    QueueAddress address = call.address();
     String resource =
-        domain
+        call.domain()
             + "/"
             + address.resource()
             + "/messages#"
@@ -88,13 +86,8 @@ public class MessageResource {
       operationId = "getMessage",
       summary = "Show a message, and why it is not delivered",
       description = "Changes nothing.")
-  public MessageView inspect(
-      @PathParam("domain") String domain,
-      @PathParam("queue") String queue,
-      @PathParam("message") String message,
-      @Context HttpServletRequest http) {
-    return MessageView.of(
-        messages.inspect(RequestFacts.of(http).caller(), new QueueAddress(domain, queue), message));
+  public MessageView inspect(@BeanParam QueueCall call, @PathParam("message") String message) {
+    return MessageView.of(messages.inspect(call.caller(), call.address(), message));
   }
 
   @POST
@@ -112,17 +105,13 @@ public class MessageResource {
       description = "The message after the redrive",
       content = @Content(schema = @Schema(implementation = MessageView.class)))
   public Response redrive(
-      @PathParam("domain") String domain,
-      @PathParam("queue") String queue,
-      @PathParam("message") String message,
-      MessageActRequest request,
-      @Context HttpServletRequest http) {
-    Caller caller = RequestFacts.of(http).caller();
-    QueueAddress address = new QueueAddress(domain, queue);
+      @BeanParam QueueCall call, @PathParam("message") String message, MessageActRequest request) {
+    Caller caller = call.caller();
+    QueueAddress address = call.address();
     return act(
         request,
-        http,
-        Authorization.on(address.domain(), address.resource(), Capability.DEADLETTER_REDRIVE),
+        call,
+        Authorization.on(address, Capability.DEADLETTER_REDRIVE),
         () -> messages.redrive(caller, address, message, request.expected(), request.notBefore()));
   }
 
@@ -142,17 +131,13 @@ public class MessageResource {
       description = "The cancelled message",
       content = @Content(schema = @Schema(implementation = MessageView.class)))
   public Response cancel(
-      @PathParam("domain") String domain,
-      @PathParam("queue") String queue,
-      @PathParam("message") String message,
-      MessageActRequest request,
-      @Context HttpServletRequest http) {
-    Caller caller = RequestFacts.of(http).caller();
-    QueueAddress address = new QueueAddress(domain, queue);
+      @BeanParam QueueCall call, @PathParam("message") String message, MessageActRequest request) {
+    Caller caller = call.caller();
+    QueueAddress address = call.address();
     return act(
         request,
-        http,
-        Authorization.on(address.domain(), address.resource(), Capability.QUEUE_CANCEL),
+        call,
+        Authorization.on(address, Capability.QUEUE_CANCEL),
         () -> messages.cancel(caller, address, message, request.expectedWithoutTime()));
   }
 
@@ -170,29 +155,22 @@ public class MessageResource {
       description = "The parked message",
       content = @Content(schema = @Schema(implementation = MessageView.class)))
   public Response park(
-      @PathParam("domain") String domain,
-      @PathParam("queue") String queue,
-      @PathParam("message") String message,
-      MessageActRequest request,
-      @Context HttpServletRequest http) {
-    Caller caller = RequestFacts.of(http).caller();
-    QueueAddress address = new QueueAddress(domain, queue);
+      @BeanParam QueueCall call, @PathParam("message") String message, MessageActRequest request) {
+    Caller caller = call.caller();
+    QueueAddress address = call.address();
     return act(
         request,
-        http,
-        Authorization.on(address.domain(), address.resource(), Capability.DEADLETTER_REDRIVE),
+        call,
+        Authorization.on(address, Capability.DEADLETTER_REDRIVE),
         () -> messages.park(caller, address, message, request.expectedWithoutTime()));
   }
 
   private Response act(
       MessageActRequest request,
-      HttpServletRequest http,
+      Call call,
       Authorization authorization,
       Supplier<MessageDetails> act) {
     return writes.run(
-        RequestFacts.of(http),
-        request,
-        authorization,
-        () -> Responses.json(200, MessageView.of(act.get())));
+        call.facts(), request, authorization, () -> Responses.json(200, MessageView.of(act.get())));
   }
 }

@@ -5,18 +5,16 @@ import io.restante.access.service.Authorization;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.administration.MessageAdministration;
 import io.restante.queue.administration.QueuePurge;
+import io.restante.web.call.QueueCall;
 import io.restante.web.idempotency.Responses;
 import io.restante.web.idempotency.Writes;
-import io.restante.web.request.RequestFacts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.time.Instant;
@@ -49,21 +47,16 @@ public class QueuePurgeResource {
       responseCode = "200",
       description = "The numbers of cancelled and remaining messages",
       content = @Content(schema = @Schema(implementation = PurgeView.class)))
-  public Response purge(
-      @PathParam("domain") String domain,
-      @PathParam("queue") String queue,
-      PurgeRequest request,
-      @Context HttpServletRequest http) {
-    RequestFacts facts = RequestFacts.of(http);
-    QueueAddress address = new QueueAddress(domain, queue);
+  public Response purge(@BeanParam QueueCall call, PurgeRequest request) {
+    QueueAddress address = call.address();
     Instant before = request.cut();
     return writes.runInBatches(
-        facts,
+        call.facts(),
         request,
-        Authorization.on(address.domain(), address.resource(), Capability.QUEUE_MANAGE),
-        () -> purge.run(facts.caller(), address, before),
+        Authorization.on(address, Capability.QUEUE_MANAGE),
+        () -> purge.run(call.caller(), address, before),
         done -> {
-          messages.auditPurge(facts.caller(), address, done.before(), done.last().purged());
+          messages.auditPurge(call.caller(), address, done.before(), done.last().purged());
           return Responses.json(200, PurgeView.of(done));
         });
   }

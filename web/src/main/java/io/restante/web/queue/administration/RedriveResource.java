@@ -5,19 +5,18 @@ import io.restante.access.service.Authorization;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.administration.RedriveJobs;
 import io.restante.queue.administration.RedriveOptions;
+import io.restante.web.call.QueueCall;
 import io.restante.web.idempotency.Responses;
 import io.restante.web.idempotency.Writes;
-import io.restante.web.request.RequestFacts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.eclipse.microprofile.openapi.annotations.Operation;
@@ -51,35 +50,24 @@ public class RedriveResource {
       responseCode = "200",
       description = "The result of a dry run",
       content = @Content(schema = @Schema(implementation = RedriveView.Preview.class)))
-  public Response redrive(
-      @PathParam("domain") String domain,
-      @PathParam("queue") String queue,
-      RedriveRequest request,
-      @Context HttpServletRequest http) {
-    RequestFacts facts = RequestFacts.of(http);
-    QueueAddress address = new QueueAddress(domain, queue);
+  public Response redrive(@BeanParam QueueCall call, RedriveRequest request) {
+    QueueAddress address = call.address();
     RedriveOptions options = request.toOptions();
     return writes.run(
-        facts,
+        call.facts(),
         request,
-        Authorization.on(address.domain(), address.resource(), Capability.DEADLETTER_REDRIVE),
+        Authorization.on(address, Capability.DEADLETTER_REDRIVE),
         () ->
             request.isDryRun()
                 ? Responses.json(
-                    200, RedriveView.Preview.of(jobs.preview(facts.caller(), address, options)))
-                : Responses.json(
-                    202, RedriveView.of(jobs.begin(facts.caller(), address, options))));
+                    200, RedriveView.Preview.of(jobs.preview(call.caller(), address, options)))
+                : Responses.json(202, RedriveView.of(jobs.begin(call.caller(), address, options))));
   }
 
   @GET
   @Path("{job}")
   @Operation(operationId = "getRedrive", summary = "Show the progress of a redrive")
-  public RedriveView get(
-      @PathParam("domain") String domain,
-      @PathParam("queue") String queue,
-      @PathParam("job") String job,
-      @Context HttpServletRequest http) {
-    return RedriveView.of(
-        jobs.get(RequestFacts.of(http).caller(), new QueueAddress(domain, queue), job));
+  public RedriveView get(@BeanParam QueueCall call, @PathParam("job") String job) {
+    return RedriveView.of(jobs.get(call.caller(), call.address(), job));
   }
 }

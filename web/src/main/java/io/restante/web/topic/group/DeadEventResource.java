@@ -8,21 +8,19 @@ import io.restante.identifier.Identifiers;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.group.administration.DeadEvents;
 import io.restante.topic.group.store.DeadEvent;
+import io.restante.web.call.GroupCall;
 import io.restante.web.idempotency.Responses;
 import io.restante.web.idempotency.Writes;
 import io.restante.web.request.QueryNumbers;
-import io.restante.web.request.RequestFacts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.time.Instant;
@@ -124,17 +122,14 @@ public class DeadEventResource {
   @GET
   @Operation(operationId = "listDeadEvents", summary = "List the dead letters of a consumer group")
   public Page list(
-      @PathParam("domain") String domain,
-      @PathParam("topic") String topic,
-      @PathParam("group") String group,
+      @BeanParam GroupCall call,
       @Parameter(description = "1 to 100. Default: 50") @QueryParam("limit") String limit,
       @Parameter(description = "`nextCursor` of the previous page") @QueryParam("cursor")
-          String cursor,
-      @Context HttpServletRequest http) {
+          String cursor) {
     DeadEvents.Page page =
         events.list(
-            RequestFacts.of(http).caller(),
-            GroupResource.address(domain, topic, group),
+            call.caller(),
+            call.address(),
             cursor,
             (int) QueryNumbers.parse("limit", limit, 50, 1, 100));
     return new Page(
@@ -152,16 +147,10 @@ public class DeadEventResource {
       responseCode = "200",
       description = "The number of redriven events",
       content = @Content(schema = @Schema(implementation = Redriven.class)))
-  public Response redrive(
-      @PathParam("domain") String domain,
-      @PathParam("topic") String topic,
-      @PathParam("group") String group,
-      Selection request,
-      @Context HttpServletRequest http) {
+  public Response redrive(@BeanParam GroupCall call, Selection request) {
     return change(
-        GroupResource.address(domain, topic, group),
+        call,
         request,
-        http,
         events::redrive,
         changed -> new Redriven(changed.events(), changed.hasMore()));
   }
@@ -177,28 +166,21 @@ public class DeadEventResource {
       responseCode = "200",
       description = "The number of discarded events",
       content = @Content(schema = @Schema(implementation = Discarded.class)))
-  public Response discard(
-      @PathParam("domain") String domain,
-      @PathParam("topic") String topic,
-      @PathParam("group") String group,
-      Selection request,
-      @Context HttpServletRequest http) {
+  public Response discard(@BeanParam GroupCall call, Selection request) {
     return change(
-        GroupResource.address(domain, topic, group),
+        call,
         request,
-        http,
         events::discard,
         changed -> new Discarded(changed.events(), changed.hasMore()));
   }
 
-  private Response change(
-      GroupAddress address, Selection request, HttpServletRequest http, Change change, View view) {
-    RequestFacts facts = RequestFacts.of(http);
+  private Response change(GroupCall call, Selection request, Change change, View view) {
+    GroupAddress address = call.address();
     DeadEvents.Selection selection = request.toSelection();
     return writes.run(
-        facts,
+        call.facts(),
         request,
-        Authorization.on(address.domain(), address.resource(), Capability.DEADLETTER_REDRIVE),
-        () -> Responses.json(200, view.of(change.run(facts.caller(), address, selection))));
+        Authorization.on(address, Capability.DEADLETTER_REDRIVE),
+        () -> Responses.json(200, view.of(change.run(call.caller(), address, selection))));
   }
 }

@@ -2,7 +2,6 @@ package io.restante.web.topic.group;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.restante.topic.EventDelivery;
-import io.restante.web.error.Problem;
 import io.restante.web.queue.SettleView;
 import io.restante.web.topic.EventView;
 import java.time.Instant;
@@ -43,7 +42,4 @@ public record EventDeliveryView(
       String pageToken,
       Integer neededBytes,
       Integer leaseSeconds) {}
-
-  /** The problem document of a refused receive, with the results of its acknowledgements. */
-  record Refused(List<SettleView.Item> acks, @JsonUnwrapped Problem problem) {}
 }

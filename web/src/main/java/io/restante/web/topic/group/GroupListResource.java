@@ -1,18 +1,14 @@
 package io.restante.web.topic.group;
 
-import io.restante.topic.TopicAddress;
 import io.restante.topic.group.administration.GroupAdministration;
+import io.restante.web.call.TopicCall;
 import io.restante.web.request.ListParameters;
-import io.restante.web.request.RequestFacts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
@@ -30,15 +26,8 @@ public class GroupListResource {
       operationId = "listGroups",
       summary = "List the consumer groups that the caller manages, with their progress and lag",
       description = "`sort` is `name`, `unfinished` or `deadLetters`.")
-  public GroupView.Page list(
-      @PathParam("domain") String domain,
-      @PathParam("topic") String topic,
-      @BeanParam ListParameters parameters,
-      @Context HttpServletRequest http) {
+  public GroupView.Page list(@BeanParam TopicCall call, @BeanParam ListParameters parameters) {
     return GroupView.Page.of(
-        groups.list(
-            RequestFacts.of(http).caller(),
-            new TopicAddress(domain, topic),
-            parameters.of(domain)));
+        groups.list(call.caller(), call.address(), parameters.of(call.domain())));
   }
 }

@@ -9,19 +9,18 @@ import io.restante.topic.EventStatus;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.GroupStart;
 import io.restante.topic.GroupState;
-import io.restante.topic.TopicAddress;
 import io.restante.topic.group.administration.GroupAdministration;
 import io.restante.topic.group.administration.ReplaySelection;
 import io.restante.topic.group.administration.Replayed;
+import io.restante.web.call.GroupCall;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Responses;
 import io.restante.web.idempotency.Writes;
 import io.restante.web.json.RawJson;
 import io.restante.web.request.QueryNumbers;
-import io.restante.web.request.RequestFacts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
@@ -30,7 +29,6 @@ import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.function.BiFunction;
@@ -81,49 +79,34 @@ public class GroupResource {
       responseCode = "201",
       description = "Created",
       content = @Content(schema = @Schema(implementation = GroupView.class)))
-  public Response put(
-      @PathParam("domain") String domain,
-      @PathParam("topic") String topic,
-      @PathParam("group") String group,
-      GroupRequest request,
-      @Context HttpServletRequest http) {
-    RequestFacts facts = RequestFacts.of(http);
-    GroupAddress address = address(domain, topic, group);
+  public Response put(@BeanParam GroupCall call, GroupRequest request) {
+    GroupAddress address = call.address();
     GroupStart start = GroupRequest.start("start", request.start());
     return writes.run(
-        facts,
+        call.facts(),
         request,
         manager(address),
         () -> {
           Change<GroupState> change =
               groups.put(
-                  facts.caller(), address, request::applyTo, start, request.expectedGeneration());
+                  call.caller(), address, request::applyTo, start, request.expectedGeneration());
           return Responses.json(change.created() ? 201 : 200, GroupView.of(change.state()));
         });
   }
 
   @GET
   @Operation(operationId = "getGroup", summary = "Show a consumer group, its progress and its lag")
-  public GroupView get(
-      @PathParam("domain") String domain,
-      @PathParam("topic") String topic,
-      @PathParam("group") String group,
-      @Context HttpServletRequest http) {
-    return GroupView.of(groups.get(RequestFacts.of(http).caller(), address(domain, topic, group)));
+  public GroupView get(@BeanParam GroupCall call) {
+    return GroupView.of(groups.get(call.caller(), call.address()));
   }
 
   @DELETE
   @Operation(operationId = "deleteGroup", summary = "Delete a consumer group with its dead letters")
   @Produces(MediaType.WILDCARD)
   @APIResponse(responseCode = "204", description = "Deleted")
-  public Response delete(
-      @PathParam("domain") String domain,
-      @PathParam("topic") String topic,
-      @PathParam("group") String group,
-      @Context HttpServletRequest http) {
-    RequestFacts facts = RequestFacts.of(http);
-    GroupAddress address = address(domain, topic, group);
-    return writes.run(facts, manager(address), () -> groups.delete(facts.caller(), address));
+  public Response delete(@BeanParam GroupCall call) {
+    GroupAddress address = call.address();
+    return writes.run(call.facts(), manager(address), () -> groups.delete(call.caller(), address));
   }
 
   @POST
@@ -136,12 +119,8 @@ public class GroupResource {
       responseCode = "200",
       description = "The paused group",
       content = @Content(schema = @Schema(implementation = GroupView.class)))
-  public Response pause(
-      @PathParam("domain") String domain,
-      @PathParam("topic") String topic,
-      @PathParam("group") String group,
-      @Context HttpServletRequest http) {
-    return change(address(domain, topic, group), http, new Nothing(), groups::pause);
+  public Response pause(@BeanParam GroupCall call) {
+    return change(call, new Nothing(), groups::pause);
   }
 
   @POST
@@ -155,12 +134,8 @@ public class GroupResource {
       responseCode = "200",
       description = "The resumed group",
       content = @Content(schema = @Schema(implementation = GroupView.class)))
-  public Response resume(
-      @PathParam("domain") String domain,
-      @PathParam("topic") String topic,
-      @PathParam("group") String group,
-      @Context HttpServletRequest http) {
-    return change(address(domain, topic, group), http, new Nothing(), groups::resume);
+  public Response resume(@BeanParam GroupCall call) {
+    return change(call, new Nothing(), groups::resume);
   }
 
   @POST
@@ -178,12 +153,7 @@ public class GroupResource {
       responseCode = "200",
       description = "The moved group",
       content = @Content(schema = @Schema(implementation = GroupView.class)))
-  public Response seek(
-      @PathParam("domain") String domain,
-      @PathParam("topic") String topic,
-      @PathParam("group") String group,
-      Seek request,
-      @Context HttpServletRequest http) {
+  public Response seek(@BeanParam GroupCall call, Seek request) {
     GroupStart to = GroupRequest.start("to", request.to());
     if (to == null) {
       throw new ValidationFailedException("to", "is required");
@@ -192,8 +162,7 @@ public class GroupResource {
       throw new ValidationFailedException("expectedGeneration", "is required");
     }
     return change(
-        address(domain, topic, group),
-        http,
+        call,
         request,
         (caller, address) ->
             groups.seek(
@@ -216,19 +185,13 @@ public class GroupResource {
       responseCode = "200",
       description = "The number of replayed events",
       content = @Content(schema = @Schema(implementation = Replayed.class)))
-  public Response replay(
-      @PathParam("domain") String domain,
-      @PathParam("topic") String topic,
-      @PathParam("group") String group,
-      ReplaySelection request,
-      @Context HttpServletRequest http) {
-    RequestFacts facts = RequestFacts.of(http);
-    GroupAddress address = address(domain, topic, group);
+  public Response replay(@BeanParam GroupCall call, ReplaySelection request) {
+    GroupAddress address = call.address();
     return writes.run(
-        facts,
+        call.facts(),
         request,
         manager(address),
-        () -> Responses.json(200, groups.replay(facts.caller(), address, request)));
+        () -> Responses.json(200, groups.replay(call.caller(), address, request)));
   }
 
   @GET
@@ -237,40 +200,28 @@ public class GroupResource {
   @Operation(
       operationId = "getEventStatus",
       summary = "Show the state of an event in a consumer group")
-  public EventStatus event(
-      @PathParam("domain") String domain,
-      @PathParam("topic") String topic,
-      @PathParam("group") String group,
-      @PathParam("position") String position,
-      @Context HttpServletRequest http) {
+  public EventStatus event(@BeanParam GroupCall call, @PathParam("position") String position) {
     return groups.status(
-        RequestFacts.of(http).caller(),
-        address(domain, topic, group),
+        call.caller(),
+        call.address(),
         QueryNumbers.parse("position", position, 0, 1, Long.MAX_VALUE));
   }
 
   private Response change(
-      GroupAddress address,
-      HttpServletRequest http,
-      Record request,
-      BiFunction<Caller, GroupAddress, GroupState> change) {
-    RequestFacts facts = RequestFacts.of(http);
+      GroupCall call, Record request, BiFunction<Caller, GroupAddress, GroupState> change) {
+    GroupAddress address = call.address();
     return writes.run(
-        facts,
+        call.facts(),
         request,
         manager(address),
-        () -> Responses.json(200, GroupView.of(change.apply(facts.caller(), address))));
+        () -> Responses.json(200, GroupView.of(change.apply(call.caller(), address))));
   }
 
   private static Authorization manager(GroupAddress address) {
     return (access, caller) -> {
-      access.require(caller, Capability.GROUP_MANAGE, address.domain(), address.resource());
-      access.require(caller, Capability.TOPIC_READ, address.domain(), address.topic().resource());
+      access.require(caller, Capability.GROUP_MANAGE, address);
+      access.require(caller, Capability.TOPIC_READ, address.topic());
     };
-  }
-
-  static GroupAddress address(String domain, String topic, String group) {
-    return new GroupAddress(new TopicAddress(domain, topic), group);
   }
 
   private record Nothing() {}

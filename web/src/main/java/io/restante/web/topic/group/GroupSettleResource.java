@@ -10,6 +10,7 @@ import io.restante.queue.DeliverySettlement;
 import io.restante.queue.Settlement;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.group.GroupService;
+import io.restante.web.call.GroupCall;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Idempotency;
 import io.restante.web.idempotency.Responses;
@@ -22,13 +23,11 @@ import io.restante.web.request.BodyLimit;
 import io.restante.web.request.RequestFacts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
@@ -96,13 +95,8 @@ public class GroupSettleResource {
       responseCode = "200",
       description = "The result for each item, or the number of settled deliveries of a page",
       content = @Content(schema = @Schema(oneOf = {SettleView.class, SettledPage.class})))
-  public CompletionStage<Response> ack(
-      @PathParam("domain") String domain,
-      @PathParam("topic") String topic,
-      @PathParam("group") String group,
-      SettleEvents request,
-      @Context HttpServletRequest http) {
-    return settle(Settlement.ACK, GroupResource.address(domain, topic, group), request, http);
+  public CompletionStage<Response> ack(@BeanParam GroupCall call, SettleEvents request) {
+    return settle(Settlement.ACK, call, request);
   }
 
   @POST
@@ -118,13 +112,8 @@ public class GroupSettleResource {
       responseCode = "200",
       description = "The result for each item, or the number of settled deliveries of a page",
       content = @Content(schema = @Schema(oneOf = {SettleView.class, SettledPage.class})))
-  public CompletionStage<Response> nack(
-      @PathParam("domain") String domain,
-      @PathParam("topic") String topic,
-      @PathParam("group") String group,
-      SettleEvents request,
-      @Context HttpServletRequest http) {
-    return settle(Settlement.NACK, GroupResource.address(domain, topic, group), request, http);
+  public CompletionStage<Response> nack(@BeanParam GroupCall call, SettleEvents request) {
+    return settle(Settlement.NACK, call, request);
   }
 
   @POST
@@ -139,13 +128,8 @@ public class GroupSettleResource {
       responseCode = "200",
       description = "The result for each item, or the number of settled deliveries of a page",
       content = @Content(schema = @Schema(oneOf = {SettleView.class, SettledPage.class})))
-  public CompletionStage<Response> renew(
-      @PathParam("domain") String domain,
-      @PathParam("topic") String topic,
-      @PathParam("group") String group,
-      SettleEvents request,
-      @Context HttpServletRequest http) {
-    return settle(Settlement.RENEW, GroupResource.address(domain, topic, group), request, http);
+  public CompletionStage<Response> renew(@BeanParam GroupCall call, SettleEvents request) {
+    return settle(Settlement.RENEW, call, request);
   }
 
   @POST
@@ -160,18 +144,14 @@ public class GroupSettleResource {
       responseCode = "200",
       description = "The result for each item, or the number of settled deliveries of a page",
       content = @Content(schema = @Schema(oneOf = {SettleView.class, SettledPage.class})))
-  public CompletionStage<Response> release(
-      @PathParam("domain") String domain,
-      @PathParam("topic") String topic,
-      @PathParam("group") String group,
-      SettleEvents request,
-      @Context HttpServletRequest http) {
-    return settle(Settlement.RELEASE, GroupResource.address(domain, topic, group), request, http);
+  public CompletionStage<Response> release(@BeanParam GroupCall call, SettleEvents request) {
+    return settle(Settlement.RELEASE, call, request);
   }
 
   private CompletionStage<Response> settle(
-      Settlement settlement, GroupAddress group, SettleEvents request, HttpServletRequest http) {
-    RequestFacts facts = RequestFacts.of(http);
+      Settlement settlement, GroupCall call, SettleEvents request) {
+    GroupAddress group = call.address();
+    RequestFacts facts = call.facts();
     if (request.pageToken() != null) {
       return settlePage(settlement, group, request, facts);
     }
