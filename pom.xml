@@ -24,7 +24,8 @@
     <module>ear</module>
     <module>driver</module>
     <module>jms-config</module>
-    <!-- The clients come after jms-config, so that ./mvnw -Prun starts Restante without building them. -->
+    <module>server</module>
+    <!-- The clients come after server, so that ./mvnw -Prun starts Restante without building them. -->
     <module>client/inbox-guard</module>
     <module>client</module>
     <module>client/messaging</module>
@@ -50,6 +51,8 @@
     <version.artemis>2.44.0</version.artemis>
     <version.jackson>2.20.1</version.jackson>
     <version.undertow>2.3.23.Final</version.undertow>
+    <!-- Replaces WildFly's own version: see 06-undertow-module.cli. -->
+    <version.undertow.fixed>2.3.27.Final</version.undertow.fixed>
     <version.resteasy>6.2.15.Final</version.resteasy>
     <version.microprofile.config>3.1</version.microprofile.config>
     <version.microprofile.openapi>4.1.1</version.microprofile.openapi>
@@ -182,6 +185,11 @@
       <dependency>
         <groupId>io.restante</groupId>
         <artifactId>restante-jms-config</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.restante</groupId>
+        <artifactId>restante-server</artifactId>
         <version>${project.version}</version>
       </dependency>
 
@@ -347,7 +355,7 @@
         <version>2.43.0</version>
       </dependency>
 
-      <!-- WildFly, MariaDB and their launcher, for the module jms-config. -->
+      <!-- WildFly, MariaDB and their launcher, for the module server. -->
       <dependency>
         <groupId>org.wildfly</groupId>
         <artifactId>wildfly-dist</artifactId>
@@ -892,7 +900,7 @@
       </build>
     </profile>
     <profile>
-      <!-- ./mvnw -Prun builds and starts Restante. The module jms-config has the last step. Steps that a start does not
+      <!-- ./mvnw -Prun builds and starts Restante. The module server has the last step. Steps that a start does not
            need have no phase, so that Maven downloads neither their plugins nor the libraries of tests. -->
       <id>run</id>
       <properties>

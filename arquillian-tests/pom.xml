@@ -13,7 +13,7 @@
   <description>Deploys the EAR on a real WildFly with a real MariaDB, and tests it as a client.</description>
 
   <properties>
-    <restante.distribution>${maven.multiModuleProjectDirectory}/jms-config/target/server</restante.distribution>
+    <restante.distribution>${maven.multiModuleProjectDirectory}/server/target/server</restante.distribution>
     <restante.ear>${project.build.directory}/restante.ear</restante.ear>
   </properties>
 
@@ -37,7 +37,7 @@
     </dependency>
     <dependency>
       <groupId>io.restante</groupId>
-      <artifactId>restante-jms-config</artifactId>
+      <artifactId>restante-server</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -271,7 +271,6 @@
             <jdk.httpclient.keepalive.timeout>20</jdk.httpclient.keepalive.timeout>
             <restante.test.dir>${project.build.directory}/servers-${surefire.forkNumber}</restante.test.dir>
             <restante.test.soak>${restante.test.soak}</restante.test.soak>
-            <restante.statements>${maven.multiModuleProjectDirectory}/docs/statements.md</restante.statements>
             <restante.schema>${maven.multiModuleProjectDirectory}/db/schema.sql</restante.schema>
           </systemPropertyVariables>
         </configuration>

@@ -12,7 +12,7 @@
   <description>The benchmark of Restante, which compares it with a plain JDBC program and other systems.</description>
 
   <properties>
-    <restante.distribution>${maven.multiModuleProjectDirectory}/jms-config/target/server</restante.distribution>
+    <restante.distribution>${maven.multiModuleProjectDirectory}/server/target/server</restante.distribution>
     <!-- ElasticMQ and Kafka depend on different versions of the same libraries. They run in processes of their own. -->
     <enforcer.skipRules>DependencyConvergence</enforcer.skipRules>
   </properties>
@@ -24,7 +24,7 @@
     </dependency>
     <dependency>
       <groupId>io.restante</groupId>
-      <artifactId>restante-jms-config</artifactId>
+      <artifactId>restante-server</artifactId>
     </dependency>
     <dependency>
       <groupId>io.restante</groupId>
@@ -71,7 +71,7 @@
   </dependencies>
 
   <profiles>
-    <!-- ./mvnw -Pbench runs the benchmark, which writes docs/performance.md. It takes about twenty minutes. -->
+    <!-- ./mvnw -Pbench runs the benchmark. Its forms are in README.md. -->
     <profile>
       <id>bench</id>
       <properties>
@@ -139,7 +139,6 @@
                     <argument>-Dbench.cases=${bench.cases}</argument>
                     <argument>-Dbench.jvm=${bench.jvm}</argument>
                     <argument>-Dbench.directory=${project.build.directory}</argument>
-                    <argument>-Dbench.document=${maven.multiModuleProjectDirectory}/docs/performance.md</argument>
                     <argument>-classpath</argument>
                     <classpath/>
                     <argument>io.restante.bench.Bench</argument>

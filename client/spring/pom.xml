@@ -80,7 +80,7 @@
     </dependency>
     <dependency>
       <groupId>io.restante</groupId>
-      <artifactId>restante-jms-config</artifactId>
+      <artifactId>restante-server</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -138,7 +138,7 @@
             <artifactId>maven-failsafe-plugin</artifactId>
             <configuration>
               <systemPropertyVariables>
-                <restante.distribution>${maven.multiModuleProjectDirectory}/jms-config/target/server</restante.distribution>
+                <restante.distribution>${maven.multiModuleProjectDirectory}/server/target/server</restante.distribution>
                 <restante.ear>${maven.multiModuleProjectDirectory}/ear/target/restante.ear</restante.ear>
               </systemPropertyVariables>
             </configuration>

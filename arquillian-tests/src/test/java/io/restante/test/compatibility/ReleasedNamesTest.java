@@ -46,7 +46,7 @@ class ReleasedNamesTest {
     for (Path file : files(SCRIPTS)) {
       SCRIPT_WORD.matcher(code(file)).results().forEach(word -> TEXTS.add(word.group()));
     }
-    for (String module : List.of("api", "ejb", "web", "client", "jms-config")) {
+    for (String module : List.of("api", "ejb", "web", "client", "jms-config", "server")) {
       for (Path file : files(Path.of("..", module))) {
         if (file.toString().matches(".*/src/main/.*\\.java")) {
           JAVA_TEXT.matcher(code(file)).results().map(ReleasedNamesTest::text).forEach(TEXTS::add);

@@ -118,7 +118,7 @@ class CliScriptsIT {
 
   @Test
   void everyScriptIsListedAndHasAnUndoScript() throws IOException {
-    try (var files = Files.list(Path.of("src/main/cli"))) {
+    try (var files = Files.list(Path.of("../jms-config/src/main/cli"))) {
       var names =
           files
               .map(file -> file.getFileName().toString())

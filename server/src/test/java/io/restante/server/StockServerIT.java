@@ -28,12 +28,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Installs Restante on a stock WildFly, by the steps of docs/install.md. */
+/** Installs Restante on a stock WildFly, by the steps of docs/operations/install.md. */
 @Tag("system")
 class StockServerIT {
 
   private static final Duration LIMIT = Duration.ofMinutes(6);
-  private static final Path SCRIPTS = Path.of("target/cli").toAbsolutePath();
+  private static final Path SCRIPTS =
+      Path.of("../jms-config/target/cli").toAbsolutePath().normalize();
 
   @TempDir Path directory;
 

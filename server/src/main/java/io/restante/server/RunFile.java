@@ -76,7 +76,7 @@ final class RunFile {
                -d '{"messageId":"first","payload":"Hello"}'; echo
           curl -X POST $QUEUE/receive -H "$ADMIN" -H "$JSON" -d '{}'; echo
 
-        The message returns after 30 seconds unless you acknowledge it: see README.md.
+        The message returns after 30 seconds unless you acknowledge it: see docs/guides/queues.md.
         Ctrl-C stops it.
         """
         .formatted(baseUrl(), server.consoleUri(), server.consoleUser(), file, adminToken);

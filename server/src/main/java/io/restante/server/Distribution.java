@@ -46,7 +46,7 @@ public record Distribution(Path directory) {
     Path path = directory.resolve(name);
     if (!Files.isDirectory(path)) {
       throw new IllegalStateException(
-          path + " is missing. Build the module jms-config, which unpacks it");
+          path + " is missing. Build the module server, which unpacks it");
     }
     return path;
   }
