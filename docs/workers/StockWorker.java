@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/** Ships orders and keeps the stock of each item in a record. docs/commands.md has the steps. */
+/** Ships orders and keeps the stock of each item in a record. docs/guides/commands.md has the steps. */
 record StockWorker(String domainUrl, String accessToken) {
 
   private static final HttpClient HTTP =

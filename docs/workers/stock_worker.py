@@ -1,4 +1,4 @@
-"""Ships orders and keeps the stock of each item in a record. docs/commands.md explains the steps.
+"""Ships orders and keeps the stock of each item in a record. docs/guides/commands.md explains the steps.
 
 Usage: RESTANTE_TOKEN=<token> python3 stock_worker.py <URL of the domain>
 """

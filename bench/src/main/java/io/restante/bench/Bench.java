@@ -42,14 +42,17 @@ public final class Bench {
     if (form.isForBuilds()) {
       new BuildComparison(form, figures)
           .run(directory, Path.of(System.getProperty("bench.earlier")));
-      System.out.println(new Report(form, figures).table());
-      return;
-    }
-    if (form.isForGrowth()) {
+    } else if (form.isForGrowth()) {
       new QueueGrowth(form, figures).run(directory.resolve("servers"));
-      System.out.println(new Report(form, figures).table());
-      return;
+    } else {
+      runOnOneServer(form, directory, figures);
     }
+    Report report = new Report(form, figures);
+    System.out.println(report.table());
+    report.write(directory);
+  }
+
+  private static void runOnOneServer(BenchForm form, Path directory, Figures figures) throws IOException {
     try (Servers servers = new Servers(directory.resolve("servers"))) {
       if (form.isForTopics()) {
         new TopicBench(form, servers, directory, figures).run();
@@ -66,12 +69,6 @@ public final class Bench {
       } else {
         measure(form, servers, directory, figures);
       }
-    }
-    Report report = new Report(form, figures);
-    System.out.println(report.table());
-    report.writeJson(directory.resolve("results.json"));
-    if (form.isForTheRecord()) {
-      report.writeDocument(Path.of(System.getProperty("bench.document")));
     }
   }
 

@@ -18,7 +18,6 @@ import java.util.stream.Stream;
  * @param mailboxes the number of mailboxes
  * @param stored the numbers of envelopes, messages, events or records that the scenarios store, in
  *     ascending order
- * @param trial true if a system property has changed the size, for a short trial
  */
 public record BenchForm(
     String name,
@@ -27,18 +26,7 @@ public record BenchForm(
     Duration warmUp,
     int connections,
     int mailboxes,
-    int[] stored,
-    boolean trial) {
-  private BenchForm(
-      String name,
-      int rounds,
-      Duration round,
-      Duration warmUp,
-      int connections,
-      int mailboxes,
-      int... stored) {
-    this(name, rounds, round, warmUp, connections, mailboxes, stored, false);
-  }
+    int... stored) {
 
   /** Returns true if one scenario is repeated, so that a profiler can be attached. */
   public boolean isForProfiler() {
@@ -130,14 +118,6 @@ public record BenchForm(
     }
   }
 
-  /** Returns true if the results are written to the performance guide. */
-  boolean isForTheRecord() {
-    return !trial
-        && List.of(
-                "quick", "full", "queues", "topics", "commands", "schedules", "transfers", "client")
-            .contains(name);
-  }
-
   /** Returns true if an earlier build is compared with the current one. */
   boolean isForBuilds() {
     return name.equals("builds");
@@ -149,7 +129,7 @@ public record BenchForm(
   }
 
   BenchForm withRound(Duration other) {
-    return new BenchForm(name, rounds, other, warmUp, connections, mailboxes, stored, trial);
+    return new BenchForm(name, rounds, other, warmUp, connections, mailboxes, stored);
   }
 
   /**
@@ -169,9 +149,7 @@ public record BenchForm(
         warmUp.map(number -> Duration.ofSeconds(number[0])).orElse(form.warmUp),
         form.connections,
         form.mailboxes,
-        stored.orElse(form.stored),
-        Stream.of(rounds, round, warmUp, stored, text("bench.groups"), text("bench.cases"))
-            .anyMatch(Optional::isPresent));
+        stored.orElse(form.stored));
   }
 
   /** Returns the numbers of a system property, such as {@code 1,10000}. */

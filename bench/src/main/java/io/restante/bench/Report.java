@@ -37,31 +37,14 @@ final class Report {
     return table.toString();
   }
 
-  void writeDocument(Path document) throws IOException {
-    String text = Files.exists(document) ? Files.readString(document) : "# Performance\n\n";
-    String section =
-        form.isForQueues()
-                || form.isForTopics()
-                || form.isForCommands()
-                || form.isForSchedules()
-                || form.isForTransfers()
-                || form.isForClient()
-            ? "measured " + form.name()
-            : "measured";
-    String begin = "<!-- " + section + ": begin -->";
-    String end = "<!-- " + section + ": end -->";
-    String measured = begin + "\n" + head() + "\n" + table() + end;
-    int from = text.indexOf(begin);
-    Files.writeString(
-        document,
-        from < 0
-            ? text + measured + "\n"
-            : text.substring(0, from)
-                + measured
-                + text.substring(text.indexOf(end) + end.length()));
+  /** Writes {@code results.md} and {@code results.json}. */
+  void write(Path directory) throws IOException {
+    Files.createDirectories(directory);
+    Files.writeString(directory.resolve("results.md"), head() + "\n" + table());
+    writeJson(directory.resolve("results.json"));
   }
 
-  void writeJson(Path file) throws IOException {
+  private void writeJson(Path file) throws IOException {
     Map<String, Object> json = new LinkedHashMap<>();
     Map<String, Double> medians = new LinkedHashMap<>();
     figures.names().forEach(name -> medians.put(name, figures.median(name)));
@@ -69,7 +52,6 @@ final class Report {
     json.put("medians", medians);
     json.put("ratios", figures.ratios());
     json.put("notes", figures.notes());
-    Files.createDirectories(file.toAbsolutePath().getParent());
     new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT).writeValue(file.toFile(), json);
   }
 

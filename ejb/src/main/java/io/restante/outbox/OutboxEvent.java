@@ -15,7 +15,7 @@ import java.util.concurrent.ThreadLocalRandom;
 /**
  * An outbox event. It is PENDING until a dispatcher has claimed and PUBLISHED it. Then it is DONE
  * when its consumer has carried it out, or DEAD after the last failed attempt. It changes only
- * under the lock of its row. The picture is in docs/state-machines.md.
+ * under the lock of its row. The picture is in docs/internals/state-machines.md.
  */
 @Entity
 @Table(name = "outbox")

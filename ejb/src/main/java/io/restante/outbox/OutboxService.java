@@ -17,7 +17,7 @@ import org.jboss.logging.Logger;
 
 /**
  * Changes the states of events. Each step is a short transaction, which locks only rows of events.
- * docs/state-machines.md has the results of a crash between two steps.
+ * docs/internals/locks.md has the results of a crash between two steps.
  */
 @Stateless
 @TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)

@@ -2,7 +2,9 @@ package io.restante.ratelimit;
 
 import java.util.Locale;
 
-/** The rate limits, with their default rates. docs/configuration.md has the same table. */
+/**
+ * The rate limits, with their default rates. docs/operations/configuration.md has the same table.
+ */
 public enum RateLimit {
   /** All requests to the API from a client address. Checked before the token. */
   ADDRESS(120_000, 4_000, "requests from this address"),

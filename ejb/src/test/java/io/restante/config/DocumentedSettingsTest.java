@@ -12,12 +12,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** docs/configuration.md must have exactly the settings that exist. */
+/** docs/operations/configuration.md must have exactly the settings that exist. */
 class DocumentedSettingsTest {
 
   private static final Path ROOT = Path.of("..");
   private static final Path SCRIPTS = ROOT.resolve("jms-config/src/main/cli");
-  private static final Path DOCUMENT = ROOT.resolve("docs/configuration.md");
+  private static final Path DOCUMENT = ROOT.resolve("docs/operations/configuration.md");
 
   /** Headers of messages, whose names look like those of settings. */
   private static final Set<String> HEADERS = Set.of("restante.schedule", "restante.saga");

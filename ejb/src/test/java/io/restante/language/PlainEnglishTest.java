@@ -18,10 +18,6 @@ import org.junit.jupiter.api.Test;
  * rules for texts.
  */
 class PlainEnglishTest {
-  private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
-  private static final Set<String> SKIPPED = Set.of("target", "node_modules");
-  private static final Pattern FILES = Pattern.compile(".*\\.(java|md|sql|cli|sh|xml)");
-
   private static final Pattern WORDS =
       Pattern.compile(
           "\\b([Aa]new|[Ww]hoever|[Mm]eanwhile|[Nn]obody|[Ss]omebody|[Hh]and(s|ed) (out|in)"
@@ -32,32 +28,15 @@ class PlainEnglishTest {
   @Test
   void textsUseThePlainWord() throws IOException {
     List<String> found = new ArrayList<>();
-    for (Path file : texts(ROOT)) {
+    for (Path file : Sources.matching(".*\\.(java|md|sql|cli|sh|xml)")) {
       if (!file.endsWith("PlainEnglishTest.java")) {
         Matcher word = WORDS.matcher(Files.readString(file));
         while (word.find()) {
-          found.add(ROOT.relativize(file) + ": " + word.group());
+          found.add(Sources.ROOT.relativize(file) + ": " + word.group());
         }
       }
     }
 
     assertThat(found).isEmpty();
-  }
-
-  private static List<Path> texts(Path directory) throws IOException {
-    List<Path> files = new ArrayList<>();
-    try (Stream<Path> children = Files.list(directory)) {
-      for (Path child : children.toList()) {
-        String name = child.getFileName().toString();
-        if (Files.isDirectory(child)) {
-          if (!SKIPPED.contains(name) && !name.startsWith(".")) {
-            files.addAll(texts(child));
-          }
-        } else if (FILES.matcher(name).matches()) {
-          files.add(child);
-        }
-      }
-    }
-    return files;
   }
 }

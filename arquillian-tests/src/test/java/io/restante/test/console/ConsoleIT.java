@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
  * The tasks of an administrator in WildFly's management console, in a real browser.
  *
  * <p>The system property {@code restante.pictures} names a directory for the pictures of
- * docs/console.md. Without it, the test takes no pictures. {@code restante.chromium} names a
+ * docs/operations/management-console.md. Without it, the test takes no pictures. {@code restante.chromium} names a
  * browser that is not on {@code PATH}.
  */
 @Tag("system")

@@ -150,7 +150,7 @@ class TroubledDatabaseIT {
     assertQuiet(log);
   }
 
-  /** Follows the steps of docs/operations.md, with a dump that is a week old. */
+  /** Follows the steps of docs/operations/backup.md, with a dump that is a week old. */
   @Test
   void envelopesFinalizedAfterABackupReappearAfterItsRestore(@TempDir Path directory)
       throws SQLException {

@@ -17,11 +17,11 @@ import java.util.regex.Pattern;
 
 /**
  * A primary, its replica and two nodes, with relays between them. The nodes have the two kinds of
- * URLs of docs/database.md: one has an address that moves, and the other lists both hosts.
+ * URLs of docs/operations/database.md: one has an address that moves, and the other lists both hosts.
  */
 final class ReplicatedSetup implements AutoCloseable {
 
-  private static final Path GUIDE = Path.of("../docs/database.md");
+  private static final Path GUIDE = Path.of("../docs/operations/database.md");
   private static final Pattern SQL_BLOCK = Pattern.compile("(?s)```sql\\n(.*?)```");
   private static final List<String> REPLICATION =
       List.of("--log-bin=binlog", "--log-slave-updates");

@@ -42,10 +42,10 @@ record GuidesIT(TestDomain domain) {
   private record Example(String commands, String response) {}
 
   @ParameterizedTest
-  @ValueSource(strings = {"topics.md", "commands.md", "schedules.md", "transfers.md"})
+  @ValueSource(strings = {"queues.md", "mailboxes.md", "topics.md", "commands.md", "schedules.md", "transfers.md"})
   void commandsOfTheGuideHaveTheResponsesThatItShows(String guide, @TempDir Path directory)
       throws Exception {
-    List<Example> examples = examples(Path.of("../docs", guide));
+    List<Example> examples = examples(Path.of("../docs/guides", guide));
     assertThat(examples).filteredOn(example -> example.response() != null).hasSizeGreaterThan(5);
 
     run(directory, examples);

@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The statements that Restante sends most, and their plans. None may read a whole table, and all
- * must be in {@code docs/statements.md}.
+ * must be in {@code src/test/resources/statements.txt}.
  */
 @OnFaultServer
 class HotStatementsIT {
@@ -164,7 +164,7 @@ class HotStatementsIT {
     try (Connection connection = own.openDatabase()) {
       statements = HotStatement.explained(text(log, from), connection);
     }
-    Path written = Path.of(System.getProperty("restante.test.dir")).resolveSibling("statements.md");
+    Path written = Path.of(System.getProperty("restante.test.dir")).resolveSibling("statements.txt");
     Files.writeString(written, HotStatement.document(statements));
   }
 
@@ -213,12 +213,12 @@ class HotStatementsIT {
   }
 
   /**
-   * If this fails, check the plans in {@code target/statements.md}, and copy the changed
+   * If this fails, check the plans in {@code target/statements.txt}, and copy the changed
    * statements.
    */
   @Test
-  void allStatementsAreInTheDocument() throws Exception {
-    String document = Files.readString(Path.of(System.getProperty("restante.statements")));
+  void allStatementsAreInTheReviewedList() throws Exception {
+    String document = Files.readString(Path.of("src/test/resources/statements.txt"));
 
     assertThat(statements)
         .extracting(HotStatement::text)

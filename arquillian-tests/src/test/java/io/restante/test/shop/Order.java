@@ -3,7 +3,7 @@ package io.restante.test.shop;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 
-/** An order of the shop, for the example of docs/session-beans.md. */
+/** An order of the shop, for the example of docs/guides/session-beans.md. */
 @Entity
 public class Order {
   @Id private String number;

@@ -13,7 +13,7 @@ import jakarta.persistence.PersistenceContext;
 import java.time.Instant;
 import java.util.List;
 
-/** The example for sagas in docs/session-beans.md. */
+/** The example for sagas in docs/guides/session-beans.md. */
 @Stateless
 public class OrderDeadlines {
   private static final Caller ME = new Caller("01a22970-0763-7215-81a6-d387ccab483c");

@@ -1,7 +1,7 @@
 package io.restante.mailbox.administration;
 
 import io.restante.consistency.Comparison;
-import io.restante.consistency.CountedResources;
+import io.restante.consistency.CountStore;
 import io.restante.database.Row;
 import io.restante.database.Sql;
 import io.restante.mailbox.MailboxAddress;
@@ -22,7 +22,7 @@ import java.util.Optional;
  * repair a mailbox, a transaction needs its row lock.
  */
 @ApplicationScoped
-class MailboxCountStore extends CountedResources<MailboxTotals> {
+class MailboxCountStore extends CountStore<MailboxTotals> {
 
   private static final Sql COUNT =
       Sql.numbered(

@@ -1,7 +1,7 @@
 package io.restante.queue.administration;
 
 import io.restante.consistency.Comparison;
-import io.restante.consistency.CountedResources;
+import io.restante.consistency.CountStore;
 import io.restante.database.Row;
 import io.restante.database.Sql;
 import io.restante.queue.QueueAddress;
@@ -25,7 +25,7 @@ import java.util.Optional;
  * a queue, a transaction needs the lock of its counters.
  */
 @ApplicationScoped
-class QueueCountStore extends CountedResources<QueueTotals> {
+class QueueCountStore extends CountStore<QueueTotals> {
 
   /** The messages that later ones with the same ordering key wait for. */
   private static final String BLOCKING =

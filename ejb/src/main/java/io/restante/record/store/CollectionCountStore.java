@@ -1,7 +1,7 @@
 package io.restante.record.store;
 
 import io.restante.consistency.Comparison;
-import io.restante.consistency.CountedResources;
+import io.restante.consistency.CountStore;
 import io.restante.database.Row;
 import io.restante.database.Sql;
 import io.restante.record.CollectionAddress;
@@ -14,7 +14,7 @@ import java.util.Optional;
 
 /** The comparison of the counters in table {@code collection} with the rows of {@code record}. */
 @ApplicationScoped
-class CollectionCountStore extends CountedResources<CollectionTotals> {
+class CollectionCountStore extends CountStore<CollectionTotals> {
 
   /** A record is misplaced if the search for expired records would not find it. */
   private static final Sql COUNT =

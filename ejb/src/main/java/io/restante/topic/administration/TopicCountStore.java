@@ -1,7 +1,7 @@
 package io.restante.topic.administration;
 
 import io.restante.consistency.Comparison;
-import io.restante.consistency.CountedResources;
+import io.restante.consistency.CountStore;
 import io.restante.database.Row;
 import io.restante.database.Sql;
 import io.restante.resource.ResourceKind;
@@ -19,7 +19,7 @@ import java.util.Optional;
  * topic_event} and {@code topic_latest}. It reads the rows of all retained events, but no bodies.
  */
 @ApplicationScoped
-class TopicCountStore extends CountedResources<TopicTotals> {
+class TopicCountStore extends CountStore<TopicTotals> {
 
   /** An event is misplaced if its totals are not those of the events before it and its own. */
   private static final Sql COUNT =

@@ -57,7 +57,7 @@ class QueueMessageProperties {
 
   private static final List<Operation> OPERATIONS = List.of(Operation.values());
 
-  /** The table of docs/state-machines.md: the states to which each operation may lead. */
+  /** The table of docs/internals/state-machines.md: the states to which each operation may lead. */
   private static final Map<Operation, Map<MessageState, Set<MessageState>>> TABLE =
       Map.of(
           Operation.LEASE, Map.of(READY, Set.of(LEASED)),

@@ -2,11 +2,15 @@ package io.restante.web.openapi;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.restante.access.Capability;
+import io.restante.web.queue.QueueView;
+import io.restante.web.topic.TopicView;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.Reader;
 import java.io.UncheckedIOException;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -23,6 +27,8 @@ final class Schemas {
 
   static void complete(Map<String, Schema> schemas) {
     addAlternatives(schemas);
+    restoreOrder(schemas.get("Queue"), QueueView.class);
+    restoreOrder(schemas.get("Topic"), TopicView.class);
     Properties descriptions = read("descriptions.properties");
     Properties required = read("required.properties");
     schemas.forEach(
@@ -60,6 +66,23 @@ final class Schemas {
         .getProperties()
         .get("capability")
         .setEnumeration(Stream.of(Capability.values()).<Object>map(Capability::text).toList());
+  }
+
+  /** The scanner shuffles unwrapped fields, but generated constructors depend on their order. */
+  private static void restoreOrder(Schema schema, Class<?> view) {
+    Map<String, Schema> ordered = new LinkedHashMap<>();
+    fields(view).forEach(field -> ordered.put(field, schema.getProperties().get(field)));
+    ordered.putAll(schema.getProperties());
+    schema.setProperties(ordered);
+  }
+
+  private static Stream<String> fields(Class<?> view) {
+    return Stream.of(view.getRecordComponents())
+        .flatMap(
+            field ->
+                field.getAccessor().isAnnotationPresent(JsonUnwrapped.class)
+                    ? fields(field.getType())
+                    : Stream.of(field.getName()));
   }
 
   private static void describe(String name, Schema schema, Properties descriptions) {

@@ -53,7 +53,8 @@ public record QueueRequest(
     return (int)
         Defaults.atMost(
             present.payloadLimitBytes(),
-            Math.min(QueuePolicy.DEFAULT.payloadLimitBytes(), before),
+            QueuePolicy.DEFAULT.payloadLimitBytes(),
+            before,
             Math.min(
                 or(maxStoredBytes, present.maxStoredBytes()),
                 or(maxInFlightBytes, present.maxInFlightBytes())));

@@ -11,12 +11,12 @@ public record CollectionRequest(
     Long maxRecords, Long maxBytes, Integer maxRecordBytes, Long ttlSeconds) {
   CollectionSettings applyTo(CollectionSettings present) {
     long bytes = maxBytes == null ? present.maxBytes() : maxBytes;
-    long usualLimit = Math.min(CollectionSettings.DEFAULT.maxRecordBytes(), present.maxBytes());
+    int usual = CollectionSettings.DEFAULT.maxRecordBytes();
     return new CollectionSettings(
         maxRecords == null ? present.maxRecords() : maxRecords,
         bytes,
         maxRecordBytes == null
-            ? (int) Defaults.atMost(present.maxRecordBytes(), usualLimit, bytes)
+            ? (int) Defaults.atMost(present.maxRecordBytes(), usual, present.maxBytes(), bytes)
             : maxRecordBytes,
         ttlSeconds == null ? present.ttlSeconds() : ttlSeconds);
   }

@@ -14,10 +14,11 @@ public final class Defaults {
   /**
    * Returns the value of an absent setting that must not exceed a limit.
    *
-   * @param adapted the default under the limit before the request
+   * @param usual the default of the setting
+   * @param before the limit before the request
    */
-  public static long atMost(long present, long adapted, long limit) {
-    return present == adapted && limit > 0 ? Math.min(present, limit) : present;
+  public static long atMost(long present, long usual, long before, long limit) {
+    return present == Math.min(usual, before) && limit > 0 ? Math.min(present, limit) : present;
   }
 
   /** Returns the delays after a request, whose fields may be null. */
@@ -32,8 +33,7 @@ public final class Defaults {
     }
     return new RetryPolicy(
         base == null
-            ? atMost(
-                present.baseMillis(), Math.min(usual.baseMillis(), present.maxMillis()), longest)
+            ? atMost(present.baseMillis(), usual.baseMillis(), present.maxMillis(), longest)
             : base,
         longest,
         factor == null ? present.factor() : factor,

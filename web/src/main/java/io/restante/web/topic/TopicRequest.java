@@ -21,12 +21,12 @@ public record TopicRequest(
     List<String> filterHeaders) {
   TopicSettings applyTo(TopicSettings present) {
     long bytes = maxBytes == null ? present.maxBytes() : maxBytes;
-    long usualLimit = Math.min(TopicSettings.DEFAULT.payloadLimitBytes(), present.maxBytes());
+    int usual = TopicSettings.DEFAULT.payloadLimitBytes();
     return new TopicSettings(
         maxEvents == null ? present.maxEvents() : maxEvents,
         bytes,
         payloadLimitBytes == null
-            ? (int) Defaults.atMost(present.payloadLimitBytes(), usualLimit, bytes)
+            ? (int) Defaults.atMost(present.payloadLimitBytes(), usual, present.maxBytes(), bytes)
             : payloadLimitBytes,
         whenFull == null ? present.whenFull() : whenFull,
         retainSeconds == null ? present.retainSeconds() : retainSeconds,

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the commands of "Two installations with TLS" in docs/operations.md. */
+/** Runs the commands of "Two installations with TLS" in docs/operations/security.md. */
 @Tag("system")
 @OnOwnServer
 class TwoInstallationsGuideIT {
@@ -34,7 +34,7 @@ class TwoInstallationsGuideIT {
   void messageFromParisArrivesInBerlin() throws Exception {
     String section =
         SECTION
-            .matcher(Files.readString(Path.of("../docs/operations.md")))
+            .matcher(Files.readString(Path.of("../docs/operations/security.md")))
             .results()
             .findFirst()
             .orElseThrow()

@@ -1,7 +1,7 @@
 package io.restante.topic.group.administration;
 
 import io.restante.consistency.Comparison;
-import io.restante.consistency.CountedResources;
+import io.restante.consistency.CountStore;
 import io.restante.database.Sql;
 import io.restante.error.NotFoundException;
 import io.restante.resource.ResourceKind;
@@ -21,7 +21,7 @@ import java.util.Optional;
  * orders/groups/billing}.
  */
 @ApplicationScoped
-class GroupCountStore extends CountedResources<GroupTotals> {
+class GroupCountStore extends CountStore<GroupTotals> {
   private static final String SEPARATOR = "/groups/";
 
   /**
