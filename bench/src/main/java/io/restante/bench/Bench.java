@@ -52,7 +52,8 @@ public final class Bench {
     report.write(directory);
   }
 
-  private static void runOnOneServer(BenchForm form, Path directory, Figures figures) throws IOException {
+  private static void runOnOneServer(BenchForm form, Path directory, Figures figures)
+      throws IOException {
     try (Servers servers = new Servers(directory.resolve("servers"))) {
       if (form.isForTopics()) {
         new TopicBench(form, servers, directory, figures).run();

@@ -33,8 +33,8 @@ import org.junit.jupiter.api.Test;
  * The tasks of an administrator in WildFly's management console, in a real browser.
  *
  * <p>The system property {@code restante.pictures} names a directory for the pictures of
- * docs/operations/management-console.md. Without it, the test takes no pictures. {@code restante.chromium} names a
- * browser that is not on {@code PATH}.
+ * docs/operations/management-console.md. Without it, the test takes no pictures. {@code
+ * restante.chromium} names a browser that is not on {@code PATH}.
  */
 @Tag("system")
 class ConsoleIT {

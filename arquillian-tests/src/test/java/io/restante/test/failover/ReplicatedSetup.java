@@ -17,7 +17,8 @@ import java.util.regex.Pattern;
 
 /**
  * A primary, its replica and two nodes, with relays between them. The nodes have the two kinds of
- * URLs of docs/operations/database.md: one has an address that moves, and the other lists both hosts.
+ * URLs of docs/operations/database.md: one has an address that moves, and the other lists both
+ * hosts.
  */
 final class ReplicatedSetup implements AutoCloseable {
 

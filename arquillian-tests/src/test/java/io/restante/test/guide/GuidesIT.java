@@ -42,7 +42,15 @@ record GuidesIT(TestDomain domain) {
   private record Example(String commands, String response) {}
 
   @ParameterizedTest
-  @ValueSource(strings = {"queues.md", "mailboxes.md", "topics.md", "commands.md", "schedules.md", "transfers.md"})
+  @ValueSource(
+      strings = {
+        "queues.md",
+        "mailboxes.md",
+        "topics.md",
+        "commands.md",
+        "schedules.md",
+        "transfers.md"
+      })
   void commandsOfTheGuideHaveTheResponsesThatItShows(String guide, @TempDir Path directory)
       throws Exception {
     List<Example> examples = examples(Path.of("../docs/guides", guide));

@@ -27,7 +27,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs the files in docs/workers, with the grants that docs/guides/commands.md lists. Needs Python. */
+/**
+ * Runs the files in docs/workers, with the grants that docs/guides/commands.md lists. Needs Python.
+ */
 @Tag("system")
 @OnFaultServer
 class StockWorkersIT {

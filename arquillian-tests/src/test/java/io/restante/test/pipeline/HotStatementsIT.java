@@ -164,7 +164,8 @@ class HotStatementsIT {
     try (Connection connection = own.openDatabase()) {
       statements = HotStatement.explained(text(log, from), connection);
     }
-    Path written = Path.of(System.getProperty("restante.test.dir")).resolveSibling("statements.txt");
+    Path written =
+        Path.of(System.getProperty("restante.test.dir")).resolveSibling("statements.txt");
     Files.writeString(written, HotStatement.document(statements));
   }
 

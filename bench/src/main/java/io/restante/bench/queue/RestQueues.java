@@ -330,7 +330,8 @@ public final class RestQueues implements QueueSystem {
       if (acks.isEmpty()) {
         return take(limit, terms);
       }
-      List<String> tokens = take(limit, terms + ",\"ack\":[\"" + String.join("\",\"", acks) + "\"]");
+      List<String> tokens =
+          take(limit, terms + ",\"ack\":[\"" + String.join("\",\"", acks) + "\"]");
       expectAcknowledged("acks", acks.size());
       return tokens;
     }

@@ -23,8 +23,8 @@ import java.util.concurrent.TimeUnit;
  *       handled, and the broker would move the message to its dead-letter queue.
  * </ul>
  *
- * <p>Deliveries on other nodes do not wait, and a crash forgets these messages. docs/guides/inbox.md
- * describes the effects.
+ * <p>Deliveries on other nodes do not wait, and a crash forgets these messages.
+ * docs/guides/inbox.md describes the effects.
  */
 final class MessageInProgress {
   /** The longest wait. It is short, because each waiting delivery occupies a thread. */
