@@ -89,7 +89,7 @@ class ReleasedNamesTest {
     String name = line.substring(line.indexOf(' ') + 1);
     Matcher bean = Pattern.compile("java:global/.*/(\\w+)!(.*)\\.(\\w+)").matcher(name);
     if (bean.matches()) {
-      return implementsInterface(bean.group(2) + "." + bean.group(1), bean.group(3));
+      return implementsInterface(bean.group(2) + ".service." + bean.group(1), bean.group(3));
     }
     if (line.startsWith("script ")) {
       return Files.exists(SCRIPTS.resolve(name));
