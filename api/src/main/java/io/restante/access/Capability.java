@@ -9,8 +9,9 @@ import java.util.Arrays;
  */
 public enum Capability {
   /**
-   * Includes all other capabilities, and deletes resources that are not empty. On all resources of
-   * all domains, it also includes the administration of the instance: domains, principals, audit.
+   * Includes all other capabilities except {@link #PROTECTED_READ} and {@link #PROTECTED_WRITE},
+   * and deletes resources that are not empty. On all resources of all domains, it also includes the
+   * administration of the instance: domains, principals, audit.
    */
   ADMIN("admin"),
   /** Submits envelopes. */
@@ -58,7 +59,13 @@ public enum Capability {
   /** Parks and redrives the dead letters of a queue or a consumer group. */
   DEADLETTER_REDRIVE("deadletter:redrive"),
   /** Lists, retries and purges what the inbox has recorded of a scope. */
-  INBOX_OPERATE("inbox:operate");
+  INBOX_OPERATE("inbox:operate"),
+  /** Reads the payload and the headers of a message of a queue, without a lease. */
+  QUEUE_READ("queue:read"),
+  /** Reads the protected fields and headers of a queue, a topic or a collection. */
+  PROTECTED_READ("protected:read"),
+  /** Sends content with protected fields or headers, and writes to a protected collection. */
+  PROTECTED_WRITE("protected:write");
 
   private final String text;
 

@@ -1,5 +1,6 @@
 package io.restante.queue;
 
+import io.restante.access.Protection;
 import java.time.Instant;
 import java.util.Map;
 
@@ -16,6 +17,8 @@ import java.util.Map;
  * @param attempt the number of this attempt, beginning at 1. A release does not count as an attempt
  * @param leaseUntil the time at which the lease expires. Then another consumer can get the message
  * @param generation 1, and one more for each redrive. Each generation begins again with attempt 1
+ * @param redacted the parts that were left out if they were there, because the caller lacks {@code
+ *     protected:read}. Null if the content is complete
  */
 public record Delivery(
     String messageId,
@@ -26,4 +29,30 @@ public record Delivery(
     long fence,
     int attempt,
     Instant leaseUntil,
-    int generation) {}
+    int generation,
+    Protection redacted) {
+
+  /** Creates a delivery whose content is complete. */
+  public Delivery(
+      String messageId,
+      String payload,
+      Map<String, String> headers,
+      String orderingKey,
+      String token,
+      long fence,
+      int attempt,
+      Instant leaseUntil,
+      int generation) {
+    this(
+        messageId,
+        payload,
+        headers,
+        orderingKey,
+        token,
+        fence,
+        attempt,
+        leaseUntil,
+        generation,
+        null);
+  }
+}

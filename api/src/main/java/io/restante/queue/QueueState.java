@@ -1,5 +1,6 @@
 package io.restante.queue;
 
+import io.restante.access.Protection;
 import java.time.Instant;
 
 /**
@@ -13,6 +14,7 @@ import java.time.Instant;
  * @param counters the counters
  * @param createdAt the time at which the queue was created
  * @param backlog the messages that wait
+ * @param protection the protected fields and headers
  */
 public record QueueState(
     QueueAddress address,
@@ -21,7 +23,20 @@ public record QueueState(
     boolean inconsistent,
     QueueCounters counters,
     Instant createdAt,
-    QueueBacklog backlog) {
+    QueueBacklog backlog,
+    Protection protection) {
+
+  /** Creates the state of a queue without protected parts. */
+  public QueueState(
+      QueueAddress address,
+      QueuePolicy policy,
+      boolean paused,
+      boolean inconsistent,
+      QueueCounters counters,
+      Instant createdAt,
+      QueueBacklog backlog) {
+    this(address, policy, paused, inconsistent, counters, createdAt, backlog, Protection.NONE);
+  }
 
   /** Creates a state whose backlog is unknown. */
   public QueueState(
@@ -43,7 +58,8 @@ public record QueueState(
         inconsistent,
         counters,
         createdAt,
-        new QueueBacklog(backlog.readyMessages(), backlog.scheduledMessages(), seconds));
+        new QueueBacklog(backlog.readyMessages(), backlog.scheduledMessages(), seconds),
+        protection);
   }
 
   /**

@@ -18,9 +18,16 @@ import java.time.Duration;
  * @param lease the length of the leases, from 1 second to the limit of the queue. Null for the
  *     default
  * @param defaultLease true if the lease is the default, which a lower limit of the queue shortens
+ * @param complete true if the request must fail with {@code FORBIDDEN} instead of returning content
+ *     without its protected parts
  */
 public record ReceiveRequest(
-    String requestId, int maxMessages, int maxBytes, Duration lease, boolean defaultLease) {
+    String requestId,
+    int maxMessages,
+    int maxBytes,
+    Duration lease,
+    boolean defaultLease,
+    boolean complete) {
   /** The greatest number of messages in one request. */
   public static final int MAX_MESSAGES = 100;
 
@@ -52,9 +59,20 @@ public record ReceiveRequest(
     }
   }
 
+  /** Creates a request that accepts content without its protected parts. */
+  public ReceiveRequest(
+      String requestId, int maxMessages, int maxBytes, Duration lease, boolean defaultLease) {
+    this(requestId, maxMessages, maxBytes, lease, defaultLease, false);
+  }
+
   /** Creates a request. If the lease is null, it is the default. */
   public ReceiveRequest(String requestId, int maxMessages, int maxBytes, Duration lease) {
     this(requestId, maxMessages, maxBytes, lease, false);
+  }
+
+  /** Returns this request with {@link #complete()} set or cleared. */
+  public ReceiveRequest withComplete(boolean required) {
+    return new ReceiveRequest(requestId, maxMessages, maxBytes, lease, defaultLease, required);
   }
 
   /** Returns the length of the leases in a queue or group with this limit. */
@@ -67,7 +85,7 @@ public record ReceiveRequest(
     return Duration.ofSeconds(Math.min(DEFAULT_LEASE.toSeconds(), maxLeaseSeconds));
   }
 
-  /** Returns a hash of all fields but the request id. A retry must have the same one. */
+  /** Returns a hash of the limits and the lease. A retry must have the same one. */
   public byte[] fingerprint() {
     try {
       return MessageDigest.getInstance("SHA-256")

@@ -1,5 +1,6 @@
 package io.restante.record;
 
+import io.restante.access.Protection;
 import java.time.Instant;
 
 /**
@@ -10,6 +11,20 @@ import java.time.Instant;
  * @param updatedAt the time of the last write
  * @param expiresAt the time from which on the record does not exist, or null
  * @param value a JSON value, as text
+ * @param redacted the parts that were left out if they were there, because the caller lacks {@code
+ *     protected:read}. Null if the content is complete
  */
 public record StoredRecord(
-    String key, long revision, Instant updatedAt, Instant expiresAt, String value) {}
+    String key,
+    long revision,
+    Instant updatedAt,
+    Instant expiresAt,
+    String value,
+    Protection redacted) {
+
+  /** Creates a record whose value is complete. */
+  public StoredRecord(
+      String key, long revision, Instant updatedAt, Instant expiresAt, String value) {
+    this(key, revision, updatedAt, expiresAt, value, null);
+  }
+}

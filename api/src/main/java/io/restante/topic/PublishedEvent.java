@@ -1,5 +1,6 @@
 package io.restante.topic;
 
+import io.restante.access.Protection;
 import java.time.Instant;
 import java.util.Map;
 
@@ -18,6 +19,8 @@ import java.util.Map;
  * @param details further facts about the event
  * @param publishedAt when the event was published. It never decreases from one position to the next
  * @param originalForm see {@link OutgoingEvent#originalForm()}. Always null in the Java client
+ * @param redacted the parts that were left out if they were there, because the caller lacks {@code
+ *     protected:read}. Null if the content is complete
  */
 public record PublishedEvent(
     long position,
@@ -29,7 +32,34 @@ public record PublishedEvent(
     Map<String, String> headers,
     EventDetails details,
     Instant publishedAt,
-    String originalForm) {
+    String originalForm,
+    Protection redacted) {
+
+  /** Creates an event whose content is complete. */
+  public PublishedEvent(
+      long position,
+      long sequence,
+      String eventId,
+      String type,
+      String key,
+      String payload,
+      Map<String, String> headers,
+      EventDetails details,
+      Instant publishedAt,
+      String originalForm) {
+    this(
+        position,
+        sequence,
+        eventId,
+        type,
+        key,
+        payload,
+        headers,
+        details,
+        publishedAt,
+        originalForm,
+        null);
+  }
 
   /** Creates an event that is no CloudEvent. */
   public PublishedEvent(

@@ -1,5 +1,6 @@
 package io.restante.topic;
 
+import io.restante.access.Protection;
 import java.time.Instant;
 
 /**
@@ -22,6 +23,7 @@ import java.time.Instant;
  * @param neededBy the group that needs the oldest event. Null if no group needs one, and in lists
  *     of topics
  * @param createdAt the time at which the topic was created
+ * @param protection the protected fields and headers
  */
 public record TopicState(
     TopicAddress address,
@@ -37,4 +39,40 @@ public record TopicState(
     long latestBytes,
     long groups,
     NeededBy neededBy,
-    Instant createdAt) {}
+    Instant createdAt,
+    Protection protection) {
+
+  /** Creates the state of a topic without protected parts. */
+  public TopicState(
+      TopicAddress address,
+      TopicSettings settings,
+      boolean paused,
+      boolean inconsistent,
+      long generation,
+      long firstPosition,
+      long lastPosition,
+      long storedEvents,
+      long storedBytes,
+      long latestEvents,
+      long latestBytes,
+      long groups,
+      NeededBy neededBy,
+      Instant createdAt) {
+    this(
+        address,
+        settings,
+        paused,
+        inconsistent,
+        generation,
+        firstPosition,
+        lastPosition,
+        storedEvents,
+        storedBytes,
+        latestEvents,
+        latestBytes,
+        groups,
+        neededBy,
+        createdAt,
+        Protection.NONE);
+  }
+}

@@ -10,6 +10,7 @@ import io.restante.mailbox.SubmitReceipt;
 import io.restante.pipeline.RequestSize;
 import io.restante.queue.EnqueueReceipt;
 import io.restante.queue.MessageState;
+import io.restante.queue.message.MessageDetails;
 import io.restante.queue.service.AtomicAcknowledgement;
 import io.restante.record.service.InboxEntry;
 import io.restante.resource.Change;
@@ -17,6 +18,7 @@ import io.restante.resource.ResourceId;
 import io.restante.resource.ResourceKind;
 import io.restante.saga.SagaStatus;
 import io.restante.topic.PublishReceipt;
+import io.restante.topic.service.Purged;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -27,14 +29,16 @@ import java.util.stream.Stream;
 
 /**
  * A command that runs other commands, all of them or none. If a member is refused, the unit of work
- * returns to the state before the first one. Acknowledgements run first, because they free room for
- * the messages.
+ * returns to the state before the first one. Acknowledgements, changes of messages and purges run
+ * first, because they make room for the others.
  *
  * <p>Locks and crashes are those of every command: see {@link
  * io.restante.command.CommandTransaction}.
  */
 record AtomicCommand(
     MemberList<MessageState> acks,
+    MemberList<MessageDetails> messageChanges,
+    MemberList<Purged> purges,
     MemberList<Change<Long>> records,
     MemberList<SagaStatus> sagas,
     MemberList<PublishReceipt> events,
@@ -128,6 +132,8 @@ record AtomicCommand(
     AtomicResult.Committed result =
         new AtomicResult.Committed(
             acks.execute(work, refusals),
+            messageChanges.execute(work, refusals),
+            purges.execute(work, refusals),
             records.execute(work, refusals),
             sagas.execute(work, refusals),
             events.execute(work, refusals),
@@ -147,7 +153,7 @@ record AtomicCommand(
   }
 
   Stream<MemberList<?>> lists() {
-    return Stream.of(acks, records, sagas, events, messages, envelopes);
+    return Stream.of(acks, messageChanges, purges, records, sagas, events, messages, envelopes);
   }
 
   private Stream<ItemsCommand<?>> parts() {

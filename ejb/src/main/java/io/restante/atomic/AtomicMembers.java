@@ -5,11 +5,13 @@ import io.restante.pipeline.Decision;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.OutgoingMessage;
 import io.restante.queue.QueueAddress;
+import io.restante.queue.service.MessageChange;
 import io.restante.record.RecordAddress;
 import io.restante.record.service.RecordChange;
 import io.restante.saga.service.SagaRequest;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.OutgoingEvent;
+import io.restante.topic.TopicAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -22,6 +24,8 @@ import java.util.function.Function;
  */
 public record AtomicMembers(
     List<Decision<Ack>> acks,
+    List<Decision<MessageChange>> messageChanges,
+    List<Decision<Purge>> purges,
     List<Decision<RecordChange>> records,
     List<Decision<SagaRequest>> sagas,
     List<Decision<OutgoingEvent>> events,
@@ -36,6 +40,13 @@ public record AtomicMembers(
    */
   public record Ack(
       QueueAddress queue, GroupAddress group, DeliverySettlement delivery, byte[] requestHash) {}
+
+  /**
+   * The events to remove from a topic.
+   *
+   * @param expectedGeneration null for any
+   */
+  public record Purge(TopicAddress topic, long through, Long expectedGeneration) {}
 
   /**
    * The record by which the command recognizes its input.

@@ -5,9 +5,11 @@ import io.restante.error.RestanteException;
 import io.restante.mailbox.SubmitReceipt;
 import io.restante.queue.EnqueueReceipt;
 import io.restante.queue.MessageState;
+import io.restante.queue.message.MessageDetails;
 import io.restante.resource.Change;
 import io.restante.saga.SagaStatus;
 import io.restante.topic.PublishReceipt;
+import io.restante.topic.service.Purged;
 import java.time.Instant;
 import java.util.List;
 
@@ -16,6 +18,8 @@ public sealed interface AtomicResult {
   /** All members were executed. The results are in the order of the request. */
   record Committed(
       List<MessageState> acks,
+      List<MessageDetails> messageChanges,
+      List<Purged> purges,
       List<Change<Long>> records,
       List<SagaStatus> sagas,
       List<PublishReceipt> events,

@@ -11,6 +11,7 @@ import io.restante.mailbox.service.EnvelopeCommands;
 import io.restante.pipeline.Decision;
 import io.restante.pipeline.RequestSize;
 import io.restante.queue.MessageState;
+import io.restante.queue.service.MessageChangeCommands;
 import io.restante.queue.service.QueueCommands;
 import io.restante.record.service.RecordService;
 import io.restante.saga.SagaStatus;
@@ -35,6 +36,7 @@ public class AtomicService {
   private static final int MAX_SAGA_UNITS = 2_000;
 
   @Inject private QueueCommands queues;
+  @Inject private MessageChangeCommands changes;
   @Inject private GroupCommands groups;
   @Inject private RecordService records;
   @Inject private SagaCommands sagas;
@@ -57,6 +59,16 @@ public class AtomicService {
         new AtomicCommand(
             MemberList.ofEach("acks", members.acks(), ack -> acknowledge(caller, ack)),
             MemberList.ofEach(
+                "messageChanges",
+                members.messageChanges(),
+                change -> changes.change(caller, change)),
+            MemberList.ofEach(
+                "purges",
+                members.purges(),
+                purge ->
+                    topics.purge(
+                        caller, purge.topic(), purge.through(), purge.expectedGeneration())),
+            MemberList.ofEach(
                 "records", members.records(), change -> records.command(caller, change)),
             sagas(caller, members.sagas()),
             MemberList.ofBatch(
@@ -75,7 +87,15 @@ public class AtomicService {
     if (refusals.isEmpty() && command.resources().isEmpty()) {
       AtomicResult nothing =
           new AtomicResult.Committed(
-              List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), clock.instant());
+              List.of(),
+              List.of(),
+              List.of(),
+              List.of(),
+              List.of(),
+              List.of(),
+              List.of(),
+              List.of(),
+              clock.instant());
       return CompletableFuture.completedStage(Answer.fresh(nothing, null));
     }
     return refusals.isEmpty()

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Everything that one transaction has locked, read and changed. Commands change the participants,
@@ -30,6 +31,7 @@ public final class UnitOfWork {
   private final SortedSet<Long> finishedEvents = new TreeSet<>();
   private final List<OutboxIntent> intents = new ArrayList<>();
   private final List<AuditEntry> audits = new ArrayList<>();
+  private final List<AuditEntry> auditsOfChanges = new ArrayList<>();
   private final Set<ResourceId> notified = new LinkedHashSet<>();
   private final List<Runnable> afterCommit = new ArrayList<>();
   private final Run run;
@@ -81,7 +83,7 @@ public final class UnitOfWork {
 
   /**
    * Makes a mark, to which the unit of work can return if a command must not do only a part of its
-   * changes. Audit records are not undone, because commands add them for refusals.
+   * changes. It undoes the audit records of changes, but not those of refusals.
    *
    * @param resources the resources of the command
    */
@@ -91,6 +93,7 @@ public final class UnitOfWork {
     mark.keep(openEvents);
     mark.keep(finishedEvents);
     mark.keep(intents);
+    mark.keep(auditsOfChanges);
     mark.keep(notified);
     mark.keep(afterCommit);
     return mark;
@@ -130,8 +133,14 @@ public final class UnitOfWork {
     intents.add(intent);
   }
 
+  /** Adds the audit record of a refusal. It stays if the unit of work returns to a mark. */
   public void audit(AuditEntry entry) {
     audits.add(entry);
+  }
+
+  /** Adds the audit record of a change. It is undone with the change. */
+  public void auditChange(AuditEntry entry) {
+    auditsOfChanges.add(entry);
   }
 
   /** Notifies consumers that wait for the resource, after the commit. */
@@ -193,7 +202,7 @@ public final class UnitOfWork {
   }
 
   List<AuditEntry> audits() {
-    return audits;
+    return Stream.concat(audits.stream(), auditsOfChanges.stream()).toList();
   }
 
   Set<ResourceId> notified() {

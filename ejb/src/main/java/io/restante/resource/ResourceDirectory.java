@@ -19,7 +19,8 @@ import java.util.stream.Collectors;
  * Finds resources of one kind by their address, and caches the data that a command needs before it
  * locks the resource. If another node deletes or changes a resource, its entry is outdated for up
  * to two seconds. This is harmless: the id of a deleted resource is never used again, so the
- * command finds no row to lock.
+ * command finds no row to lock. A change of the protection is promised only after these two
+ * seconds.
  *
  * @param <A> the address
  * @param <E> the entry

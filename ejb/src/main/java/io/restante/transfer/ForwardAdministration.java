@@ -5,6 +5,7 @@ import io.restante.access.Capability;
 import io.restante.access.service.AccessControl;
 import io.restante.audit.AuditEntry;
 import io.restante.audit.AuditTrail;
+import io.restante.body.ProtectedContent;
 import io.restante.error.NotFoundException;
 import io.restante.error.ValidationFailedException;
 import io.restante.queue.QueueAddress;
@@ -26,6 +27,7 @@ public class ForwardAdministration {
   @Inject private QueueStore queues;
   @Inject private Peers peers;
   @Inject private AccessControl access;
+  @Inject private ProtectedContent protectedContent;
   @Inject private AuditTrail audit;
   @Inject private Clock clock;
 
@@ -36,6 +38,7 @@ public class ForwardAdministration {
   public Change<ForwardState> put(Caller caller, QueueAddress address, ForwardTarget target) {
     QueueEntry source = requireOperator(caller, address);
     access.require(caller, Capability.QUEUE_CONSUME, address);
+    protectedContent.requireReader(caller, address, source.protection());
     if (target.peer() == null) {
       requireLocalTarget(caller, address, target.address());
     } else if (!peers.config().peers().containsKey(target.peer())) {

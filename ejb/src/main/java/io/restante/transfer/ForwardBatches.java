@@ -3,6 +3,7 @@ package io.restante.transfer;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
 import io.restante.access.service.AccessControl;
+import io.restante.body.ProtectedContent;
 import io.restante.database.FailureLog;
 import io.restante.error.ErrorCode;
 import io.restante.metrics.Meters;
@@ -29,6 +30,7 @@ class ForwardBatches {
   @Inject private ForwardStore store;
   @Inject private SourceCommands commands;
   @Inject private AccessControl access;
+  @Inject private ProtectedContent protectedContent;
   @Inject private LocalTarget local;
   @Inject private Peers peers;
   @Inject private Meters meters;
@@ -140,6 +142,7 @@ class ForwardBatches {
     ForwardTarget target = source.forward().target();
     return access.allows(caller, Capability.TRANSFER_OPERATE, queue)
         && access.allows(caller, Capability.QUEUE_CONSUME, queue)
+        && protectedContent.mayRead(caller, queue, source.entry().protection())
         && (target.peer() != null
             || access.allows(
                 caller, Capability.QUEUE_ENQUEUE, target.domain(), target.address().resource()));

@@ -26,7 +26,7 @@ public class ForwardStore {
       """
       select new io.restante.transfer.SourceQueue(
           new io.restante.queue.store.QueueEntry(
-            q.id, new io.restante.queue.QueueAddress(d.name, q.name), q.incarnation),
+            q.id, new io.restante.queue.QueueAddress(d.name, q.name), q.incarnation, q.protection),
           q.createdAt, q.maxLeaseSeconds, f)
         from Forward f join Queue q on q.id = f.queueId join Domain d on d.id = q.domainId
         where f.queueId = :id

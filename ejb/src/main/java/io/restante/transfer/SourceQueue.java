@@ -1,6 +1,5 @@
 package io.restante.transfer;
 
-import com.github.f4b6a3.uuid.UuidCreator;
 import io.restante.error.ErrorCode;
 import io.restante.identifier.Ids;
 import io.restante.queue.MessageOrigin;
@@ -68,20 +67,10 @@ public record SourceQueue(
         message.orderingKey(),
         null,
         message.expiresAt(),
-        new MessageOrigin(originId(message), message.hops() + 1));
+        message.originIn(createdAt));
   }
 
   Duration lease() {
     return Duration.ofSeconds(Math.min(LEASE_SECONDS, maxLeaseSeconds));
-  }
-
-  /**
-   * Returns an id that a restore does not change. The time tells the queues of different
-   * installations apart.
-   */
-  private String originId(QueueMessage message) {
-    return UuidCreator.getNameBasedSha1(
-            entry.id() + " " + createdAt.toEpochMilli() + " " + message.sequence())
-        .toString();
   }
 }

@@ -17,6 +17,7 @@ import io.restante.test.inbox.InboxWorkload;
 import io.restante.test.saga.SagaWorkload;
 import io.restante.test.topic.GroupWorkload;
 import io.restante.test.topic.TopicWorkload;
+import io.restante.test.transfer.MoveWorkload;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -96,7 +97,8 @@ class DurabilityIT {
             new InboxWorkload(own),
             new TopicWorkload(own),
             new SagaWorkload(own),
-            new GroupWorkload(own))) {
+            new GroupWorkload(own),
+            new MoveWorkload(own))) {
       workloads.start();
       for (Crash crash : List.of(Crash.DATABASE, Crash.BOTH)) {
         workloads.awaitProgress();

@@ -10,6 +10,7 @@ import io.restante.test.inbox.InboxWorkload;
 import io.restante.test.saga.SagaWorkload;
 import io.restante.test.topic.GroupWorkload;
 import io.restante.test.topic.TopicWorkload;
+import io.restante.test.transfer.MoveWorkload;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.stream.IntStream;
@@ -58,6 +59,11 @@ class EachWorkloadAloneIT {
   @Test
   void eachGroupFinishesEachOfItsEventsOnce() throws IOException, SQLException {
     killDuring(new GroupWorkload(own), 20);
+  }
+
+  @Test
+  void eachMovedDeadLetterArrivesOnce() throws IOException, SQLException {
+    killDuring(new MoveWorkload(own), 4);
   }
 
   /** Kills the database and the node in turn. */

@@ -46,6 +46,7 @@ record GuidesIT(TestDomain domain) {
       strings = {
         "queues.md",
         "mailboxes.md",
+        "protected.md",
         "topics.md",
         "commands.md",
         "schedules.md",

@@ -59,8 +59,8 @@ enum QueueTransaction {
    */
   RUN_JOB(
       new Beginning(
-          "io.restante.queue.administration.RedriveTransaction",
-          "step(io.restante.queue.administration.RedriveStore$Due)",
+          "io.restante.queue.redrive.RedriveTransaction",
+          "step(io.restante.queue.redrive.RedriveStore$Due)",
           "TRUE"),
       stock -> List.of(job()),
       Map.of("parked", "READY")),

@@ -290,7 +290,7 @@ class RedriveJobIT {
   }
 
   private Reply start(Map<String, ?> request) {
-    return queue.caller().post(queue.path() + "/dead-letters/redrive", request);
+    return queue.startRedrive(request);
   }
 
   private JsonNode finished(Reply begun) {
@@ -298,11 +298,7 @@ class RedriveJobIT {
   }
 
   private JsonNode finished(String jobId) {
-    String path = queue.path() + "/dead-letters/redrive/" + jobId;
-    await()
-        .atMost(Duration.ofSeconds(60))
-        .until(() -> queue.caller().get(path).expect(200).text("state").equals("DONE"));
-    return queue.caller().get(path).json();
+    return queue.awaitRedrive(jobId);
   }
 
   private void park(int messages, String reason) {

@@ -1,12 +1,16 @@
 package io.restante.test.queue;
 
+import static org.awaitility.Awaitility.await;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.restante.test.fixture.Lease;
 import io.restante.test.fixture.RestLeases;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -124,12 +128,45 @@ public final class RestQueue extends RestLeases<RestQueue, RestQueue.Given> {
 
   /** Redrives, cancels or parks a message in its present version. */
   public Reply act(String what, String messageId) {
-    Reply now = inspect(messageId).expect(200);
     return caller.post(
-        path() + "/messages/" + messageId + "/" + what,
-        Map.of(
-            "expectedStateVersion", now.json().path("stateVersion").asLong(),
-            "expectedGeneration", now.json().path("generation").asInt()));
+        path() + "/messages/" + messageId + "/" + what, withVersion(messageId, Map.of()));
+  }
+
+  /** Parks all ready messages with a final nack. */
+  public void parkAll() {
+    for (List<Given> page = deliveries(receive(Map.of("maxMessages", 100)));
+        !page.isEmpty();
+        page = deliveries(receive(Map.of("maxMessages", 100)))) {
+      settle("nack", page.stream().map(Given::token).toList(), Map.of("final", true)).expect(200);
+    }
+  }
+
+  /** Returns fields with the version of a message, for a change. */
+  public Map<String, Object> withVersion(String messageId, Map<String, ?> fields) {
+    JsonNode message = inspect(messageId).expect(200).json();
+    Map<String, Object> all = new HashMap<>(fields);
+    all.put("expectedStateVersion", message.path("stateVersion").asLong());
+    all.put("expectedGeneration", message.path("generation").asInt());
+    return all;
+  }
+
+  public Reply payload(String messageId) {
+    return caller.get(path() + "/messages/" + messageId + "/payload");
+  }
+
+  public Reply startRedrive(Map<String, ?> fields) {
+    return caller.post(path() + "/dead-letters/redrive", fields);
+  }
+
+  public JsonNode redrive(String jobId) {
+    return caller.get(path() + "/dead-letters/redrive/" + jobId).expect(200).json();
+  }
+
+  /** Waits for the end of a redrive job, and returns it. */
+  public JsonNode awaitRedrive(String jobId) {
+    return await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> redrive(jobId), job -> job.path("state").asText().equals("DONE"));
   }
 
   /** A delivery that a consumer has received. */

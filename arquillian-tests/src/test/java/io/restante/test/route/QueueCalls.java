@@ -48,6 +48,7 @@ public final class QueueCalls {
           new Sample("POST", QUEUE + "/deliveries/release", CONSUME, TOKENS),
           new Sample("GET", QUEUE + "/messages", INSPECT, null),
           new Sample("GET", QUEUE + "/messages/{message}", INSPECT, null),
+          new Sample("GET", QUEUE + "/messages/{message}/payload", "queue:read", null),
           new Sample("POST", QUEUE + "/messages/{message}/redrive", REDRIVE, SEEN),
           new Sample("POST", QUEUE + "/messages/{message}/park", REDRIVE, SEEN),
           new Sample("POST", QUEUE + "/messages/{message}/cancel", "queue:cancel", SEEN),

@@ -154,6 +154,24 @@ public class AccessControl {
     return proven.getIfPresent(TokenHash.of(token)) != null;
   }
 
+  /**
+   * Requires a capability for the protected parts of a resource, which the caller may use. A
+   * refusal is audited once a minute, because the items of a batch and background work repeat it.
+   *
+   * @param why the sentence before the advice
+   */
+  public void requireAlso(Caller caller, Capability wanted, Address address, String why) {
+    if (!allows(caller, wanted, address)) {
+      recordOnceAMinute(
+          entry(caller, wanted).on(address).withOutcome(ErrorCode.FORBIDDEN.name()),
+          audit::recordAlone);
+      throw new RestanteException(
+          ErrorCode.FORBIDDEN,
+          "%s You need the capability %s on %s, which admin does not include. Ask an administrator for a grant."
+              .formatted(why, wanted.text(), address.resource()));
+    }
+  }
+
   /** Requires a capability, as {@link #require(Caller, Capability, String, String)} does. */
   public void require(Caller caller, Capability wanted, Address address) {
     require(caller, wanted, address.domain(), address.resource());

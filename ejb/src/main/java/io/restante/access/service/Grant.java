@@ -37,9 +37,13 @@ public record Grant(String domain, Capability capability, String resource) {
     return ANY.equals(domain) || domain.equals(aDomain);
   }
 
-  /** Returns true for the capability of the grant, and for all if that is {@code admin}. */
+  /** Returns true for the capability of the grant, and for those that {@code admin} includes. */
   boolean includes(Capability wanted) {
-    return capability == wanted || capability == Capability.ADMIN;
+    return capability == wanted || (capability == Capability.ADMIN && !isOfProtectedParts(wanted));
+  }
+
+  static boolean isOfProtectedParts(Capability capability) {
+    return capability == Capability.PROTECTED_READ || capability == Capability.PROTECTED_WRITE;
   }
 
   /** Returns true if the grant is for the resource, whatever its capability. */

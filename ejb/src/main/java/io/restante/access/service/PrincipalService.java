@@ -2,8 +2,10 @@ package io.restante.access.service;
 
 import com.github.f4b6a3.uuid.UuidCreator;
 import io.restante.access.Caller;
+import io.restante.access.Capability;
 import io.restante.audit.AuditEntry;
 import io.restante.audit.AuditTrail;
+import io.restante.database.MixedVersions;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
@@ -23,11 +25,13 @@ import java.util.List;
 @Stateless
 public class PrincipalService {
   private static final int MAX_GRANTS = 1_000;
+  private static final int CAPABILITIES_MIGRATION = 19;
   private static final int MAX_LABEL = 128;
   private static final int MAX_SUBJECT = 255;
 
   @Inject private PrincipalStore store;
   @Inject private AccessControl access;
+  @Inject private MixedVersions versions;
   @Inject private AuditTrail audit;
   @Inject private TokenConfig tokens;
   @Inject private Clock clock;
@@ -125,13 +129,27 @@ public class PrincipalService {
     if (grants.size() > MAX_GRANTS) {
       throw new ValidationFailedException("grants", "must have at most " + MAX_GRANTS + " items");
     }
+    List<String> ofProtected =
+        grants.stream()
+            .map(Grant::capability)
+            .filter(Grant::isOfProtectedParts)
+            .distinct()
+            .map(Capability::text)
+            .toList();
+    if (!ofProtected.isEmpty()
+        || grants.stream().anyMatch(grant -> grant.capability() == Capability.QUEUE_READ)) {
+      versions.require(
+          CAPABILITIES_MIGRATION, "Grants of queue:read, protected:read and protected:write");
+    }
     Principal principal = store.lock(principalId);
     principal.changePolicy(expectedEpoch);
     if (grants.stream().noneMatch(Grant::coversInstance)) {
       requireAnotherAdministrator(principal);
     }
     store.replaceGrants(principal, grants);
-    record(caller, "principal.grants", principal);
+    audit.record(
+        entry(caller, "principal.grants", principal)
+            .withDetail(ofProtected.isEmpty() ? null : "with " + String.join(", ", ofProtected)));
     forgetAfterCommit(principalId);
     return new Policy(principal.state(), store.grantsOf(principal));
   }
@@ -230,8 +248,11 @@ public class PrincipalService {
   }
 
   private void record(Caller caller, String action, Principal principal) {
-    audit.record(
-        AuditEntry.of(caller.principalId(), action).on("principals/" + principal.principalId()));
+    audit.record(entry(caller, action, principal));
+  }
+
+  private static AuditEntry entry(Caller caller, String action, Principal principal) {
+    return AuditEntry.of(caller.principalId(), action).on("principals/" + principal.principalId());
   }
 
   private static String newId() {

@@ -2,10 +2,17 @@ package io.restante.queue.administration;
 
 import io.restante.access.Caller;
 import io.restante.access.Capability;
+import io.restante.access.Protection;
 import io.restante.access.service.AccessControl;
 import io.restante.audit.AuditEntry;
 import io.restante.audit.AuditTrail;
+import io.restante.body.EncryptedBody;
+import io.restante.body.MessageBody;
+import io.restante.body.ProtectedContent;
+import io.restante.body.Redaction;
+import io.restante.command.AllItems;
 import io.restante.command.CommandTransaction;
+import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.failure.Failure;
@@ -17,10 +24,11 @@ import io.restante.queue.QueueOrdering;
 import io.restante.queue.QueueState;
 import io.restante.queue.message.LeaseObstacle;
 import io.restante.queue.message.MessageDetails;
-import io.restante.queue.message.MessageVersion;
 import io.restante.queue.message.QueueMessage;
-import io.restante.queue.service.LockedQueue;
+import io.restante.queue.service.MessageChange;
+import io.restante.queue.service.MessageChangeCommands;
 import io.restante.queue.service.QueueChange;
+import io.restante.queue.store.MessageEncryption;
 import io.restante.queue.store.MessageListStore;
 import io.restante.queue.store.MessageStore;
 import io.restante.queue.store.PlaceStore;
@@ -35,7 +43,6 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
@@ -55,6 +62,9 @@ public class MessageAdministration {
   @Inject private FailureDetails.OfQueues failures;
   @Inject private CommandTransaction transaction;
   @Inject private AccessControl access;
+  @Inject private MessageEncryption encryption;
+  @Inject private MessageChangeCommands commands;
+  @Inject private ProtectedContent protectedContent;
   @Inject private AuditTrail audit;
   @Inject private Clock clock;
 
@@ -66,7 +76,7 @@ public class MessageAdministration {
     QueueState state = store.read(entry).orElseThrow(NotFoundException::new);
     return message.details(
         obstacle(entry, state, message),
-        failures(caller, queue, List.of(message)).get(message.failure()));
+        failures(caller, entry, List.of(message)).get(message.failure()));
   }
 
   /** Requires that the caller may see the messages of a queue. Returns the id of the queue. */
@@ -90,9 +100,10 @@ public class MessageAdministration {
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
   public MessagePage list(
       Caller caller, QueueAddress queue, MessageState state, long after, int limit) {
-    long id = require(caller, Capability.QUEUE_INSPECT, queue).id();
+    QueueEntry entry = require(caller, Capability.QUEUE_INSPECT, queue);
+    long id = entry.id();
     Function<List<QueueMessage>, List<MessageDetails>> details =
-        found -> details(caller, queue, found);
+        found -> details(caller, entry, found);
     if (state == null) {
       return page(lists.page(id, after, limit + 1), details, after, limit, QueueMessage::sequence);
     }
@@ -105,68 +116,63 @@ public class MessageAdministration {
   /** Returns dead letters in the order in which they were parked. */
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
   public MessagePage deadLetters(Caller caller, QueueAddress queue, long after, int limit) {
-    long id = require(caller, Capability.DEADLETTER_READ, queue).id();
+    QueueEntry entry = require(caller, Capability.DEADLETTER_READ, queue);
+    long id = entry.id();
     return page(
         places.deadLetters(id, after, Long.MAX_VALUE, limit + 1),
-        found -> details(caller, queue, found),
+        found -> details(caller, entry, found),
         after,
         limit,
         QueueMessage::place);
   }
 
   /**
-   * Redrives a dead letter.
+   * The content of a message.
    *
-   * @param notBefore null for at once
-   * @throws RestanteException REVISION_CONFLICT, CONFLICT
+   * @param redacted the parts that were left out, or null
    */
-  public MessageDetails redrive(
-      Caller caller,
-      QueueAddress queue,
-      String messageId,
-      MessageVersion expected,
-      Instant notBefore) {
-    return act(
-        caller,
-        Capability.DEADLETTER_REDRIVE,
-        "message.redrive",
-        queue,
-        messageId,
-        (locked, message) -> locked.redrive(message, expected, notBefore));
+  public record Content(MessageBody body, Protection redacted) {}
+
+  /**
+   * Returns the content of an unfinished message, after it has stored an audit record.
+   *
+   * @throws RestanteException NOT_FOUND if the message is finished; STORAGE_DAMAGED
+   */
+  @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
+  public Content read(Caller caller, QueueAddress queue, String messageId) {
+    QueueEntry entry = require(caller, Capability.QUEUE_READ, queue);
+    QueueMessage message = find(entry, messageId);
+    EncryptedBody stored = messages.bodies(List.of(message.key())).get(message.key());
+    // The message may have finished between the two reads.
+    if (stored == null && find(entry, messageId).state().isTerminal()) {
+      throw new RestanteException(
+          ErrorCode.NOT_FOUND, "The message is finished, so its content is deleted.");
+    }
+    MessageBody body = encryption.require(message, stored);
+    Protection hidden = protectedContent.hiddenFrom(caller, queue, entry.protection());
+    audit.recordAlone(
+        AuditEntry.of(caller.principalId(), "message.read")
+            .on(queue)
+            .withDetail("message " + messageId + (hidden.isEmpty() ? "" : ", redacted")));
+    return hidden.isEmpty()
+        ? new Content(body, null)
+        : new Content(Redaction.apply(hidden, body), hidden);
   }
 
   /**
-   * Cancels a message.
+   * Redrives, cancels or parks a message.
    *
-   * @throws RestanteException REVISION_CONFLICT or CONFLICT. Its text has the present state of the
-   *     message
+   * @throws RestanteException REVISION_CONFLICT, whose text has the present state of the message;
+   *     CONFLICT if this state does not allow the change; RESOURCE_EXHAUSTED if there is no room to
+   *     park it
    */
-  public MessageDetails cancel(
-      Caller caller, QueueAddress queue, String messageId, MessageVersion expected) {
-    return act(
-        caller,
-        Capability.QUEUE_CANCEL,
-        "message.cancel",
-        queue,
-        messageId,
-        (locked, message) -> locked.cancel(message, expected));
+  public MessageDetails change(Caller caller, MessageChange change) {
+    return transaction.runWithCaller(new AllItems<>(commands.change(caller, change))).get(0);
   }
 
-  /**
-   * Parks a message that waits for room.
-   *
-   * @throws RestanteException REVISION_CONFLICT; CONFLICT if the message does not wait for room or
-   *     has expired; RESOURCE_EXHAUSTED if there is still no room
-   */
-  public MessageDetails park(
-      Caller caller, QueueAddress queue, String messageId, MessageVersion expected) {
-    return act(
-        caller,
-        Capability.DEADLETTER_REDRIVE,
-        "message.park",
-        queue,
-        messageId,
-        (locked, message) -> locked.park(message, expected));
+  /** Redrives a message to another queue. Returns the message that stays, which is cancelled. */
+  public MessageDetails move(Caller caller, MessageChange redrive, QueueAddress to) {
+    return transaction.runWithCaller(commands.move(caller, redrive, to));
   }
 
   /** Requires that the caller may purge the queue. */
@@ -194,25 +200,6 @@ public class MessageAdministration {
         AuditEntry.of(caller.principalId(), "queue.purge")
             .on(queue)
             .withDetail("before " + before + ", purged " + purged));
-  }
-
-  private MessageDetails act(
-      Caller caller,
-      Capability needed,
-      String action,
-      QueueAddress queue,
-      String messageId,
-      BiFunction<LockedQueue, QueueMessage, QueueMessage> act) {
-    QueueEntry entry = require(caller, needed, queue);
-    Ids.require("message", messageId);
-    QueueMessage message =
-        transaction.runWithCaller(
-            new QueueChange<>(entry, locked -> act.apply(locked, locked.require(messageId))));
-    audit.record(
-        AuditEntry.of(caller.principalId(), action)
-            .on(queue)
-            .withDetail("message " + messageId + ", version " + message.version().stateVersion()));
-    return message.details(null);
   }
 
   private QueueEntry require(Caller caller, Capability needed, QueueAddress queue) {
@@ -265,18 +252,22 @@ public class MessageAdministration {
         found.size() > limit);
   }
 
-  private List<MessageDetails> details(
-      Caller caller, QueueAddress queue, List<QueueMessage> found) {
+  private List<MessageDetails> details(Caller caller, QueueEntry queue, List<QueueMessage> found) {
     Map<Failure, String> texts = failures(caller, queue, found);
     return found.stream()
         .map(message -> message.details(null, texts.get(message.failure())))
         .toList();
   }
 
-  /** Returns the details of dead letters. They may quote payloads, so only consumers get them. */
-  private Map<Failure, String> failures(
-      Caller caller, QueueAddress queue, List<QueueMessage> found) {
-    return access.allows(caller, Capability.QUEUE_CONSUME, queue)
+  /**
+   * Returns the details of dead letters. They may quote payloads, so only their readers get them.
+   */
+  private Map<Failure, String> failures(Caller caller, QueueEntry queue, List<QueueMessage> found) {
+    QueueAddress address = queue.address();
+    boolean reads =
+        access.allows(caller, Capability.QUEUE_CONSUME, address)
+            || access.allows(caller, Capability.QUEUE_READ, address);
+    return reads && protectedContent.mayRead(caller, address, queue.protection())
         ? failures.find(
             found.stream()
                 .filter(message -> message.state().isParked())

@@ -2,9 +2,11 @@ package io.restante.queue.administration;
 
 import io.restante.access.Caller;
 import io.restante.access.Capability;
+import io.restante.access.Protection;
 import io.restante.access.service.AccessControl;
 import io.restante.audit.AuditEntry;
 import io.restante.audit.AuditTrail;
+import io.restante.body.ProtectedContent;
 import io.restante.command.CommandTransaction;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
@@ -46,6 +48,7 @@ public class QueueAdministration {
   @Inject private QueueBacklogs backlogs;
   @Inject private DomainService domains;
   @Inject private AccessControl access;
+  @Inject private ProtectedContent protectedContent;
   @Inject private AuditTrail audit;
   @Inject private Clock clock;
 
@@ -57,14 +60,21 @@ public class QueueAdministration {
    * queue is locked: a quarter of a second for 100,000 messages.
    *
    * @param policy returns the new policy for the present one, or for the default
+   * @param protection null to keep the present one
    * @throws RestanteException CONFLICT if the order of messages would change, or if a message could
    *     never be leased
    */
   public Change<QueueState> put(
-      Caller caller, QueueAddress address, UnaryOperator<QueuePolicy> policy) {
+      Caller caller,
+      QueueAddress address,
+      UnaryOperator<QueuePolicy> policy,
+      Protection protection) {
     requireManager(caller, address);
     Optional<QueueEntry> entry = store.find(address);
     Optional<Queue> present = entry.flatMap(found -> store.lockToChange(found.id()));
+    Protection before = present.map(Queue::protection).orElse(Protection.NONE);
+    Protection after = protectedContent.change(caller, address, before, protection);
+    String detail = ProtectedContent.describe(before, after);
     if (present.isPresent()) {
       Queue queue = present.get();
       store.locked(queue.id()).requireConsistent();
@@ -72,17 +82,20 @@ public class QueueAdministration {
       sweep(entry.get());
       QueueCounterRow counters = store.locked(queue.id());
       queue.change(wanted, counters, () -> messages.largest(queue.id()));
+      queue.protect(after);
       store.notifyConsumers(queue.id());
-      audit.record(entry(caller, "queue.change", address));
+      directory.forget(address);
+      audit.record(entry(caller, "queue.change", address).withDetail(detail));
       return Change.existing(queue.state(address, counters));
     }
     Identifiers.requireNewName("queue", address.queue());
     QueuePolicy wanted = policy.apply(QueuePolicy.DEFAULT);
     Queue queue =
         new Queue(domains.requireId(address.domain()), address.queue(), wanted, clock.instant());
+    queue.protect(after);
     store.add(queue);
     directory.forget(address);
-    audit.record(entry(caller, "queue.create", address));
+    audit.record(entry(caller, "queue.create", address).withDetail(detail));
     return Change.created(queue.state(address, store.locked(queue.id())));
   }
 

@@ -2,6 +2,7 @@ package io.restante.queue.administration;
 
 import io.restante.job.MaintenanceTask;
 import io.restante.notification.ArrivalNumber;
+import io.restante.queue.redrive.RedriveRunner;
 import io.restante.resource.ResourceKind;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;

@@ -1,9 +1,11 @@
 package io.restante.queue.message;
 
+import com.github.f4b6a3.uuid.UuidCreator;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
 import io.restante.failure.Failure;
+import io.restante.queue.MessageOrigin;
 import io.restante.queue.MessageState;
 import io.restante.queue.ParkedHead;
 import io.restante.queue.QueuePolicy;
@@ -124,6 +126,17 @@ public record QueueMessage(
 
   public boolean isExpired(Instant now) {
     return expiresAt != null && !expiresAt.isAfter(now);
+  }
+
+  /**
+   * Returns the origin for a copy in another queue. A restore does not change it.
+   *
+   * @param createdAt when the queue was created. It tells the queues of different installations
+   *     apart
+   */
+  public MessageOrigin originIn(Instant createdAt) {
+    String name = key.queueId() + " " + createdAt.toEpochMilli() + " " + sequence();
+    return new MessageOrigin(UuidCreator.getNameBasedSha1(name).toString(), hops + 1);
   }
 
   /** Returns true if later messages with the same ordering key must wait. */
@@ -284,9 +297,7 @@ public record QueueMessage(
    */
   public QueueMessage redrive(
       MessageVersion expected, Instant notBefore, QueueCounterRow counters, Instant now) {
-    requireVersion(expected);
-    require(state().isParked(), "The message is not parked.");
-    require(!isExpired(now), "The message has expired. You can only cancel it.");
+    requireRedrivable(expected, now);
     if (expiresAt != null && notBefore != null && !expiresAt.isAfter(notBefore)) {
       throw new ValidationFailedException("notBefore", "must be before the message expires");
     }
@@ -297,6 +308,19 @@ public record QueueMessage(
             waits ? MessageState.SCHEDULED : MessageState.READY,
             waits ? notBefore : now,
             counters.takeSequence()));
+  }
+
+  /** Requires that the message is parked, has not expired, and has a version. */
+  public void requireRedrivable(MessageVersion expected, Instant now) {
+    requireVersion(expected);
+    require(state().isParked(), "The message is not parked.");
+    require(!isExpired(now), "The message has expired. You can only cancel it.");
+  }
+
+  /** Cancels a parked message, of which another queue has got a copy. */
+  public QueueMessage moved(QueueCounterRow counters, Instant now) {
+    unpark(counters);
+    return with(status.withReason("MOVED")).finish(MessageState.CANCELLED, counters, now);
   }
 
   /**

@@ -97,7 +97,7 @@ public final class LockedQueue {
       return read;
     }
     stores.directory().forget(read.address());
-    return new QueueEntry(read.id(), read.address(), queue.incarnation());
+    return new QueueEntry(read.id(), read.address(), queue.incarnation(), read.protection());
   }
 
   /** Throws TOKEN_INVALID if a token was decrypted for an earlier incarnation of the queue. */
@@ -327,6 +327,16 @@ public final class LockedQueue {
 
   public QueueMessage cancel(QueueMessage message, MessageVersion expected) {
     return change(message, message.cancel(expected, counters, now));
+  }
+
+  /** Cancels a parked message, of which another queue has got a copy. */
+  QueueMessage moved(QueueMessage read) {
+    QueueMessage message = changes.track(read);
+    return change(message, message.moved(counters, now));
+  }
+
+  Instant createdAt() {
+    return queue.createdAt();
   }
 
   /** Parks a message that has waited for room to be parked. */

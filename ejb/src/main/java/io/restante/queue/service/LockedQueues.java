@@ -1,6 +1,7 @@
 package io.restante.queue.service;
 
 import io.restante.body.EncryptedBody;
+import io.restante.body.MessageBody;
 import io.restante.command.Mark;
 import io.restante.command.Participant;
 import io.restante.command.UnitOfWork;
@@ -55,6 +56,7 @@ public final class LockedQueues implements Participant {
   private final StoredReceives storedReceives;
   private final Map<SentId, MessageKey> sent = new HashMap<>();
   private boolean knowsSent;
+  private boolean needsSent;
   private List<QueueStore.Locked> locked = List.of();
   private ContradictionException contradiction;
 
@@ -83,6 +85,12 @@ public final class LockedQueues implements Participant {
   /** Announces ids of new messages. */
   void expectIds(Collection<SentId> ids) {
     expectedIds.addAll(ids);
+  }
+
+  /** Announces a stored message that a command finds by its id. */
+  void expectStored(SentId id) {
+    expectedIds.add(id);
+    needsSent = true;
   }
 
   /** Announces the size of a new message. */
@@ -119,7 +127,7 @@ public final class LockedQueues implements Participant {
       long id = queue.counters().queueId();
       queues.put(id, new LockedQueue(entries.get(id), queue, remembered(queue.counters()), shared));
     }
-    if (!work.mayInsertUnchecked()) {
+    if (needsSent || !work.mayInsertUnchecked()) {
       findDuplicates();
     }
     stores.messages().messages(notRemembered()).forEach(changes::track);
@@ -194,7 +202,12 @@ public final class LockedQueues implements Participant {
       return false;
     }
     knowsSent = true;
-    List<QueueMessage> earlier = stores.messages().sent(expectedIds);
+    return readSent(expectedIds);
+  }
+
+  /** Reads the messages with these ids. Returns true if there is one. */
+  boolean readSent(Collection<SentId> ids) {
+    List<QueueMessage> earlier = stores.messages().sent(ids);
     earlier.forEach(message -> addSent(changes.track(message)));
     return !earlier.isEmpty();
   }
@@ -202,6 +215,19 @@ public final class LockedQueues implements Participant {
   /** Returns the earlier message with an announced id, as far as this transaction knows it. */
   Optional<QueueMessage> sent(SentId id) {
     return Optional.ofNullable(sent.get(id)).flatMap(changes::find);
+  }
+
+  /**
+   * Returns an announced message, without a statement. If another command of the transaction has
+   * sent it, it does not exist yet.
+   */
+  QueueMessage requireStored(SentId id) {
+    return sent(id).filter(message -> !changes.isNew(message)).orElseThrow(NotFoundException::new);
+  }
+
+  /** Returns the content of an unfinished message, or throws STORAGE_DAMAGED. */
+  MessageBody content(QueueMessage message) {
+    return stores.encryption().require(message, changes.body(message).orElse(null));
   }
 
   /** Returns true if a producer has stored a message with the same JSON in another spelling. */

@@ -2,9 +2,12 @@ package io.restante.queue.service;
 
 import io.restante.access.Caller;
 import io.restante.access.Capability;
+import io.restante.access.Protection;
 import io.restante.access.service.AccessControl;
 import io.restante.body.EncryptedBody;
 import io.restante.body.MessageBody;
+import io.restante.body.ProtectedContent;
+import io.restante.body.Redaction;
 import io.restante.body.WideInput;
 import io.restante.command.ItemOrder;
 import io.restante.command.ItemsCommand;
@@ -48,6 +51,7 @@ public class QueueCommands {
   static final int MAX_ITEMS = 100;
 
   @Inject private AccessControl access;
+  @Inject private ProtectedContent protectedContent;
   @Inject private WideInput wide;
   @Inject private QueueDirectory directory;
   @Inject private MessageEncryption encryption;
@@ -119,7 +123,10 @@ public class QueueCommands {
   }
 
   ReceiveCommand receive(Caller caller, QueueAddress queue, ReceiveRequest request, boolean waits) {
-    return new ReceiveCommand(requireConsumer(caller, queue), caller.principalId(), request, waits);
+    QueueEntry entry = requireConsumer(caller, queue);
+    Protection hidden =
+        protectedContent.hiddenFrom(caller, queue, entry.protection(), request.complete());
+    return new ReceiveCommand(entry, caller.principalId(), request, waits, hidden);
   }
 
   SettleCommand settle(
@@ -157,25 +164,28 @@ public class QueueCommands {
   DeliveryPage<Delivery> deliveries(ReceiveCommand command, ReceiveCommand.Received received) {
     return DeliveryPage.of(
         received.leased().stream()
-            .map(leased -> delivery(received.queue(), command.principalId(), leased))
+            .map(leased -> delivery(received.queue(), command, leased))
             .toList(),
         received.page().neededBytes(),
         command.request(),
         received.maxLeaseSeconds());
   }
 
-  private Delivery delivery(QueueEntry queue, String principalId, Leased leased) {
+  private Delivery delivery(QueueEntry queue, ReceiveCommand receive, Leased leased) {
+    Protection hidden = receive.hidden();
+    MessageBody body = hidden.isEmpty() ? leased.body() : Redaction.apply(hidden, leased.body());
     QueueMessage message = leased.message();
     return new Delivery(
         message.messageId(),
-        leased.body().payload(),
-        leased.body().headers(),
+        body.payload(),
+        body.headers(),
         message.orderingKey(),
-        tokens.encrypt(queue, principalId, message),
+        tokens.encrypt(queue, receive.principalId(), message),
         message.fence(),
         message.attempts(),
         message.dueAt(),
-        message.generation());
+        message.generation(),
+        hidden.isEmpty() ? null : hidden);
   }
 
   /** Requires that the caller may consume from the queue. */
@@ -204,6 +214,7 @@ public class QueueCommands {
       return refused(null, wanted.refusal());
     }
     OutgoingMessage message = wanted.result();
+    MessageBody content = new MessageBody(message.payload(), message.headers());
     EnqueueCommand.OrderingKey key =
         message.orderingKey() == null
             ? null
@@ -215,13 +226,15 @@ public class QueueCommands {
             .then(
                 queue -> {
                   wide.require(message.payload(), message.messageId(), message.orderingKey());
+                  protectedContent.requireSender(
+                      caller, queue.address(), queue.protection(), content);
                   return queue;
                 });
     if (target.refusal() != null) {
       return refused(key, target.refusal());
     }
     QueueEntry queue = target.result();
-    byte[] clear = new MessageBody(message.payload(), message.headers()).bytes();
+    byte[] clear = content.bytes();
     EncryptedBody body = encryption.encrypt(queue.id(), message.messageId(), clear);
     MessageTerms terms =
         new MessageTerms(

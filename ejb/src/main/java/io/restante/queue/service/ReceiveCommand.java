@@ -1,6 +1,7 @@
 package io.restante.queue.service;
 
 import io.restante.access.Caller;
+import io.restante.access.Protection;
 import io.restante.command.Command;
 import io.restante.command.UnitOfWork;
 import io.restante.idempotency.StoredReceive;
@@ -23,6 +24,7 @@ import java.util.function.BooleanSupplier;
  *
  * @param waits whether the caller waits if there are no messages
  * @param forwards whether the caller is the forward of the queue
+ * @param hidden the protected parts that the caller must not get
  * @param present returns false if the client has disconnected. Then no message is leased
  */
 public record ReceiveCommand(
@@ -31,20 +33,27 @@ public record ReceiveCommand(
     ReceiveRequest request,
     boolean waits,
     boolean forwards,
+    Protection hidden,
     BooleanSupplier present)
     implements Command<ReceiveCommand.Received> {
 
-  ReceiveCommand(QueueEntry queue, String principalId, ReceiveRequest request, boolean waits) {
-    this(queue, principalId, request, waits, false, () -> true);
+  ReceiveCommand(
+      QueueEntry queue,
+      String principalId,
+      ReceiveRequest request,
+      boolean waits,
+      Protection hidden) {
+    this(queue, principalId, request, waits, false, hidden, () -> true);
   }
 
-  /** Returns the receive of a forward. The caller checks the grant. */
+  /** Returns the receive of a forward. The caller checks the grants. */
   public static ReceiveCommand ofForward(QueueEntry queue, Caller runsAs, ReceiveRequest request) {
-    return new ReceiveCommand(queue, runsAs.principalId(), request, true, true, () -> true);
+    return new ReceiveCommand(
+        queue, runsAs.principalId(), request, true, true, Protection.NONE, () -> true);
   }
 
   ReceiveCommand forClient(BooleanSupplier isPresent) {
-    return new ReceiveCommand(queue, principalId, request, waits, forwards, isPresent);
+    return new ReceiveCommand(queue, principalId, request, waits, forwards, hidden, isPresent);
   }
 
   /**

@@ -90,6 +90,11 @@ public final class MessageChanges {
     return Optional.ofNullable(present.get(key));
   }
 
+  /** Returns true if this transaction has added the message, and not written it yet. */
+  public boolean isNew(QueueMessage message) {
+    return added.containsKey(message.key());
+  }
+
   /** Returns the body of a message, also of a new one. Returns nothing if it was deleted. */
   public Optional<EncryptedBody> body(QueueMessage message) {
     return Optional.ofNullable(added.get(message.key()))

@@ -2,6 +2,8 @@ package io.restante.queue.store;
 
 import io.restante.body.EncryptedBody;
 import io.restante.body.MessageBody;
+import io.restante.error.ErrorCode;
+import io.restante.error.RestanteException;
 import io.restante.keys.KeyedDigest;
 import io.restante.keys.Keys;
 import io.restante.queue.OutgoingMessage;
@@ -89,6 +91,22 @@ public class MessageEncryption {
    */
   public Optional<MessageBody> decrypt(long queueId, String messageId, EncryptedBody encrypted) {
     return encrypted.decrypt(keys, purpose(queueId, messageId)).map(MessageBody::ofBytes);
+  }
+
+  /**
+   * Returns the body of a message.
+   *
+   * @param encrypted null if it is missing
+   * @throws RestanteException STORAGE_DAMAGED, or UNAVAILABLE if this node lacks its key
+   */
+  public MessageBody require(QueueMessage message, EncryptedBody encrypted) {
+    return Optional.ofNullable(encrypted)
+        .flatMap(found -> decrypt(message.key().queueId(), message.messageId(), found))
+        .orElseThrow(
+            () ->
+                new RestanteException(
+                    ErrorCode.STORAGE_DAMAGED,
+                    "The body of the message is damaged. You can only cancel the message."));
   }
 
   /** Returns the body encrypted with the current key, or nothing if it is damaged. */

@@ -1,5 +1,7 @@
 package io.restante.queue.store;
 
+import io.restante.access.Protection;
+import io.restante.body.ProtectionColumn;
 import io.restante.database.Row;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
@@ -51,7 +53,8 @@ public class Queue {
           "max_dead_letter_bytes",
           "ordering",
           "parked_head",
-          "payload_limit_bytes");
+          "payload_limit_bytes",
+          "protection");
 
   /** The Retry-After of requests to a paused queue. */
   private static final Duration PAUSED_RETRY_AFTER = Duration.ofSeconds(30);
@@ -121,6 +124,8 @@ public class Queue {
   @Column(name = "created_at", updatable = false)
   private Instant createdAt;
 
+  private String protection;
+
   protected Queue() {}
 
   public Queue(long domainId, String name, QueuePolicy policy, Instant createdAt) {
@@ -154,6 +159,19 @@ public class Queue {
     ordering = QueueOrdering.valueOf(row.text());
     parkedHead = ParkedHead.valueOf(row.text());
     payloadLimitBytes = row.integer();
+    protection = row.text();
+  }
+
+  public Protection protection() {
+    return ProtectionColumn.read(protection);
+  }
+
+  public void protect(Protection parts) {
+    protection = ProtectionColumn.write(parts);
+  }
+
+  public Instant createdAt() {
+    return createdAt;
   }
 
   public long id() {
@@ -236,7 +254,8 @@ public class Queue {
         counters.isInconsistent(),
         counters.counters(),
         createdAt,
-        counters.backlog());
+        counters.backlog(),
+        protection());
   }
 
   private static void requireDeliverable(int bytes, long limit) {

@@ -1,5 +1,7 @@
 package io.restante.queue.store;
 
+import io.restante.access.Protection;
+import io.restante.body.ProtectionColumn;
 import io.restante.queue.QueueAddress;
 import io.restante.resource.ResourceDirectory;
 import io.restante.resource.ResourceId;
@@ -11,8 +13,14 @@ import io.restante.resource.ResourceKind;
  * @param id the id of the queue. A new queue with the same name gets another id
  * @param incarnation delivery tokens are valid for one incarnation
  */
-public record QueueEntry(long id, QueueAddress address, String incarnation)
+public record QueueEntry(long id, QueueAddress address, String incarnation, Protection protection)
     implements ResourceDirectory.Entry {
+
+  /** For queries, with the text of the column {@code protection}. */
+  public QueueEntry(long id, QueueAddress address, String incarnation, String protection) {
+    this(id, address, incarnation, ProtectionColumn.read(protection));
+  }
+
   public ResourceId resource() {
     return ResourceKind.QUEUE.resource(id);
   }

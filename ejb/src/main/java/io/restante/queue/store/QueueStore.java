@@ -245,7 +245,7 @@ public class QueueStore {
   private TypedQuery<QueueEntry> entries(String where) {
     return entities.createQuery(
         "select new io.restante.queue.store.QueueEntry(q.id,"
-            + " new io.restante.queue.QueueAddress(d.name, q.name), q.incarnation)"
+            + " new io.restante.queue.QueueAddress(d.name, q.name), q.incarnation, q.protection)"
             + " from Queue q join Domain d on d.id = q.domainId "
             + where,
         QueueEntry.class);

@@ -2,12 +2,15 @@ package io.restante.record.service;
 
 import io.restante.access.Caller;
 import io.restante.access.Capability;
+import io.restante.access.Protection;
 import io.restante.access.service.AccessControl;
 import io.restante.audit.AuditEntry;
 import io.restante.audit.AuditTrail;
+import io.restante.body.ProtectedContent;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
+import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Identifiers;
 import io.restante.record.CollectionAddress;
 import io.restante.record.store.CollectionRow;
@@ -38,6 +41,7 @@ public class CollectionAdministration {
   @Inject private CollectionDirectory directory;
   @Inject private DomainService domains;
   @Inject private AccessControl access;
+  @Inject private ProtectedContent protectedContent;
   @Inject private AuditTrail audit;
   @Inject private Clock clock;
 
@@ -45,25 +49,37 @@ public class CollectionAdministration {
    * Creates or changes a collection.
    *
    * @param settings returns the new settings for the present ones, or for the default
+   * @param protection null to keep the present one
    */
   public Change<CollectionRow> put(
-      Caller caller, CollectionAddress address, UnaryOperator<CollectionSettings> settings) {
+      Caller caller,
+      CollectionAddress address,
+      UnaryOperator<CollectionSettings> settings,
+      Protection protection) {
     require(caller, Capability.RECORD_MANAGE, address);
     Optional<CollectionRow> present = lock(address);
+    Protection before = present.map(CollectionRow::protection).orElse(Protection.NONE);
+    Protection after = protectedContent.change(caller, address, before, protection);
+    if (!after.headers().isEmpty()) {
+      throw new ValidationFailedException(
+          "protected.headers", "must be empty, because records have no headers");
+    }
     if (present.isPresent()) {
       present.get().requireConsistent();
-      store.change(present.get().id(), settings.apply(present.get().settings()));
-      record(caller, "collection.change", address);
+      store.change(present.get().id(), settings.apply(present.get().settings()), after);
     } else {
       Identifiers.requireNewName("collection", address.collection());
       store.add(
           domains.requireId(address.domain()),
           address.collection(),
           settings.apply(CollectionSettings.DEFAULT),
+          after,
           clock.instant());
-      directory.forget(address);
-      record(caller, "collection.create", address);
     }
+    directory.forget(address);
+    audit.record(
+        entry(caller, present.isPresent() ? "collection.change" : "collection.create", address)
+            .withDetail(ProtectedContent.describe(before, after)));
     return new Change<>(store.find(address).orElseThrow(), present.isEmpty());
   }
 
@@ -86,7 +102,7 @@ public class CollectionAdministration {
     }
     store.delete(collection.id());
     directory.forget(address);
-    record(caller, force ? "collection.delete.force" : "collection.delete", address);
+    audit.record(entry(caller, force ? "collection.delete.force" : "collection.delete", address));
   }
 
   /** Reads the rows, because the counters include expired records. */
@@ -107,7 +123,7 @@ public class CollectionAdministration {
     access.require(caller, wanted, address);
   }
 
-  private void record(Caller caller, String action, CollectionAddress address) {
-    audit.record(AuditEntry.of(caller.principalId(), action).on(address));
+  private static AuditEntry entry(Caller caller, String action, CollectionAddress address) {
+    return AuditEntry.of(caller.principalId(), action).on(address);
   }
 }

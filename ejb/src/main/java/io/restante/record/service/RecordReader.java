@@ -50,8 +50,8 @@ public class RecordReader {
     return collections.find(address);
   }
 
-  public List<Long> existing(Collection<Long> ids) {
-    return collections.existing(ids);
+  public List<CollectionRow> collections(Collection<Long> ids) {
+    return collections.read(ids);
   }
 
   public List<Long> withExpired(long after, int limit) {

@@ -2,7 +2,10 @@ package io.restante.record.service;
 
 import io.restante.access.Caller;
 import io.restante.access.Capability;
+import io.restante.access.Protection;
 import io.restante.access.service.AccessControl;
+import io.restante.body.ProtectedContent;
+import io.restante.body.Redaction;
 import io.restante.body.WideInput;
 import io.restante.command.CommandBus;
 import io.restante.command.ItemsCommand;
@@ -14,6 +17,7 @@ import io.restante.pipeline.Decision;
 import io.restante.record.CollectionAddress;
 import io.restante.record.RecordAddress;
 import io.restante.record.StoredRecord;
+import io.restante.record.service.CollectionDirectory.Known;
 import io.restante.record.store.RecordEncryption;
 import io.restante.record.store.RecordKey;
 import io.restante.record.store.RecordRow;
@@ -33,6 +37,7 @@ import java.util.concurrent.CompletionStage;
 @ApplicationScoped
 public class RecordService {
   @Inject private AccessControl access;
+  @Inject private ProtectedContent protectedContent;
   @Inject private WideInput wide;
   @Inject private CollectionDirectory directory;
   @Inject private RecordEncryption encryption;
@@ -95,12 +100,29 @@ public class RecordService {
   }
 
   public Optional<StoredRecord> get(Caller caller, RecordAddress record) {
-    return reader.get(require(caller, Capability.RECORD_READ, record));
+    Known collection = require(caller, Capability.RECORD_READ, record.collection());
+    Protection hidden =
+        protectedContent.hiddenFrom(caller, record.collection(), collection.protection());
+    return reader
+        .get(new RecordKey(collection.id(), record.key()))
+        .map(found -> without(hidden, found));
+  }
+
+  private static StoredRecord without(Protection hidden, StoredRecord record) {
+    return hidden.isEmpty()
+        ? record
+        : new StoredRecord(
+            record.key(),
+            record.revision(),
+            record.updatedAt(),
+            record.expiresAt(),
+            Redaction.withoutFields(hidden, record.value()),
+            hidden);
   }
 
   /** Returns records without their values, in the order of their keys. */
   public Page list(Caller caller, Query query) {
-    long id = require(caller, Capability.RECORD_READ, query.collection());
+    long id = require(caller, Capability.RECORD_READ, query.collection()).id();
     String list = "records " + id + " " + query.prefix();
     String after = query.cursor() == null ? "" : cursors.decryptText(list, query.cursor());
     List<RecordRow> rows =
@@ -112,11 +134,16 @@ public class RecordService {
   }
 
   private RecordKey require(Caller caller, Capability wanted, RecordAddress record) {
-    return new RecordKey(require(caller, wanted, record.collection()), record.key());
+    return new RecordKey(require(caller, wanted, record.collection()).id(), record.key());
   }
 
-  private long require(Caller caller, Capability wanted, CollectionAddress collection) {
+  /** A write replaces the whole value, so it needs the grant for the protected fields. */
+  private Known require(Caller caller, Capability wanted, CollectionAddress collection) {
     access.require(caller, wanted, collection);
-    return directory.require(collection).id();
+    Known known = directory.require(collection);
+    if (wanted == Capability.RECORD_WRITE) {
+      protectedContent.requireWriter(caller, collection, known.protection());
+    }
+    return known;
   }
 }

@@ -1,5 +1,7 @@
 package io.restante.record.store;
 
+import io.restante.access.Protection;
+import io.restante.body.ProtectionColumn;
 import io.restante.database.JsonList;
 import io.restante.database.Row;
 import io.restante.error.ErrorCode;
@@ -22,12 +24,13 @@ public record CollectionRow(
     CollectionTotals totals,
     Instant firstExpiry,
     boolean inconsistent,
-    Instant createdAt) {
+    Instant createdAt,
+    Protection protection) {
   /** The columns of {@code collection r}. */
   static final String COLUMNS =
       "r.id, r.name, r.max_records, r.max_bytes, r.max_record_bytes, r.ttl_seconds,"
           + " r.record_count, r.record_bytes, r.next_revision, r.first_expiry, r.inconsistent_since,"
-          + " r.created_at";
+          + " r.created_at, r.protection";
 
   static CollectionRow read(Row row) throws SQLException {
     return new CollectionRow(
@@ -37,7 +40,8 @@ public record CollectionRow(
         CollectionTotals.read(row),
         row.instant(),
         row.instant() != null,
-        row.instant());
+        row.instant(),
+        ProtectionColumn.read(row.text()));
   }
 
   /**
@@ -116,7 +120,8 @@ public record CollectionRow(
   }
 
   private CollectionRow with(CollectionTotals counters, Instant expiry) {
-    return new CollectionRow(id, name, settings, counters, expiry, inconsistent, createdAt);
+    return new CollectionRow(
+        id, name, settings, counters, expiry, inconsistent, createdAt, protection);
   }
 
   void writeTo(JsonGenerator json) {

@@ -1,5 +1,6 @@
 package io.restante.record.store;
 
+import io.restante.access.Protection;
 import io.restante.database.Entities;
 import io.restante.database.JsonList;
 import io.restante.database.Row;
@@ -51,16 +52,17 @@ public class CollectionStore {
 
   @PersistenceContext private EntityManager entities;
 
-  public void add(long domainId, String name, CollectionSettings settings, Instant now) {
+  public void add(
+      long domainId, String name, CollectionSettings settings, Protection protection, Instant now) {
     RecordCollection collection = new RecordCollection(domainId, name, now);
-    collection.change(settings);
+    collection.change(settings, protection);
     entities.persist(collection);
     entities.flush();
   }
 
   /** Changes the settings of a locked collection. */
-  public void change(long id, CollectionSettings settings) {
-    Entities.find(entities, RecordCollection.class, id).change(settings);
+  public void change(long id, CollectionSettings settings, Protection protection) {
+    Entities.find(entities, RecordCollection.class, id).change(settings, protection);
     entities.flush();
   }
 
@@ -72,6 +74,11 @@ public class CollectionStore {
   /** Returns the ids of those collections that exist. */
   public List<Long> existing(Collection<Long> ids) {
     return LOCK.existing(entities, ids);
+  }
+
+  /** Returns those collections that exist. */
+  public List<CollectionRow> read(Collection<Long> ids) {
+    return LOCK.read(entities, ids);
   }
 
   /** Returns the next ids of consistent collections that may have expired records. */

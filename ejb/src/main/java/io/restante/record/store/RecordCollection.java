@@ -1,5 +1,7 @@
 package io.restante.record.store;
 
+import io.restante.access.Protection;
+import io.restante.body.ProtectionColumn;
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.GeneratedValue;
@@ -40,6 +42,8 @@ class RecordCollection {
   @Column(name = "ttl_seconds")
   private Long ttlSeconds;
 
+  private String protection;
+
   protected RecordCollection() {}
 
   RecordCollection(long domainId, String name, Instant createdAt) {
@@ -48,7 +52,8 @@ class RecordCollection {
     this.createdAt = createdAt;
   }
 
-  void change(CollectionSettings settings) {
+  void change(CollectionSettings settings, Protection parts) {
+    protection = ProtectionColumn.write(parts);
     maxRecords = settings.maxRecords();
     maxBytes = settings.maxBytes();
     maxRecordBytes = settings.maxRecordBytes();

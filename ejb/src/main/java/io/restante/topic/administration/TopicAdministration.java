@@ -2,14 +2,15 @@ package io.restante.topic.administration;
 
 import io.restante.access.Caller;
 import io.restante.access.Capability;
+import io.restante.access.Protection;
 import io.restante.access.service.AccessControl;
 import io.restante.audit.AuditEntry;
 import io.restante.audit.AuditTrail;
+import io.restante.body.ProtectedContent;
 import io.restante.database.AfterCommit;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
-import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Identifiers;
 import io.restante.identifier.Ids;
 import io.restante.job.RetrySignals;
@@ -20,11 +21,13 @@ import io.restante.topic.TopicSettings;
 import io.restante.topic.TopicState;
 import io.restante.topic.group.store.GroupStore;
 import io.restante.topic.service.Cuts;
-import io.restante.topic.service.TopicDirectory;
+import io.restante.topic.service.Purge;
+import io.restante.topic.service.Purged;
 import io.restante.topic.store.LatestStore;
 import io.restante.topic.store.LatestTotals;
 import io.restante.topic.store.Topic;
 import io.restante.topic.store.TopicCounters;
+import io.restante.topic.store.TopicDirectory;
 import io.restante.topic.store.TopicStore;
 import jakarta.annotation.Resource;
 import jakarta.ejb.Stateless;
@@ -53,6 +56,7 @@ public class TopicAdministration {
   @Inject private TopicDirectory directory;
   @Inject private DomainService domains;
   @Inject private AccessControl access;
+  @Inject private ProtectedContent protectedContent;
   @Inject private AuditTrail audit;
   @Inject private RetrySignals retries;
   @Inject private Clock clock;
@@ -64,24 +68,34 @@ public class TopicAdministration {
    * Creates or changes a topic.
    *
    * @param settings returns the new settings for the present ones, or for the default
+   * @param protection null to keep the present one
    */
   public Change<TopicState> put(
-      Caller caller, TopicAddress address, UnaryOperator<TopicSettings> settings) {
+      Caller caller,
+      TopicAddress address,
+      UnaryOperator<TopicSettings> settings,
+      Protection protection) {
     requireManager(caller, address);
     Optional<Topic> present = store.find(address).flatMap(entry -> store.lockToChange(entry.id()));
+    Protection before = present.map(Topic::protection).orElse(Protection.NONE);
+    Protection after = protectedContent.change(caller, address, before, protection);
+    String detail = ProtectedContent.describe(before, after);
     if (present.isPresent()) {
       Topic topic = present.get();
       apply(topic, settings);
-      record(caller, "topic.change", address);
+      topic.protect(after);
+      directory.forget(address);
+      audit.record(entry(caller, "topic.change", address).withDetail(detail));
       return Change.existing(state(address, topic));
     }
     Identifiers.requireNewName("topic", address.topic());
     TopicSettings wanted = settings.apply(TopicSettings.DEFAULT);
     Instant now = clock.instant();
     Topic topic = new Topic(domains.requireId(address.domain()), address.topic(), wanted, now);
+    topic.protect(after);
     store.add(topic, now);
     directory.forget(address);
-    record(caller, "topic.create", address);
+    audit.record(entry(caller, "topic.create", address).withDetail(detail));
     return Change.created(state(address, topic));
   }
 
@@ -146,37 +160,16 @@ public class TopicAdministration {
    */
   public Purged purge(Caller caller, TopicAddress address, Purge purge) {
     purge.authorization(address).check(access, caller);
-    long through = purge.through();
     Topic topic = requireLocked(address);
     TopicCounters before = counters(topic);
     before.requireConsistent();
-    before.requireGeneration(purge.expectedGeneration());
-    if (before.storedEvents() == 0) {
-      throw new ValidationFailedException("through", "names no event, because the topic has none");
-    }
-    if (through < before.firstPosition() || through >= before.nextPosition()) {
-      throw new ValidationFailedException(
-          "through",
-          "must be %d to %d".formatted(before.firstPosition(), before.nextPosition() - 1));
-    }
     Purged purged = remove(before, topic.settings(), purge);
-    audit.record(
-        entry(caller, "topic.purge", address)
-            .withDetail("%d events through %d".formatted(purged.events(), through)));
+    audit.record(entry(caller, "topic.purge", address).withDetail(purge.describe(purged)));
     return purged;
   }
 
   private Purged remove(TopicCounters before, TopicSettings settings, Purge purge) {
-    Cuts.Limit limit =
-        purge.force()
-            ? new Cuts.Limit(purge.through(), null)
-            : cuts.limit(before, settings, purge.through());
-    if (limit.group() != null && !purge.upToNeeded()) {
-      throw new RestanteException(
-          ErrorCode.RESOURCE_EXHAUSTED,
-          "The group %s needs the events after position %d. Nothing was removed."
-              .formatted(limit.group(), limit.through()));
-    }
+    Cuts.Limit limit = cuts.limit(before, settings, purge, before.nextPosition());
     TopicCounters after = cuts.remove(before, settings, limit.through(), Cuts.MAX_EVENTS);
     boolean hasMore = cuts.lastRetained(after, limit.through()).isPresent();
     if (hasMore && after.equals(before)) {

@@ -2,7 +2,9 @@ package io.restante.topic.group;
 
 import io.restante.access.Caller;
 import io.restante.access.Capability;
+import io.restante.access.Protection;
 import io.restante.access.service.AccessControl;
+import io.restante.body.ProtectedContent;
 import io.restante.command.ItemsCommand;
 import io.restante.error.ValidationFailedException;
 import io.restante.idempotency.StoredReplay;
@@ -10,14 +12,18 @@ import io.restante.pipeline.Decision;
 import io.restante.queue.DeliveryPage;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.MessageState;
+import io.restante.queue.ReceiveRequest;
 import io.restante.queue.Settlement;
 import io.restante.topic.EventDelivery;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.group.store.GroupEntry;
+import io.restante.topic.store.RedactedEvents;
+import io.restante.topic.store.TopicDirectory;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /** The factory of commands for groups. It checks grants, finds the groups, and decrypts tokens. */
 @ApplicationScoped
@@ -25,6 +31,8 @@ public class GroupCommands {
   private static final int MAX_ITEMS = 100;
 
   @Inject private AccessControl access;
+  @Inject private TopicDirectory topics;
+  @Inject private ProtectedContent protectedContent;
   @Inject private GroupDirectory directory;
   @Inject private GroupTokens tokens;
 
@@ -64,6 +72,27 @@ public class GroupCommands {
         Optional.empty());
   }
 
+  /**
+   * Returns a command that leases events.
+   *
+   * @param present returns false if the client has disconnected
+   * @param excluded events that were examined while the caller waited, or null
+   */
+  ReceiveEventsCommand receive(
+      Caller caller,
+      GroupAddress address,
+      ReceiveRequest request,
+      boolean waits,
+      BooleanSupplier present,
+      Excluded excluded) {
+    GroupEntry group = requireConsumer(caller, address);
+    Protection protection = topics.require(address.topic()).protection();
+    Protection hidden =
+        protectedContent.hiddenFrom(caller, address.topic(), protection, request.complete());
+    return new ReceiveEventsCommand(
+        group, caller.principalId(), request, hidden, waits, present, excluded);
+  }
+
   /** Returns the token for all deliveries of a receive, or null if it has none. */
   String pageToken(ReceiveEventsCommand command, ReceiveEventsCommand.Received received) {
     List<LeasedEvent> page = received.page().leased();
@@ -81,7 +110,7 @@ public class GroupCommands {
             .map(
                 leased ->
                     new EventDelivery(
-                        leased.event(),
+                        RedactedEvents.without(command.hidden(), leased.event()),
                         tokens.encrypt(
                             command.group(),
                             command.principalId(),
@@ -105,7 +134,7 @@ public class GroupCommands {
     return new SettleEventsCommand.Item(token.result(), wanted.result(), token.refusal());
   }
 
-  GroupEntry requireConsumer(Caller caller, GroupAddress group) {
+  private GroupEntry requireConsumer(Caller caller, GroupAddress group) {
     access.require(caller, Capability.GROUP_CONSUME, group);
     return directory.require(group);
   }

@@ -107,13 +107,7 @@ public class GroupService {
   public DeliveryPage<EventDelivery> receiveWithCaller(
       Caller caller, GroupAddress group, ReceiveRequest request) {
     ReceiveEventsCommand command =
-        new ReceiveEventsCommand(
-            commands.requireConsumer(caller, group),
-            caller.principalId(),
-            request,
-            false,
-            () -> true,
-            null);
+        commands.receive(caller, group, request, false, () -> true, null);
     return commands.deliveries(command, transaction.runWithCaller(command));
   }
 
@@ -132,16 +126,10 @@ public class GroupService {
     if (!poll.client().isThere()) {
       return CompletableFuture.completedStage(new Deliveries(DeliveryPage.of(List.of()), null));
     }
-    GroupEntry entry = commands.requireConsumer(poll.caller(), poll.group());
     ReceiveEventsCommand command =
-        new ReceiveEventsCommand(
-            entry,
-            poll.caller().principalId(),
-            poll.request(),
-            waits,
-            poll.client()::isThere,
-            excluded);
-    Listeners listeners = new Listeners(entry);
+        commands.receive(
+            poll.caller(), poll.group(), poll.request(), waits, poll.client()::isThere, excluded);
+    Listeners listeners = new Listeners(command.group());
     return CompletableFuture.completedStage(command)
         .thenCompose(bus::run)
         .thenCompose(

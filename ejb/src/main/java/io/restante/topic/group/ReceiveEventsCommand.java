@@ -1,5 +1,6 @@
 package io.restante.topic.group;
 
+import io.restante.access.Protection;
 import io.restante.command.Command;
 import io.restante.command.UnitOfWork;
 import io.restante.error.ErrorCode;
@@ -25,6 +26,7 @@ import java.util.stream.Collectors;
 /**
  * A command that leases events of one group. A repeated request gets the same deliveries again.
  *
+ * @param hidden the protected parts that the caller must not get
  * @param waits whether the caller waits if there are no events
  * @param present returns false if the client has disconnected. Then no event is leased
  * @param excluded events that were examined while the caller waited, or null
@@ -33,6 +35,7 @@ record ReceiveEventsCommand(
     GroupEntry group,
     String principalId,
     ReceiveRequest request,
+    Protection hidden,
     boolean waits,
     BooleanSupplier present,
     Excluded excluded)

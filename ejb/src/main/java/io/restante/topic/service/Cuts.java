@@ -1,5 +1,8 @@
 package io.restante.topic.service;
 
+import io.restante.error.ErrorCode;
+import io.restante.error.RestanteException;
+import io.restante.error.ValidationFailedException;
 import io.restante.topic.NeededBy;
 import io.restante.topic.TopicSettings;
 import io.restante.topic.WhenFull;
@@ -61,6 +64,33 @@ public class Cuts {
             need -> new Limit(Math.max(need.checkpoint(), unpinned(topic, settings)), need.group()))
         .filter(limit -> limit.through() < through)
         .orElse(new Limit(through, null));
+  }
+
+  /**
+   * Returns how far a purge may remove events.
+   *
+   * @param end the position after the last event that is stored
+   * @throws RestanteException RESOURCE_EXHAUSTED if a group needs one of the events, and the purge
+   *     neither stops before it nor is forced
+   */
+  public Limit limit(TopicCounters topic, TopicSettings settings, Purge purge, long end) {
+    topic.requireGeneration(purge.expectedGeneration());
+    if (topic.storedEvents() == 0 || topic.firstPosition() >= end) {
+      throw new ValidationFailedException("through", "names no event, because the topic has none");
+    }
+    if (purge.through() < topic.firstPosition() || purge.through() >= end) {
+      throw new ValidationFailedException(
+          "through", "must be %d to %d".formatted(topic.firstPosition(), end - 1));
+    }
+    Limit limit =
+        purge.force() ? new Limit(purge.through(), null) : limit(topic, settings, purge.through());
+    if (limit.group() != null && !purge.upToNeeded()) {
+      throw new RestanteException(
+          ErrorCode.RESOURCE_EXHAUSTED,
+          "The group %s needs the events after position %d. Nothing was removed."
+              .formatted(limit.group(), limit.through()));
+    }
+    return limit;
   }
 
   /** Returns true if a group needs one of the events up to a position, however old it is. */

@@ -16,6 +16,7 @@ import io.restante.topic.store.EventStore;
 import io.restante.topic.store.LatestStore;
 import io.restante.topic.store.StoredEvent;
 import io.restante.topic.store.TopicCounters;
+import io.restante.topic.store.TopicEntry;
 import io.restante.topic.store.TopicStore;
 import io.restante.topic.store.Witnessed;
 import jakarta.ejb.Stateless;
@@ -94,10 +95,11 @@ public class LatestReader {
    *     STORAGE_DAMAGED
    */
   public Page page(Caller caller, TopicAddress address, String cursor, int limit) {
-    TopicCounters topic = counters(caller, address);
+    TopicEntry entry = commands.requireReader(caller, address);
+    TopicCounters topic = counters(entry);
     Place place = place(topic, cursor);
     Part part = latest(topic.topicId(), place, Long.MAX_VALUE, limit);
-    return finish(topic.topicId(), place, part, place.through());
+    return finish(caller, entry, place, part, place.through());
   }
 
   /**
@@ -110,7 +112,8 @@ public class LatestReader {
    *     {@link #page}
    */
   public Page pageWithRetained(Caller caller, TopicAddress address, String cursor, int limit) {
-    TopicCounters topic = counters(caller, address);
+    TopicEntry entry = commands.requireReader(caller, address);
+    TopicCounters topic = counters(entry);
     Place place = place(topic, cursor);
     long lastRemoved = topic.firstPosition() - 1;
     Part part =
@@ -120,13 +123,11 @@ public class LatestReader {
     if (!part.hasMore()) {
       part = withRetained(topic, part, limit);
     }
-    return finish(topic.topicId(), place, part, part.last());
+    return finish(caller, entry, place, part, part.last());
   }
 
-  private TopicCounters counters(Caller caller, TopicAddress address) {
-    return topics
-        .counters(commands.requireReader(caller, address).id())
-        .orElseThrow(NotFoundException::new);
+  private TopicCounters counters(TopicEntry topic) {
+    return topics.counters(topic.id()).orElseThrow(NotFoundException::new);
   }
 
   private Place place(TopicCounters topic, String cursor) {
@@ -135,11 +136,12 @@ public class LatestReader {
         : Place.parse(cursors.decryptText(list(topic.topicId()), cursor));
   }
 
-  private Page finish(long id, Place place, Part part, long through) {
+  private Page finish(Caller caller, TopicEntry topic, Place place, Part part, long through) {
+    long id = topic.id();
     // Checked last, because the rows are deleted as soon as the topic or its setting is gone.
     topics.topic(id).orElseThrow(NotFoundException::new).requireLatestPerKey();
     return new Page(
-        part.events(),
+        commands.shownTo(caller, topic, part.events()),
         through,
         part.hasMore(),
         cursors.encryptText(list(id), new Place(place.through(), part.last()).text()));

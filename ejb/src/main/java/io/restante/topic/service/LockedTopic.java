@@ -21,6 +21,10 @@ final class LockedTopic {
   private final Topic topic;
   private final TopicSettings settings;
   private final FilterHeaders filterHeaders;
+
+  /** The position after the last event that was stored before this transaction. */
+  private final long storedEnd;
+
   private TopicCounters counters;
 
   /** The cuts that may make room for a new event, the shortest first. */
@@ -34,6 +38,7 @@ final class LockedTopic {
     this.settings = topic.settings();
     this.filterHeaders = topic.filterHeaders();
     this.counters = locked.counters();
+    this.storedEnd = counters.nextPosition();
     this.writtenFirst = counters.firstPosition();
   }
 
@@ -62,6 +67,24 @@ final class LockedTopic {
   /** Allows these cuts if a new event needs their room. */
   void allowToDrop(List<Cut> cuts) {
     droppable = cuts;
+  }
+
+  /** Removes stored events. Changes only the counters in memory, so a mark can undo it. */
+  Purged purge(Purge purge, Cuts cuts) {
+    if (settings.latestPerKey()) {
+      throw new RestanteException(
+          ErrorCode.UNSUPPORTED_CAPABILITY,
+          "An atomic command cannot purge a topic with latestPerKey. Use the route of the purge.");
+    }
+    TopicCounters before = counters;
+    counters =
+        cuts.remove(before, settings, cuts.limit(before, settings, purge, storedEnd).through(), 0);
+    return new Purged(
+        before.storedEvents() - counters.storedEvents(),
+        before.storedBytes() - counters.storedBytes(),
+        counters.firstPosition(),
+        null,
+        null);
   }
 
   /** Keeps the latest of the events that were dropped since the last call. */

@@ -19,6 +19,7 @@ import io.restante.topic.store.TopicEntry;
 import io.restante.topic.store.TopicStore;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The topics that a transaction has locked, and the events that its commands publish. Later
@@ -44,6 +46,7 @@ public final class LockedTopics implements Participant {
   private final Map<EventId, StoredEvent> published = new HashMap<>();
   private final Map<EventId, Long> lastOfKeys = new HashMap<>();
   private final Map<StoredEvent, EncryptedBody> added = new LinkedHashMap<>();
+  private final Set<Long> purged = new HashSet<>();
   private List<TopicStore.Locked> locked = List.of();
   private boolean knowsPublished;
 
@@ -194,8 +197,15 @@ public final class LockedTopics implements Participant {
     return stored;
   }
 
+  Purged purge(TopicEntry entry, Purge purge) {
+    Purged result = topic(entry).purge(purge, cuts);
+    purged.add(entry.id());
+    return result;
+  }
+
   @Override
   public void mark(Mark mark, Set<Long> ids) {
+    mark.keep(purged);
     mark.keep(published);
     mark.keep(lastOfKeys);
     mark.keep(added);
@@ -214,8 +224,13 @@ public final class LockedTopics implements Participant {
     events.insert(added);
     List<Long> changed = added.keySet().stream().map(StoredEvent::topicId).distinct().toList();
     changed.forEach(id -> topics.get(id).keepLatest(cuts));
-    store.save(changed.stream().map(id -> topics.get(id).counters()).toList());
+    store.save(
+        Stream.concat(changed.stream(), purged.stream())
+            .distinct()
+            .map(id -> topics.get(id).counters())
+            .toList());
     changed.forEach(id -> work.notifyConsumers(ResourceKind.TOPIC.resource(id)));
     added.clear();
+    purged.clear();
   }
 }

@@ -2,7 +2,11 @@ package io.restante.topic.service;
 
 import io.restante.access.Caller;
 import io.restante.access.Capability;
+import io.restante.access.Protection;
 import io.restante.access.service.AccessControl;
+import io.restante.audit.AuditEntry;
+import io.restante.body.MessageBody;
+import io.restante.body.ProtectedContent;
 import io.restante.body.WideInput;
 import io.restante.command.ItemOrder;
 import io.restante.command.ItemsCommand;
@@ -11,11 +15,15 @@ import io.restante.error.ValidationFailedException;
 import io.restante.idempotency.StoredReplay;
 import io.restante.pipeline.Decision;
 import io.restante.topic.EventDetails;
+import io.restante.topic.EventPage;
 import io.restante.topic.OutgoingEvent;
 import io.restante.topic.PublishReceipt;
+import io.restante.topic.PublishedEvent;
 import io.restante.topic.TopicAddress;
 import io.restante.topic.store.EventContent;
 import io.restante.topic.store.EventEncryption;
+import io.restante.topic.store.RedactedEvents;
+import io.restante.topic.store.TopicDirectory;
 import io.restante.topic.store.TopicEntry;
 import io.restante.topic.store.TopicStore;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -34,6 +42,7 @@ public class TopicCommands {
   private static final int MAX_ITEMS = 100;
 
   @Inject private AccessControl access;
+  @Inject private ProtectedContent protectedContent;
   @Inject private WideInput wide;
   @Inject private TopicDirectory directory;
   @Inject private EventEncryption encryption;
@@ -72,6 +81,17 @@ public class TopicCommands {
         replay);
   }
 
+  /** Returns the member of an atomic command that removes the events up to a position. */
+  public ItemsCommand<Purged> purge(
+      Caller caller, TopicAddress topic, long through, Long expectedGeneration) {
+    Purge purge = new Purge(through, expectedGeneration, false, false);
+    purge.authorization(topic).check(access, caller);
+    return new PurgeCommand(
+        directory.require(topic),
+        purge,
+        AuditEntry.of(caller.principalId(), "topic.purge").on(topic));
+  }
+
   /**
    * Requires that grants and settings allow an event. Takes no lock, and ignores whether there is
    * room.
@@ -85,6 +105,24 @@ public class TopicCommands {
   TopicEntry requireReader(Caller caller, TopicAddress topic) {
     access.require(caller, Capability.TOPIC_READ, topic);
     return directory.require(topic);
+  }
+
+  /** Returns events without the protected parts that the caller must not get. */
+  List<PublishedEvent> shownTo(Caller caller, TopicEntry topic, List<PublishedEvent> events) {
+    Protection hidden = protectedContent.hiddenFrom(caller, topic.address(), topic.protection());
+    return hidden.isEmpty()
+        ? events
+        : events.stream().map(event -> RedactedEvents.without(hidden, event)).toList();
+  }
+
+  EventPage shownTo(Caller caller, TopicEntry topic, EventPage page) {
+    return new EventPage(
+        shownTo(caller, topic, page.events()),
+        page.position(),
+        page.hasMore(),
+        page.firstPosition(),
+        page.lastPosition(),
+        page.generation());
   }
 
   /**
@@ -102,6 +140,11 @@ public class TopicCommands {
             .then(
                 entry -> {
                   requireReadable(event);
+                  protectedContent.requireSender(
+                      caller,
+                      entry.address(),
+                      entry.protection(),
+                      new MessageBody(event.payload(), event.headers()));
                   return entry;
                 });
     if (topic.refusal() != null) {

@@ -9,7 +9,6 @@ import io.restante.pipeline.Decision;
 import io.restante.topic.EventPage;
 import io.restante.topic.EventQuery;
 import io.restante.topic.PublishedEvent;
-import io.restante.topic.TopicAddress;
 import io.restante.topic.store.EventEncryption;
 import io.restante.topic.store.EventStore;
 import io.restante.topic.store.EventTotals;
@@ -23,7 +22,6 @@ import jakarta.inject.Inject;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,17 +48,6 @@ public class TopicReader {
   @Inject private EventStore events;
   @Inject private EventEncryption encryption;
   @Inject private PageMemory memory;
-
-  @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
-  public Optional<TopicEntry> find(TopicAddress address) {
-    return topics.find(address);
-  }
-
-  /** Returns the entries of those topics that exist. */
-  @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
-  public List<TopicEntry> entries(Collection<Long> ids) {
-    return ids.isEmpty() ? List.of() : topics.entries(ids);
-  }
 
   /**
    * Returns a page of events.

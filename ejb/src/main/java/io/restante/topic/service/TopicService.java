@@ -60,17 +60,24 @@ public class TopicService {
   }
 
   public PublishedEvent event(Caller caller, TopicAddress topic, long position) {
-    return reader.event(commands.requireReader(caller, topic), position);
+    TopicEntry entry = commands.requireReader(caller, topic);
+    return shownTo(caller, entry, List.of(reader.event(entry, position))).get(0);
+  }
+
+  /** Returns events without the protected parts that the caller must not get. */
+  public List<PublishedEvent> shownTo(
+      Caller caller, TopicEntry topic, List<PublishedEvent> events) {
+    return commands.shownTo(caller, topic, events);
   }
 
   /**
-   * Returns the id of a topic. A new topic with the same name gets another id.
+   * Returns the entry of a topic. A new topic with the same name gets another id.
    *
    * @throws io.restante.error.NotFoundException if there is no such topic, or the caller may not
    *     read it
    */
-  public long requireReader(Caller caller, TopicAddress topic) {
-    return commands.requireReader(caller, topic).id();
+  public TopicEntry requireReader(Caller caller, TopicAddress topic) {
+    return commands.requireReader(caller, topic);
   }
 
   /** A read that is repeated until the page has events. */
@@ -95,7 +102,7 @@ public class TopicService {
     /** Reads after the events that earlier attempts have examined, unless they began at a time. */
     @Override
     public LongPolls.Attempt<EventPage> read(ResourceId resource) {
-      EventPage page = reader.page(topic, query);
+      EventPage page = commands.shownTo(caller, topic, reader.page(topic, query));
       if (query.from() == null) {
         query = query.continueAfter(page.position());
       }

@@ -23,6 +23,7 @@ import io.restante.topic.PublishReceipt;
 import io.restante.topic.TopicAddress;
 import io.restante.topic.Topics;
 import io.restante.topic.group.GroupService;
+import io.restante.topic.store.TopicEntry;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -62,7 +63,11 @@ public class TopicsBean implements Topics {
 
   @Override
   public EventPage read(Caller caller, TopicAddress topic, EventQuery query) {
-    return retry.call(() -> reader.page(commands.requireReader(caller, topic), query));
+    return retry.call(
+        () -> {
+          TopicEntry entry = commands.requireReader(caller, topic);
+          return commands.shownTo(caller, entry, reader.page(entry, query));
+        });
   }
 
   @Override

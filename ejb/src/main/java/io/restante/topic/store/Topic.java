@@ -1,5 +1,7 @@
 package io.restante.topic.store;
 
+import io.restante.access.Protection;
+import io.restante.body.ProtectionColumn;
 import io.restante.database.Row;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
@@ -41,7 +43,8 @@ public class Topic {
           "pin_seconds",
           "max_groups",
           "latest_per_key",
-          "filter_headers");
+          "filter_headers",
+          "protection");
 
   /** The Retry-After of publishes to a paused topic. */
   private static final Duration PAUSED_RETRY_AFTER = Duration.ofSeconds(30);
@@ -89,6 +92,8 @@ public class Topic {
   @Column(name = "filter_headers")
   private String filterHeaders;
 
+  private String protection;
+
   protected Topic() {}
 
   public Topic(long domainId, String name, TopicSettings settings, Instant createdAt) {
@@ -114,6 +119,23 @@ public class Topic {
     maxGroups = row.integer();
     latestPerKey = row.flag();
     filterHeaders = row.text();
+    protection = row.text();
+  }
+
+  public Protection protection() {
+    return ProtectionColumn.read(protection);
+  }
+
+  public void protect(Protection parts) {
+    for (String header : filterHeaders().names()) {
+      if (parts.hasHeader(header)) {
+        throw new RestanteException(
+            ErrorCode.CONFLICT,
+            "The header %s cannot be both protected and in filterHeaders, which are stored unencrypted."
+                .formatted(header));
+      }
+    }
+    protection = ProtectionColumn.write(parts);
   }
 
   public long id() {
@@ -223,6 +245,7 @@ public class Topic {
         counters.latest().bytes(),
         groups,
         neededBy,
-        createdAt);
+        createdAt,
+        protection());
   }
 }

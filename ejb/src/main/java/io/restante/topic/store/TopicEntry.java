@@ -1,5 +1,7 @@
 package io.restante.topic.store;
 
+import io.restante.access.Protection;
+import io.restante.body.ProtectionColumn;
 import io.restante.resource.ResourceDirectory;
 import io.restante.resource.ResourceId;
 import io.restante.resource.ResourceKind;
@@ -10,7 +12,14 @@ import io.restante.topic.TopicAddress;
  *
  * @param id the id of the topic. A new topic with the same name gets another id
  */
-public record TopicEntry(long id, TopicAddress address) implements ResourceDirectory.Entry {
+public record TopicEntry(long id, TopicAddress address, Protection protection)
+    implements ResourceDirectory.Entry {
+
+  /** For queries, with the text of the column {@code protection}. */
+  public TopicEntry(long id, TopicAddress address, String protection) {
+    this(id, address, ProtectionColumn.read(protection));
+  }
+
   public ResourceId resource() {
     return ResourceKind.TOPIC.resource(id);
   }

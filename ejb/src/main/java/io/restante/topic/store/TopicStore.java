@@ -174,7 +174,7 @@ public class TopicStore {
   private TypedQuery<TopicEntry> entries(String where) {
     return entities.createQuery(
         "select new io.restante.topic.store.TopicEntry(t.id,"
-            + " new io.restante.topic.TopicAddress(d.name, t.name))"
+            + " new io.restante.topic.TopicAddress(d.name, t.name), t.protection)"
             + " from Topic t join Domain d on d.id = t.domainId "
             + where,
         TopicEntry.class);

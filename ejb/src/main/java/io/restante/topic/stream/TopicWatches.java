@@ -38,7 +38,7 @@ public class TopicWatches {
 
   /** Begins to follow a topic. Fails if a read with this query would fail. */
   public Watch open(Caller caller, TopicAddress address, EventQuery query) {
-    TopicEntry topic = new TopicEntry(topics.requireReader(caller, address), address);
+    TopicEntry topic = topics.requireReader(caller, address);
     // After the stream has begun, its status cannot show a refusal.
     reader.page(topic, new EventQuery(query.after(), null, query.type(), query.key(), 1, null));
     return new Watch(caller, topic, query);
@@ -97,7 +97,8 @@ public class TopicWatches {
 
     private Step advance(List<PublishedEvent> events, long position) {
       // The rows of a deleted topic stay for a while, and a new topic may have its name.
-      if (topics.requireReader(caller, topic.address()) != topic.id()) {
+      TopicEntry present = topics.requireReader(caller, topic.address());
+      if (present.id() != topic.id()) {
         throw new NotFoundException();
       }
       query = query.continueAfter(position);
@@ -105,7 +106,7 @@ public class TopicWatches {
       if (heartbeat) {
         lastHeartbeat = System.nanoTime();
       }
-      return new Step(events, position, heartbeat);
+      return new Step(topics.shownTo(caller, present, events), position, heartbeat);
     }
 
     private Duration untilHeartbeat() {

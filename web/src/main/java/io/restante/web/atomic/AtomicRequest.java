@@ -3,9 +3,11 @@ package io.restante.web.atomic;
 import io.restante.atomic.AtomicMembers;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Identifiers;
+import io.restante.identifier.Ids;
 import io.restante.pipeline.Decision;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.QueueAddress;
+import io.restante.queue.service.MessageChange;
 import io.restante.record.CollectionAddress;
 import io.restante.record.WriteOptions;
 import io.restante.record.service.RecordChange;
@@ -17,8 +19,10 @@ import io.restante.web.mailbox.SubmitBatchRequest;
 import io.restante.web.mailbox.SubmitRequest;
 import io.restante.web.queue.EnqueueBatchRequest;
 import io.restante.web.queue.EnqueueRequest;
+import io.restante.web.queue.administration.MessageActRequest;
 import io.restante.web.saga.SagaMember;
 import io.restante.web.topic.PublishRequest;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -41,7 +45,9 @@ public record AtomicRequest(
     List<EnqueueRequest> messages,
     List<SubmitRequest> envelopes,
     InboxMember inbox,
-    Boolean keepRefusals) {
+    Boolean keepRefusals,
+    List<MessageChangeMember> messageChanges,
+    List<PurgeMember> purges) {
   private static final int MAX_MEMBERS = 100;
   private static final int LONGEST_DIGEST = 128;
 
@@ -53,6 +59,10 @@ public record AtomicRequest(
     messages = objects("messages", messages);
     envelopes = objects("envelopes", envelopes);
     keepRefusals = Objects.requireNonNullElse(keepRefusals, false);
+    // Without members, these lists are null. So the stored hashes of requests without them stay
+    // valid.
+    messageChanges = objects("messageChanges", messageChanges).isEmpty() ? null : messageChanges;
+    purges = objects("purges", purges).isEmpty() ? null : purges;
   }
 
   /** A delivery to acknowledge: of a queue, or of a topic's group. */
@@ -68,6 +78,41 @@ public record AtomicRequest(
           queue == null ? new GroupAddress(new TopicAddress(domain, topic), group) : null,
           new DeliverySettlement(token, null, null),
           requestHash);
+    }
+  }
+
+  /**
+   * A message to redrive, cancel or park.
+   *
+   * @param notBefore only for a redrive: the message is not delivered before this time
+   */
+  public record MessageChangeMember(
+      String queue,
+      String messageId,
+      MessageChange.Action action,
+      Long expectedStateVersion,
+      Integer expectedGeneration,
+      Instant notBefore) {
+    private MessageChange toChange(String domain) {
+      if (action == null) {
+        throw new ValidationFailedException("action", "is required: REDRIVE, CANCEL or PARK");
+      }
+      return new MessageActRequest(expectedStateVersion, expectedGeneration, notBefore, null)
+          .toChange(new QueueAddress(domain, queue), Ids.require("messageId", messageId), action);
+    }
+  }
+
+  /**
+   * The events to remove from a topic.
+   *
+   * @param through the position of the last event to remove
+   */
+  public record PurgeMember(String topic, Long through, Long expectedGeneration) {
+    private AtomicMembers.Purge toPurge(String domain) {
+      if (through == null) {
+        throw new ValidationFailedException("through", "is required");
+      }
+      return new AtomicMembers.Purge(new TopicAddress(domain, topic), through, expectedGeneration);
     }
   }
 
@@ -106,7 +151,7 @@ public record AtomicRequest(
    */
   AtomicMembers toMembers(String domain) {
     Identifiers.require("domain", domain);
-    int members = acks.size() + records.size() + sagas.size() + submits();
+    int members = acks.size() + effects().size();
     if (members > MAX_MEMBERS) {
       throw new ValidationFailedException(
           "The command", "must have at most " + MAX_MEMBERS + " members in all its lists");
@@ -115,6 +160,8 @@ public record AtomicRequest(
     byte[] hash = acks.isEmpty() ? null : Json.fingerprint(this);
     return new AtomicMembers(
         each(acks, ack -> ack.toAck(domain, hash)),
+        each(orEmpty(messageChanges), change -> change.toChange(domain)),
+        each(orEmpty(purges), purge -> purge.toPurge(domain)),
         each(records, record -> record.toChange(domain)),
         each(sagas, saga -> saga.toRequest(domain)),
         events.isEmpty() ? List.of() : new PublishRequest.Batch(events, false).toEvents(domain),
@@ -149,11 +196,15 @@ public record AtomicRequest(
    * Returns one flat list, so that stored digests stay valid if requests get another kind of list.
    */
   private List<?> effects() {
-    return Stream.of(records, sagas, events, messages, envelopes).flatMap(List::stream).toList();
+    return Stream.of(
+            records, sagas, events, messages, envelopes, orEmpty(messageChanges), orEmpty(purges))
+        .flatMap(List::stream)
+        .toList();
   }
 
   private void requireDistinctMembers() {
     requireDistinct("acks", acks, Ack::token);
+    requireDistinct("purges", orEmpty(purges), PurgeMember::topic);
     requireDistinct("records", records, record -> Arrays.asList(record.collection(), record.key()));
     requireDistinct("sagas", sagas, SagaMember::saga);
     requireDistinct("events", events, event -> Arrays.asList(event.topic(), event.eventId()));
@@ -180,6 +231,10 @@ public record AtomicRequest(
     if (members != null && members.stream().anyMatch(Objects::isNull)) {
       throw new ValidationFailedException(list, "must have only objects");
     }
+    return orEmpty(members);
+  }
+
+  private static <T> List<T> orEmpty(List<T> members) {
     return members == null ? List.of() : members;
   }
 

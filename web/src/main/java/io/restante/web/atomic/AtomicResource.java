@@ -50,12 +50,12 @@ public class AtomicResource {
       name = OpenApiRefusals.ALSO,
       value =
           "CONFLICT MESSAGE_ID_CONFLICT STALE_LEASE LEASE_EXPIRED RESOURCE_EXHAUSTED MAILBOX_FULL"
-              + " REVISION_CONFLICT TOKEN_INVALID DISPATCH_PAUSED STORAGE_DAMAGED")
+              + " REVISION_CONFLICT TOKEN_INVALID DISPATCH_PAUSED STORAGE_DAMAGED UNSUPPORTED_CAPABILITY")
   @Operation(
       operationId = "runCommand",
       summary = "Acknowledge, store and send, all or nothing",
       description =
-          "Up to 100 members: deliveries to acknowledge, records, sagas, events, messages and envelopes."
+          "Up to 100 members: deliveries to acknowledge, changes of messages, purges, records, sagas, events, messages and envelopes."
               + " They have the fields and rules of their own routes. If one is refused, nothing is"
               + " changed, and `members` names it. An `inbox` recognizes input that was handled.")
   @APIResponse(

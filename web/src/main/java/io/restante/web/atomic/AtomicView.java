@@ -8,12 +8,14 @@ import io.restante.atomic.AtomicResult;
 import io.restante.error.ErrorCode;
 import io.restante.idempotency.StoredAnswer;
 import io.restante.saga.SagaStatus;
+import io.restante.topic.service.Purged;
 import io.restante.web.error.Problem;
 import io.restante.web.idempotency.Responses;
 import io.restante.web.json.Json;
 import io.restante.web.mailbox.SubmitView;
 import io.restante.web.queue.EnqueueView;
 import io.restante.web.queue.SettleView;
+import io.restante.web.queue.administration.MessageView;
 import io.restante.web.record.RecordView;
 import io.restante.web.topic.PublishView;
 import java.io.ByteArrayInputStream;
@@ -37,14 +39,18 @@ public record AtomicView(
     List<SagaStatus> sagas,
     List<PublishView> events,
     List<EnqueueView> messages,
-    List<SubmitView> envelopes) {
+    List<SubmitView> envelopes,
+    List<MessageView> messageChanges,
+    List<Purged> purges) {
   static StoredAnswer render(AtomicResult result, String requestId) {
     if (result instanceof AtomicResult.Refused refused) {
       return Responses.json(refused.reason().code().status(), Refused.of(refused, requestId));
     }
     if (result instanceof AtomicResult.Repeated repeated) {
       return Responses.json(
-          200, new AtomicView(repeated.committedAt(), true, null, null, null, null, null, null));
+          200,
+          new AtomicView(
+              repeated.committedAt(), true, null, null, null, null, null, null, null, null));
     }
     if (result instanceof AtomicResult.Handled handled) {
       ObjectNode receipt =
@@ -70,7 +76,9 @@ public record AtomicView(
         views(result.sagas(), Function.identity()),
         views(result.events(), PublishView::of),
         views(result.messages(), EnqueueView::of),
-        views(result.envelopes(), SubmitView::of));
+        views(result.envelopes(), SubmitView::of),
+        views(result.messageChanges(), MessageView::of),
+        views(result.purges(), Function.identity()));
   }
 
   /**

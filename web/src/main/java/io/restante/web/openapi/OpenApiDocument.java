@@ -13,6 +13,7 @@ public class OpenApiDocument implements OASFilter {
   /** The names of types in other modules, which cannot have annotations of OpenAPI. */
   private static final Map<String, String> NAMES =
       Map.ofEntries(
+          Map.entry("Action", "MessageAction"),
           Map.entry("Affected", "AffectedEnvelopes"),
           Map.entry("Backfill", "BackfillRequest"),
           Map.entry("Check", "HealthCheck"),

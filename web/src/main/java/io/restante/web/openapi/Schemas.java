@@ -42,7 +42,9 @@ final class Schemas {
     schemas.put("SendRequest", without(schemas.get("SendItem"), "queue"));
     schemas.put("PublishRequest", without(schemas.get("PublishItem"), "topic"));
     schemas.put("SubmitRequest", without(schemas.get("SubmitItem"), "mailbox"));
-    schemas.put("MessageVersion", without(schemas.get("RedriveMessageRequest"), "notBefore"));
+    schemas.put(
+        "MessageVersion",
+        without(without(schemas.get("RedriveMessageRequest"), "notBefore"), "to"));
   }
 
   /** Adds what the Java types do not show. */
@@ -71,7 +73,9 @@ final class Schemas {
   /** The scanner shuffles unwrapped fields, but generated constructors depend on their order. */
   private static void restoreOrder(Schema schema, Class<?> view) {
     Map<String, Schema> ordered = new LinkedHashMap<>();
-    fields(view).forEach(field -> ordered.put(field, schema.getProperties().get(field)));
+    fields(view)
+        .filter(schema.getProperties()::containsKey)
+        .forEach(field -> ordered.put(field, schema.getProperties().get(field)));
     ordered.putAll(schema.getProperties());
     schema.setProperties(ordered);
   }

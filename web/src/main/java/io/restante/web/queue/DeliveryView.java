@@ -4,6 +4,7 @@ import io.restante.error.RestanteException;
 import io.restante.queue.Delivery;
 import io.restante.queue.DeliveryPage;
 import io.restante.web.error.Problem;
+import io.restante.web.json.ProtectedParts;
 import io.restante.web.json.RawJson;
 import java.time.Instant;
 import java.util.List;
@@ -27,7 +28,8 @@ public record DeliveryView(
     long fence,
     int attempt,
     Instant leaseUntil,
-    int generation) {
+    int generation,
+    ProtectedParts redacted) {
   static DeliveryView of(Delivery delivery) {
     return new DeliveryView(
         delivery.messageId(),
@@ -38,7 +40,8 @@ public record DeliveryView(
         delivery.fence(),
         delivery.attempt(),
         delivery.leaseUntil(),
-        delivery.generation());
+        delivery.generation(),
+        ProtectedParts.of(delivery.redacted()));
   }
 
   static List<DeliveryView> of(List<Delivery> deliveries) {

@@ -1,10 +1,12 @@
 package io.restante.web.queue;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.restante.queue.ParkedHead;
 import io.restante.queue.QueueOrdering;
 import io.restante.queue.QueuePolicy;
 import io.restante.queue.RetryJitter;
 import io.restante.queue.RetryPolicy;
+import io.restante.web.json.ProtectedParts;
 import io.restante.web.request.Defaults;
 
 /**
@@ -26,7 +28,8 @@ public record QueueRequest(
     Long maxDeadLetterBytes,
     QueueOrdering ordering,
     ParkedHead parkedHead,
-    Integer payloadLimitBytes) {
+    Integer payloadLimitBytes,
+    @JsonProperty("protected") ProtectedParts protection) {
   QueuePolicy applyTo(QueuePolicy present) {
     RetryPolicy retry =
         Defaults.retry(present.retry(), retryBaseMillis, retryMaxMillis, retryFactor, retryJitter);

@@ -12,6 +12,7 @@ import io.restante.web.call.QueueCall;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Responses;
 import io.restante.web.idempotency.Writes;
+import io.restante.web.json.ProtectedParts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -65,7 +66,12 @@ public class QueueResource {
         request,
         Authorization.on(address, Capability.QUEUE_MANAGE),
         () -> {
-          Change<QueueState> change = queues.put(call.caller(), address, request::applyTo);
+          Change<QueueState> change =
+              queues.put(
+                  call.caller(),
+                  address,
+                  request::applyTo,
+                  ProtectedParts.wanted(request.protection()));
           return Responses.json(change.created() ? 201 : 200, QueueView.of(change.state()));
         });
   }

@@ -1,11 +1,13 @@
 package io.restante.web.queue;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.restante.queue.QueueBacklog;
 import io.restante.queue.QueueCounters;
 import io.restante.queue.QueuePolicy;
 import io.restante.queue.QueueState;
 import io.restante.resource.ResourcePage;
+import io.restante.web.json.ProtectedParts;
 import java.time.Instant;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -25,7 +27,8 @@ public record QueueView(
     boolean inconsistent,
     @JsonUnwrapped QueueCounters counters,
     @JsonUnwrapped QueueBacklog backlog,
-    Instant createdAt) {
+    Instant createdAt,
+    @JsonProperty("protected") ProtectedParts protection) {
   static QueueView of(QueueState state) {
     return new QueueView(
         state.address().domain(),
@@ -35,7 +38,8 @@ public record QueueView(
         state.inconsistent(),
         state.counters(),
         state.backlog(),
-        state.createdAt());
+        state.createdAt(),
+        ProtectedParts.of(state.protection()));
   }
 
   @Schema(deprecated = true, description = "The same as `inconsistent`")

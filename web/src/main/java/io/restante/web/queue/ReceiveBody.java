@@ -17,11 +17,13 @@ public record ReceiveBody(
     Integer maxMessages,
     Integer maxBytes,
     Integer leaseSeconds,
-    Integer waitSeconds)
+    Integer waitSeconds,
+    Boolean complete)
     implements Receives.Body {
 
   ReceiveRequest toRequest() {
-    return request(requestId, maxMessages, maxBytes, leaseSeconds);
+    return request(requestId, maxMessages, maxBytes, leaseSeconds)
+        .withComplete(Boolean.TRUE.equals(complete));
   }
 
   public static ReceiveRequest request(

@@ -18,12 +18,18 @@ public record ReceiveLanesRequest(String requestId, List<Lane> lanes) {
   /** The request for messages of one queue. */
   @Schema(name = "LaneRequest")
   public record Lane(
-      String queue, String requestId, Integer maxMessages, Integer maxBytes, Integer leaseSeconds) {
+      String queue,
+      String requestId,
+      Integer maxMessages,
+      Integer maxBytes,
+      Integer leaseSeconds,
+      Boolean complete) {
     private Asked asked(String domain) {
       return new Asked(
           new QueueAddress(domain, queue),
           ReceiveBody.request(
-              Ids.require("requestId", requestId), maxMessages, maxBytes, leaseSeconds));
+                  Ids.require("requestId", requestId), maxMessages, maxBytes, leaseSeconds)
+              .withComplete(Boolean.TRUE.equals(complete)));
     }
   }
 

@@ -1,6 +1,8 @@
 package io.restante.web.record;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.restante.record.store.CollectionSettings;
+import io.restante.web.json.ProtectedParts;
 import io.restante.web.request.Defaults;
 
 /**
@@ -8,7 +10,11 @@ import io.restante.web.request.Defaults;
  * collection.
  */
 public record CollectionRequest(
-    Long maxRecords, Long maxBytes, Integer maxRecordBytes, Long ttlSeconds) {
+    Long maxRecords,
+    Long maxBytes,
+    Integer maxRecordBytes,
+    Long ttlSeconds,
+    @JsonProperty("protected") ProtectedParts protection) {
   CollectionSettings applyTo(CollectionSettings present) {
     long bytes = maxBytes == null ? present.maxBytes() : maxBytes;
     int usual = CollectionSettings.DEFAULT.maxRecordBytes();

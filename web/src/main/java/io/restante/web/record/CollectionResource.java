@@ -13,6 +13,7 @@ import io.restante.web.call.CollectionCall;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Responses;
 import io.restante.web.idempotency.Writes;
+import io.restante.web.json.ProtectedParts;
 import io.restante.web.request.ListParameters;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -79,7 +80,12 @@ public class CollectionResource {
         request,
         Authorization.on(address, Capability.RECORD_MANAGE),
         () -> {
-          Change<CollectionRow> change = collections.put(call.caller(), address, request::applyTo);
+          Change<CollectionRow> change =
+              collections.put(
+                  call.caller(),
+                  address,
+                  request::applyTo,
+                  ProtectedParts.wanted(request.protection()));
           return Responses.json(
               change.created() ? 201 : 200, CollectionView.of(call.domain(), change.state()));
         });

@@ -1,8 +1,10 @@
 package io.restante.web.record;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.restante.record.store.CollectionRow;
 import io.restante.record.store.CollectionSettings;
 import io.restante.resource.ResourcePage;
+import io.restante.web.json.ProtectedParts;
 import java.time.Instant;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -22,7 +24,8 @@ public record CollectionView(
     long recordCount,
     long recordBytes,
     boolean inconsistent,
-    Instant createdAt) {
+    Instant createdAt,
+    @JsonProperty("protected") ProtectedParts protection) {
   static CollectionView of(String domain, CollectionRow row) {
     CollectionSettings settings = row.settings();
     return new CollectionView(
@@ -35,7 +38,8 @@ public record CollectionView(
         row.totals().recordCount(),
         row.totals().recordBytes(),
         row.inconsistent(),
-        row.createdAt());
+        row.createdAt(),
+        ProtectedParts.of(row.protection()));
   }
 
   /** A page of the list of collections. */

@@ -4,6 +4,7 @@ import io.restante.record.StoredRecord;
 import io.restante.record.service.RecordService;
 import io.restante.record.store.RecordRow;
 import io.restante.resource.Change;
+import io.restante.web.json.ProtectedParts;
 import io.restante.web.json.RawJson;
 import java.time.Instant;
 import java.util.List;
@@ -20,18 +21,21 @@ public record RecordView(
     long revision,
     Instant updatedAt,
     Instant expiresAt,
-    @Schema(implementation = Object.class) RawJson value) {
+    @Schema(implementation = Object.class) RawJson value,
+    ProtectedParts redacted) {
   static RecordView of(StoredRecord record) {
     return new RecordView(
         record.key(),
         record.revision(),
         record.updatedAt(),
         record.expiresAt(),
-        new RawJson(record.value()));
+        new RawJson(record.value()),
+        ProtectedParts.of(record.redacted()));
   }
 
   private static RecordView listed(RecordRow row) {
-    return new RecordView(row.id().key(), row.revision(), row.updatedAt(), row.expiresAt(), null);
+    return new RecordView(
+        row.id().key(), row.revision(), row.updatedAt(), row.expiresAt(), null, null);
   }
 
   /** A page of records, in the order of their keys. */

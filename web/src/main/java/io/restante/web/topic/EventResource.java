@@ -85,7 +85,8 @@ public class EventResource {
     // The id is part of it, because a topic that is created again begins with position 1.
     String list =
         "%s/%s#%d"
-            .formatted(call.domain(), address.resource(), topics.requireReader(caller, address));
+            .formatted(
+                call.domain(), address.resource(), topics.requireReader(caller, address).id());
     EventQuery query = parameters.query(cursor -> cursors.decrypt(list, cursor));
     Duration wait = parameters.waiting();
     String authorization = call.header(HttpHeaders.AUTHORIZATION);

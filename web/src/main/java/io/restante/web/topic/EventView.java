@@ -3,6 +3,7 @@ package io.restante.web.topic;
 import io.restante.topic.EventDetails;
 import io.restante.topic.EventPage;
 import io.restante.topic.PublishedEvent;
+import io.restante.web.json.ProtectedParts;
 import io.restante.web.json.RawJson;
 import java.time.Instant;
 import java.util.List;
@@ -28,7 +29,8 @@ public record EventView(
     Instant occurredAt,
     String correlationId,
     String causationId,
-    Instant publishedAt) {
+    Instant publishedAt,
+    ProtectedParts redacted) {
   public static EventView of(PublishedEvent event) {
     EventDetails details = event.details();
     return new EventView(
@@ -43,7 +45,8 @@ public record EventView(
         details.occurredAt(),
         details.correlationId(),
         details.causationId(),
-        event.publishedAt());
+        event.publishedAt(),
+        ProtectedParts.of(event.redacted()));
   }
 
   /**

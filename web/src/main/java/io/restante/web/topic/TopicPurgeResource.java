@@ -2,9 +2,9 @@ package io.restante.web.topic;
 
 import io.restante.error.ValidationFailedException;
 import io.restante.topic.TopicAddress;
-import io.restante.topic.administration.Purge;
-import io.restante.topic.administration.Purged;
 import io.restante.topic.administration.TopicAdministration;
+import io.restante.topic.service.Purge;
+import io.restante.topic.service.Purged;
 import io.restante.web.call.TopicCall;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Responses;

@@ -1,7 +1,9 @@
 package io.restante.web.topic;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.restante.topic.TopicSettings;
 import io.restante.topic.WhenFull;
+import io.restante.web.json.ProtectedParts;
 import io.restante.web.request.Defaults;
 import java.util.List;
 
@@ -18,7 +20,8 @@ public record TopicRequest(
     Long pinSeconds,
     Integer maxGroups,
     Boolean latestPerKey,
-    List<String> filterHeaders) {
+    List<String> filterHeaders,
+    @JsonProperty("protected") ProtectedParts protection) {
   TopicSettings applyTo(TopicSettings present) {
     long bytes = maxBytes == null ? present.maxBytes() : maxBytes;
     int usual = TopicSettings.DEFAULT.payloadLimitBytes();

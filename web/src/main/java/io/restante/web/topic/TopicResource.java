@@ -12,6 +12,7 @@ import io.restante.web.call.TopicCall;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Responses;
 import io.restante.web.idempotency.Writes;
+import io.restante.web.json.ProtectedParts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -65,7 +66,12 @@ public class TopicResource {
         request,
         Authorization.on(address, Capability.TOPIC_MANAGE),
         () -> {
-          Change<TopicState> change = topics.put(call.caller(), address, request::applyTo);
+          Change<TopicState> change =
+              topics.put(
+                  call.caller(),
+                  address,
+                  request::applyTo,
+                  ProtectedParts.wanted(request.protection()));
           return Responses.json(change.created() ? 201 : 200, TopicView.of(change.state()));
         });
   }

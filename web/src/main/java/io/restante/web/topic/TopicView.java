@@ -1,10 +1,12 @@
 package io.restante.web.topic;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.restante.resource.ResourcePage;
 import io.restante.topic.NeededBy;
 import io.restante.topic.TopicSettings;
 import io.restante.topic.TopicState;
+import io.restante.web.json.ProtectedParts;
 import java.time.Instant;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -33,7 +35,8 @@ public record TopicView(
     long latestBytes,
     long groups,
     NeededBy neededBy,
-    Instant createdAt) {
+    Instant createdAt,
+    @JsonProperty("protected") ProtectedParts protection) {
   static TopicView of(TopicState state) {
     return new TopicView(
         state.address().domain(),
@@ -50,7 +53,8 @@ public record TopicView(
         state.latestBytes(),
         state.groups(),
         state.neededBy(),
-        state.createdAt());
+        state.createdAt(),
+        ProtectedParts.of(state.protection()));
   }
 
   /** A page of the topics of a domain. */

@@ -95,6 +95,7 @@ record QueueScenarios(RestanteClient client, TestDomain fixture) {
         .containsExactly("m1", "m2", "m3");
     assertThatThrownBy(() -> queues.park(queue, "m1", version(queue)))
         .hasMessageStartingWith("CONFLICT");
+    assertThat(queues.findPayload(queue, "m1").orElseThrow().json("payload")).isEqualTo("1");
     assertThat(queues.cancel(queue, "m1", version(queue)).text("state")).isEqualTo("CANCELLED");
     Instant last = queues.findMessage(queue, "m3").orElseThrow().instant("enqueuedAt");
     assertThat(queues.purge(queue, last.plusMillis(1)).number("purged")).isEqualTo(2);

@@ -11,6 +11,7 @@ import io.restante.saga.SagaAddress;
 import io.restante.saga.SagaChange;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.OutgoingEvent;
+import io.restante.topic.TopicAddress;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -101,6 +102,38 @@ public final class AtomicCommand {
             .with("token", token));
   }
 
+  /** Redrives a dead letter, if it has the version that {@link QueueRequests#findMessage} shows. */
+  public AtomicCommand redrive(
+      QueueAddress queue, String messageId, long stateVersion, int generation) {
+    return addChange("REDRIVE", queue, messageId, stateVersion, generation);
+  }
+
+  /** Cancels a message, if it has this version. */
+  public AtomicCommand cancel(
+      QueueAddress queue, String messageId, long stateVersion, int generation) {
+    return addChange("CANCEL", queue, messageId, stateVersion, generation);
+  }
+
+  /** Parks a message that waits for room among the dead letters, if it has this version. */
+  public AtomicCommand park(
+      QueueAddress queue, String messageId, long stateVersion, int generation) {
+    return addChange("PARK", queue, messageId, stateVersion, generation);
+  }
+
+  /**
+   * Removes the events of a topic up to and including a position.
+   *
+   * @param expectedGeneration the generation that the topic must have, or null
+   */
+  public AtomicCommand purge(TopicAddress topic, long through, Long expectedGeneration) {
+    return add(
+        "purges",
+        topic.domain(),
+        JsonObject.of("topic", topic.topic())
+            .with("through", through)
+            .with("expectedGeneration", expectedGeneration));
+  }
+
   /**
    * Lets the command have its effects only once for this record.
    *
@@ -137,6 +170,18 @@ public final class AtomicCommand {
 
   private List<JsonObject> itemsOf(String list) {
     return members.stream().filter(member -> member.list().equals(list)).map(Member::json).toList();
+  }
+
+  private AtomicCommand addChange(
+      String action, QueueAddress queue, String messageId, long stateVersion, int generation) {
+    return add(
+        "messageChanges",
+        queue.domain(),
+        JsonObject.of("queue", queue.queue())
+            .with("messageId", messageId)
+            .with("action", action)
+            .with("expectedStateVersion", stateVersion)
+            .with("expectedGeneration", generation));
   }
 
   private AtomicCommand addSaga(SagaAddress saga, long revision, JsonObject json) {

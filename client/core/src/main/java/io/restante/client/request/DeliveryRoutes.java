@@ -43,6 +43,7 @@ public final class DeliveryRoutes {
                 .with("maxBytes", request.maxBytes())
                 .with("leaseSeconds", leaseSeconds(request))
                 .with("waitSeconds", wait.toSeconds())
+                .with("complete", request.complete() ? true : null)
                 .with("ack", acks.isEmpty() ? null : acks));
   }
 

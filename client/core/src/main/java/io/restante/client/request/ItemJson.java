@@ -1,5 +1,6 @@
 package io.restante.client.request;
 
+import io.restante.access.Protection;
 import io.restante.client.json.JsonObject;
 import io.restante.mailbox.EnvelopeKind;
 import io.restante.mailbox.PendingEnvelope;
@@ -122,7 +123,8 @@ public final class ItemJson {
         json.number("fence"),
         json.integer("attempt"),
         json.instant("leaseUntil"),
-        json.integer("generation"));
+        json.integer("generation"),
+        json.object("redacted", ItemJson::protection));
   }
 
   public static EventDelivery eventDelivery(JsonObject json) {
@@ -144,7 +146,9 @@ public final class ItemJson {
         json.json("payload"),
         json.textMap("headers"),
         details(json),
-        json.instant("publishedAt"));
+        json.instant("publishedAt"),
+        null,
+        json.object("redacted", ItemJson::protection));
   }
 
   public static PendingEnvelope envelope(JsonObject json) {
@@ -158,6 +162,17 @@ public final class ItemJson {
         json.integer("protocolVersion"),
         json.text("contentType"),
         json.bytes("body"));
+  }
+
+  static Protection protection(JsonObject json) {
+    return new Protection(json.texts("fields"), json.texts("headers"));
+  }
+
+  /** Returns the settings that set only the protection of a resource. */
+  static JsonObject settings(Protection protection) {
+    return JsonObject.of(
+        "protected",
+        JsonObject.of("fields", protection.fields()).with("headers", protection.headers()));
   }
 
   private static EventDetails details(JsonObject json) {

@@ -44,6 +44,7 @@ record LaneReceive(Map<QueueAddress, ReceiveRequest> lanes, String key) {
         .with("requestId", Objects.requireNonNullElse(request.requestId(), derived))
         .with("maxMessages", request.maxMessages())
         .with("maxBytes", request.maxBytes())
+        .with("complete", request.complete() ? true : null)
         .with("leaseSeconds", DeliveryRoutes.leaseSeconds(request));
   }
 

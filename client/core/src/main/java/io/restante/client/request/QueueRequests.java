@@ -2,6 +2,7 @@ package io.restante.client.request;
 
 import static io.restante.client.request.ResourcePath.path;
 
+import io.restante.access.Protection;
 import io.restante.client.http.Request;
 import io.restante.client.http.Transport;
 import io.restante.client.json.JsonObject;
@@ -141,6 +142,11 @@ public final class QueueRequests {
     return transport.send(path(queue).put(settings), StateJson::queue);
   }
 
+  /** Sets the protected fields and headers of a queue. {@link Protection#NONE} removes them. */
+  public QueueState protect(QueueAddress queue, Protection protection) {
+    return put(queue, ItemJson.settings(protection));
+  }
+
   /** Returns the settings and counters of a queue. */
   public Optional<QueueState> find(QueueAddress queue) {
     return transport.find(path(queue).get(), StateJson::queue);
@@ -179,6 +185,14 @@ public final class QueueRequests {
     return transport.find(message(queue, messageId).get(), Function.identity());
   }
 
+  /**
+   * Returns {@code payload}, {@code headers} and {@code redacted} of a message, without a lease.
+   * Returns nothing if the message is finished.
+   */
+  public Optional<JsonObject> findPayload(QueueAddress queue, String messageId) {
+    return transport.find(message(queue, messageId).below("/payload").get(), Function.identity());
+  }
+
   /** Cancels a message. Fields: {@code expectedStateVersion}, {@code expectedGeneration}. */
   public JsonObject cancel(QueueAddress queue, String messageId, JsonObject fields) {
     return transport.send(message(queue, messageId).post("/cancel").body(fields)).body();
@@ -189,7 +203,10 @@ public final class QueueRequests {
     return transport.send(message(queue, messageId).post("/park").body(fields)).body();
   }
 
-  /** Redrives a dead letter. Fields: as for {@link #cancel}, and {@code notBefore}. */
+  /**
+   * Redrives a dead letter. Fields: as for {@link #cancel}, {@code notBefore}, and {@code to} for
+   * another queue.
+   */
   public JsonObject redrive(QueueAddress queue, String messageId, JsonObject fields) {
     return transport.send(message(queue, messageId).post("/redrive").body(fields)).body();
   }
@@ -210,7 +227,7 @@ public final class QueueRequests {
 
   /**
    * Redrives dead letters in the background. Fields: {@code filter}, {@code max}, {@code
-   * ratePerSecond}, {@code dryRun}.
+   * ratePerSecond}, {@code dryRun}, {@code to}, {@code includePending}.
    */
   public JsonObject startRedrive(QueueAddress queue, JsonObject fields) {
     return transport.send(path(queue).post("/dead-letters/redrive").body(fields)).body();

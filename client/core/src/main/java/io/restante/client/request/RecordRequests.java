@@ -2,6 +2,7 @@ package io.restante.client.request;
 
 import static io.restante.client.request.ResourcePath.path;
 
+import io.restante.access.Protection;
 import io.restante.client.http.Transport;
 import io.restante.client.json.JsonObject;
 import io.restante.record.CollectionAddress;
@@ -46,6 +47,11 @@ public final class RecordRequests {
   /** Creates or changes a collection. A setting that is absent keeps its value. */
   public JsonObject putCollection(CollectionAddress collection, JsonObject settings) {
     return transport.send(path(collection).put(settings)).body();
+  }
+
+  /** Sets the protected fields of a collection. {@link Protection#NONE} removes them. */
+  public JsonObject protect(CollectionAddress collection, Protection protection) {
+    return putCollection(collection, ItemJson.settings(protection));
   }
 
   /** Returns the settings and counters of a collection. */

@@ -1,5 +1,6 @@
 package io.restante.client.request;
 
+import io.restante.access.Protection;
 import io.restante.client.json.JsonObject;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.MailboxState;
@@ -31,7 +32,8 @@ final class StateJson {
         new QueueBacklog(
             json.number("readyMessages"),
             json.number("scheduledMessages"),
-            json.number("oldestSeconds")));
+            json.number("oldestSeconds")),
+        protection(json));
   }
 
   static TopicState topic(JsonObject json) {
@@ -49,7 +51,8 @@ final class StateJson {
         json.number("latestBytes"),
         json.number("groups"),
         json.object("neededBy", StateJson::neededBy),
-        json.instant("createdAt"));
+        json.instant("createdAt"),
+        protection(json));
   }
 
   static MailboxState mailbox(JsonObject json) {
@@ -95,7 +98,12 @@ final class StateJson {
         json.number("revision"),
         json.instant("updatedAt"),
         json.instant("expiresAt"),
-        json.json("value"));
+        json.json("value"),
+        json.object("redacted", ItemJson::protection));
+  }
+
+  private static Protection protection(JsonObject json) {
+    return json.has("protected") ? json.object("protected", ItemJson::protection) : Protection.NONE;
   }
 
   private static QueueCounters counters(JsonObject json) {

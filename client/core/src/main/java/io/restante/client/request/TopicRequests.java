@@ -2,6 +2,7 @@ package io.restante.client.request;
 
 import static io.restante.client.request.ResourcePath.path;
 
+import io.restante.access.Protection;
 import io.restante.client.http.Request;
 import io.restante.client.http.Transport;
 import io.restante.client.json.JsonObject;
@@ -120,6 +121,11 @@ public final class TopicRequests {
   /** Creates or changes a topic. A setting that is absent keeps its value. */
   public TopicState put(TopicAddress topic, JsonObject settings) {
     return transport.send(path(topic).put(settings), StateJson::topic);
+  }
+
+  /** Sets the protected fields and headers of a topic. {@link Protection#NONE} removes them. */
+  public TopicState protect(TopicAddress topic, Protection protection) {
+    return put(topic, ItemJson.settings(protection));
   }
 
   /** Returns the settings and counters of a topic. */

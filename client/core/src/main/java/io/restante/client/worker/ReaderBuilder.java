@@ -13,6 +13,7 @@ public final class ReaderBuilder {
   private final TopicAddress topic;
   private Handler<? super PublishedEvent> handler;
   private Long after;
+  private boolean acceptsRedacted;
 
   /** Creates the builder of {@code client.reader(topic)}. */
   public ReaderBuilder(WorkerContext context, TopicAddress topic) {
@@ -41,8 +42,19 @@ public final class ReaderBuilder {
     return this;
   }
 
+  /**
+   * Lets the handler get events without their protected fields and headers. By default, a reader
+   * whose principal lacks {@code protected:read} fails with {@code FORBIDDEN}, and skips nothing.
+   */
+  public ReaderBuilder acceptRedacted() {
+    acceptsRedacted = true;
+    return this;
+  }
+
   /** Starts a reader, and does not wait for the server. */
   public Worker start() {
-    return new TopicReader(context, topic, WorkerBuilder.requireHandler(handler), after).start();
+    return new TopicReader(
+            context, topic, WorkerBuilder.requireHandler(handler), after, acceptsRedacted)
+        .start();
   }
 }

@@ -1,5 +1,6 @@
 package io.restante.client.worker;
 
+import io.restante.access.Protection;
 import io.restante.queue.Delivery;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
@@ -26,6 +27,11 @@ public final class ReceivedMessage {
 
   public Map<String, String> headers() {
     return delivery.headers();
+  }
+
+  /** Returns the parts that were left out, or null: see {@link WorkerBuilder#acceptRedacted}. */
+  public Protection redacted() {
+    return delivery.redacted();
   }
 
   /** Returns the ordering key, or null. */

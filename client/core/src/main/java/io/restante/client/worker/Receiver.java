@@ -30,6 +30,9 @@ final class Receiver {
 
   private static final int MAX_BYTES = 4 << 20;
 
+  /** How long receives leave {@code complete} out after an older node has refused this field. */
+  private static final Duration WITHOUT_COMPLETE = Duration.ofSeconds(10);
+
   private final Transport transport;
   private final DeliveryRoutes routes;
 
@@ -37,6 +40,8 @@ final class Receiver {
   private final Duration leaseDuration;
 
   private final Leases leases;
+  private final boolean acceptsRedacted;
+  private Deadline olderNode = Deadline.in(Duration.ZERO);
   private ReceiveRequest unanswered;
   private long askedNanos;
 
@@ -52,6 +57,7 @@ final class Receiver {
     this.routes = settings.source().routes();
     this.leaseDuration = settings.leaseDuration();
     this.leases = leases;
+    this.acceptsRedacted = settings.acceptsRedacted();
   }
 
   /**
@@ -87,7 +93,7 @@ final class Receiver {
     leases.acksWaitForReceive(!acks.isEmpty());
     List<String> tokens = acks.stream().map(ack -> ack.lease().token()).toList();
     try {
-      Response answer = transport.send(routes.receive(request, wait, tokens));
+      Response answer = sendComplete(request, wait, tokens);
       if (!acks.isEmpty()) {
         leases.answered(acks, answer.body().objects("acks", ItemResult::ofSettlement));
       }
@@ -104,6 +110,21 @@ final class Receiver {
       }
       throw failure;
     }
+  }
+
+  /** Asks for complete content. While an older node runs, no resource has protected parts. */
+  private Response sendComplete(ReceiveRequest request, Duration wait, List<String> acks) {
+    if (!acceptsRedacted && olderNode.hasPassed()) {
+      try {
+        return transport.send(routes.receive(request.withComplete(true), wait, acks));
+      } catch (RequestRejectedException rejected) {
+        if (!String.valueOf(rejected.detail()).startsWith("complete is not a known field")) {
+          throw rejected;
+        }
+        olderNode = Deadline.in(WITHOUT_COMPLETE);
+      }
+    }
+    return transport.send(routes.receive(request, wait, acks));
   }
 
   private List<Leased> deliveries(Response answer) {

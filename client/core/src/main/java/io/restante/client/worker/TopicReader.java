@@ -2,7 +2,9 @@ package io.restante.client.worker;
 
 import io.restante.client.concurrent.Cancellation;
 import io.restante.client.concurrent.Deadline;
+import io.restante.client.error.RestanteClientException;
 import io.restante.client.http.Request;
+import io.restante.client.json.JsonObject;
 import io.restante.client.monitor.HandlerOutcome;
 import io.restante.client.request.ItemJson;
 import io.restante.topic.PublishedEvent;
@@ -18,6 +20,7 @@ final class TopicReader extends Worker {
   private final Handler<? super PublishedEvent> handler;
   private final Cancellation running = new Cancellation();
   private final Queue<PublishedEvent> page = new ArrayDeque<>();
+  private final boolean acceptsRedacted;
   private Long position;
   private int failures;
 
@@ -25,11 +28,13 @@ final class TopicReader extends Worker {
       WorkerContext context,
       TopicAddress topic,
       Handler<? super PublishedEvent> handler,
-      Long after) {
+      Long after,
+      boolean acceptsRedacted) {
     super(context);
     this.topic = topic;
     this.handler = handler;
     this.position = after;
+    this.acceptsRedacted = acceptsRedacted;
   }
 
   @Override
@@ -64,7 +69,16 @@ final class TopicReader extends Worker {
             .query("after", position)
             .query("waitSeconds", wait.toSeconds())
             .waiting(wait);
-    return context.transport().send(request, answer -> answer.objects("events", ItemJson::event));
+    List<PublishedEvent> events =
+        context.transport().send(request, answer -> answer.objects("events", ItemJson::event));
+    if (!acceptsRedacted && events.stream().anyMatch(event -> event.redacted() != null)) {
+      throw RestanteClientException.of(
+          JsonObject.of("code", "FORBIDDEN")
+              .with(
+                  "detail",
+                  "The topic has protected parts. Ask for protected:read, or call acceptRedacted()."));
+    }
+    return events;
   }
 
   private void handleFirst() {

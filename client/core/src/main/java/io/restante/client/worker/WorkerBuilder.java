@@ -28,6 +28,7 @@ public final class WorkerBuilder<T> {
   private Duration leaseDuration;
   private Duration handlerTimeout = Duration.ofHours(1);
   private Executor executor;
+  private boolean acceptsRedacted;
   private Function<Throwable, String> nackReason = failure -> null;
   private Function<Throwable, String> nackDetail = failure -> null;
 
@@ -46,7 +47,8 @@ public final class WorkerBuilder<T> {
       Duration handlerTimeout,
       Executor executor,
       Function<Throwable, String> nackReason,
-      Function<Throwable, String> nackDetail) {}
+      Function<Throwable, String> nackDetail,
+      boolean acceptsRedacted) {}
 
   private WorkerBuilder(WorkerContext context, Source<T> source) {
     this.context = context;
@@ -156,6 +158,15 @@ public final class WorkerBuilder<T> {
     return this;
   }
 
+  /**
+   * Lets the handler get messages without their protected fields and headers. By default, a worker
+   * whose principal lacks {@code protected:read} gets no message of a resource that has such parts.
+   */
+  public WorkerBuilder<T> acceptRedacted() {
+    acceptsRedacted = true;
+    return this;
+  }
+
   /** Starts a worker, and does not wait for the server. */
   public Worker start() {
     return new LeaseWorker<>(
@@ -168,7 +179,8 @@ public final class WorkerBuilder<T> {
                 handlerTimeout,
                 executor,
                 nackReason,
-                nackDetail))
+                nackDetail,
+                acceptsRedacted))
         .start();
   }
 

@@ -5,12 +5,14 @@ import io.restante.access.Capability;
 import io.restante.access.service.AccessControl;
 import io.restante.audit.AuditEntry;
 import io.restante.audit.AuditTrail;
+import io.restante.body.ProtectedContent;
 import io.restante.command.CommandTransaction;
 import io.restante.error.NotFoundException;
 import io.restante.failure.Failure;
 import io.restante.failure.FailureDetails;
 import io.restante.resource.Cursors;
 import io.restante.topic.GroupAddress;
+import io.restante.topic.TopicAddress;
 import io.restante.topic.group.GroupChange;
 import io.restante.topic.group.LockedGroup;
 import io.restante.topic.group.store.DeadEvent;
@@ -19,6 +21,7 @@ import io.restante.topic.group.store.GroupEntry;
 import io.restante.topic.group.store.GroupStore;
 import io.restante.topic.store.EventStore;
 import io.restante.topic.store.StoredEvent;
+import io.restante.topic.store.TopicDirectory;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -37,6 +40,8 @@ public class DeadEvents {
   @Inject private FailureDetails.OfGroups failures;
   @Inject private Cursors cursors;
   @Inject private AccessControl access;
+  @Inject private TopicDirectory topics;
+  @Inject private ProtectedContent protectedContent;
   @Inject private AuditTrail audit;
 
   /**
@@ -90,17 +95,23 @@ public class DeadEvents {
 
   /** The detail of a failure may quote the payload. */
   private boolean mayReadPayloads(Caller caller, GroupAddress group) {
-    return access.allows(caller, Capability.GROUP_CONSUME, group)
-        || access.allows(caller, Capability.TOPIC_READ, group.domain(), group.topic().resource());
+    TopicAddress topic = group.topic();
+    return (access.allows(caller, Capability.GROUP_CONSUME, group)
+            || access.allows(caller, Capability.TOPIC_READ, topic))
+        && protectedContent.mayRead(caller, topic, topics.require(topic).protection());
   }
 
   /** Makes dead letters available to the group again, with all their attempts. */
   public Changed redrive(Caller caller, GroupAddress address, Selection selection) {
+    access.require(caller, Capability.DEADLETTER_REDRIVE, address);
+    protectedContent.requireRedriver(
+        caller, address.topic(), topics.require(address.topic()).protection());
     return change(caller, address, selection, "group.redrive", LockedGroup::redrive);
   }
 
   /** Finishes dead letters without a delivery. */
   public Changed discard(Caller caller, GroupAddress address, Selection selection) {
+    access.require(caller, Capability.DEADLETTER_REDRIVE, address);
     return change(caller, address, selection, "group.discard", LockedGroup::discard);
   }
 
@@ -110,7 +121,6 @@ public class DeadEvents {
       Selection selection,
       String action,
       BiFunction<LockedGroup, List<DeadEvent>, Integer> change) {
-    access.require(caller, Capability.DEADLETTER_REDRIVE, address);
     GroupEntry group =
         groups
             .find(address)

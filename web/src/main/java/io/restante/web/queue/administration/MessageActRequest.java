@@ -1,7 +1,9 @@
 package io.restante.web.queue.administration;
 
 import io.restante.error.ValidationFailedException;
+import io.restante.queue.QueueAddress;
 import io.restante.queue.message.MessageVersion;
+import io.restante.queue.service.MessageChange;
 import java.time.Instant;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
@@ -10,11 +12,22 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
  * is refused.
  *
  * @param notBefore only for a redrive: the message is not delivered before this time
+ * @param to only for a redrive: the queue to which the message moves
  */
 @Schema(name = "RedriveMessageRequest")
 public record MessageActRequest(
-    Long expectedStateVersion, Integer expectedGeneration, Instant notBefore) {
-  MessageVersion expected() {
+    Long expectedStateVersion, Integer expectedGeneration, Instant notBefore, String to) {
+
+  /** Returns the change of a message. */
+  public MessageChange toChange(QueueAddress queue, String messageId, MessageChange.Action action) {
+    if (action != MessageChange.Action.REDRIVE && (notBefore != null || to != null)) {
+      throw new ValidationFailedException(
+          notBefore == null ? "to" : "notBefore", "must be absent unless a message is redriven");
+    }
+    return new MessageChange(queue, messageId, action, expected(), notBefore);
+  }
+
+  private MessageVersion expected() {
     if (expectedStateVersion == null || expectedStateVersion <= 0) {
       throw new ValidationFailedException("expectedStateVersion", "must be above 0");
     }
@@ -22,13 +35,5 @@ public record MessageActRequest(
       throw new ValidationFailedException("expectedGeneration", "must be above 0");
     }
     return new MessageVersion(expectedStateVersion, expectedGeneration);
-  }
-
-  MessageVersion expectedWithoutTime() {
-    if (notBefore != null) {
-      throw new ValidationFailedException(
-          "notBefore", "must be absent unless a message is redriven");
-    }
-    return expected();
   }
 }

@@ -1,15 +1,15 @@
 package io.restante.web.queue.administration;
 
 import io.restante.access.Caller;
-import io.restante.access.Capability;
 import io.restante.access.service.Authorization;
+import io.restante.identifier.Identifiers;
 import io.restante.queue.MessageState;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.administration.MessageAdministration;
 import io.restante.queue.administration.MessagePage;
 import io.restante.queue.message.MessageDetails;
+import io.restante.queue.service.MessageChange;
 import io.restante.resource.Cursors;
-import io.restante.web.call.Call;
 import io.restante.web.call.QueueCall;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Responses;
@@ -28,7 +28,6 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import java.util.function.Supplier;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.extensions.Extension;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
@@ -90,29 +89,38 @@ public class MessageResource {
     return MessageView.of(messages.inspect(call.caller(), call.address(), message));
   }
 
+  @GET
+  @Path("{message}/payload")
+  @Extension(name = OpenApiRefusals.ALSO, value = "STORAGE_DAMAGED")
+  @Operation(
+      operationId = "getMessagePayload",
+      summary = "Show the payload and the headers of a message",
+      description =
+          "Leases nothing. Needs the grant `queue:read`, and is audited. A finished message has no content.")
+  public MessageView.Payload payload(
+      @BeanParam QueueCall call, @PathParam("message") String message) {
+    return MessageView.Payload.of(messages.read(call.caller(), call.address(), message));
+  }
+
   @POST
   @Path("{message}/redrive")
   @Consumes(MediaType.APPLICATION_JSON)
-  @Extension(name = OpenApiRefusals.ALSO, value = "REVISION_CONFLICT CONFLICT")
+  @Extension(
+      name = OpenApiRefusals.ALSO,
+      value = "REVISION_CONFLICT CONFLICT RESOURCE_EXHAUSTED STORAGE_DAMAGED")
   @Operation(
       operationId = "redriveMessage",
       summary = "Redrive a dead letter",
       description =
           "The message returns to the end of its queue, in a new generation and with all its"
-              + " attempts.")
+              + " attempts. With `to`, it moves to another queue, and is cancelled in this one.")
   @APIResponse(
       responseCode = "200",
       description = "The message after the redrive",
       content = @Content(schema = @Schema(implementation = MessageView.class)))
   public Response redrive(
       @BeanParam QueueCall call, @PathParam("message") String message, MessageActRequest request) {
-    Caller caller = call.caller();
-    QueueAddress address = call.address();
-    return act(
-        request,
-        call,
-        Authorization.on(address, Capability.DEADLETTER_REDRIVE),
-        () -> messages.redrive(caller, address, message, request.expected(), request.notBefore()));
+    return change(call, message, MessageChange.Action.REDRIVE, request);
   }
 
   @POST
@@ -132,13 +140,7 @@ public class MessageResource {
       content = @Content(schema = @Schema(implementation = MessageView.class)))
   public Response cancel(
       @BeanParam QueueCall call, @PathParam("message") String message, MessageActRequest request) {
-    Caller caller = call.caller();
-    QueueAddress address = call.address();
-    return act(
-        request,
-        call,
-        Authorization.on(address, Capability.QUEUE_CANCEL),
-        () -> messages.cancel(caller, address, message, request.expectedWithoutTime()));
+    return change(call, message, MessageChange.Action.CANCEL, request);
   }
 
   @POST
@@ -156,21 +158,26 @@ public class MessageResource {
       content = @Content(schema = @Schema(implementation = MessageView.class)))
   public Response park(
       @BeanParam QueueCall call, @PathParam("message") String message, MessageActRequest request) {
-    Caller caller = call.caller();
-    QueueAddress address = call.address();
-    return act(
-        request,
-        call,
-        Authorization.on(address, Capability.DEADLETTER_REDRIVE),
-        () -> messages.park(caller, address, message, request.expectedWithoutTime()));
+    return change(call, message, MessageChange.Action.PARK, request);
   }
 
-  private Response act(
-      MessageActRequest request,
-      Call call,
-      Authorization authorization,
-      Supplier<MessageDetails> act) {
+  private Response change(
+      QueueCall call, String message, MessageChange.Action action, MessageActRequest request) {
+    QueueAddress queue = call.address();
     return writes.run(
-        call.facts(), request, authorization, () -> Responses.json(200, MessageView.of(act.get())));
+        call.facts(),
+        request,
+        Authorization.on(queue, action.capability()),
+        () -> {
+          MessageChange change = request.toChange(queue, message, action);
+          MessageDetails changed =
+              request.to() == null
+                  ? messages.change(call.caller(), change)
+                  : messages.move(
+                      call.caller(),
+                      change,
+                      new QueueAddress(queue.domain(), Identifiers.require("to", request.to())));
+          return Responses.json(200, MessageView.of(changed));
+        });
   }
 }

@@ -1,11 +1,15 @@
 package io.restante.web.queue.administration;
 
 import io.restante.queue.MessageState;
+import io.restante.queue.administration.MessageAdministration;
 import io.restante.queue.administration.MessagePage;
 import io.restante.queue.message.LeaseObstacle;
 import io.restante.queue.message.MessageDetails;
+import io.restante.web.json.ProtectedParts;
+import io.restante.web.json.RawJson;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /**
@@ -35,7 +39,7 @@ public record MessageView(
     Instant finishedAt,
     Integer neededBytes,
     NotDeliverable notDeliverable) {
-  static MessageView of(MessageDetails message) {
+  public static MessageView of(MessageDetails message) {
     return new MessageView(
         message.messageId(),
         message.state(),
@@ -68,6 +72,20 @@ public record MessageView(
     private static NotDeliverable of(LeaseObstacle obstacle) {
       return new NotDeliverable(
           obstacle.why(), obstacle.until(), obstacle.head(), obstacle.limit());
+    }
+  }
+
+  /** The content of a message. */
+  @Schema(name = "MessagePayload")
+  public record Payload(
+      Map<String, String> headers,
+      @Schema(implementation = Object.class) RawJson payload,
+      ProtectedParts redacted) {
+    static Payload of(MessageAdministration.Content content) {
+      return new Payload(
+          content.body().headers(),
+          new RawJson(content.body().payload()),
+          ProtectedParts.of(content.redacted()));
     }
   }
 

@@ -1,8 +1,8 @@
 package io.restante.web.queue.administration;
 
 import io.restante.error.ValidationFailedException;
-import io.restante.queue.administration.RedriveFilter;
-import io.restante.queue.administration.RedriveOptions;
+import io.restante.queue.redrive.RedriveFilter;
+import io.restante.queue.redrive.RedriveOptions;
 import java.time.Instant;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
@@ -13,8 +13,16 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
  * @param max the largest number to redrive
  * @param ratePerSecond the largest number to redrive in a second
  * @param dryRun true to count them only
+ * @param to the queue to which they move. If it is absent, they return to their own queue
+ * @param includePending true to take also the messages that wait for room among the dead letters
  */
-public record RedriveRequest(Filter filter, Long max, Integer ratePerSecond, Boolean dryRun) {
+public record RedriveRequest(
+    Filter filter,
+    Long max,
+    Integer ratePerSecond,
+    Boolean dryRun,
+    String to,
+    Boolean includePending) {
   /** The conditions for dead letters. An absent field matches all. */
   @Schema(name = "RedriveFilter")
   public record Filter(
@@ -36,6 +44,6 @@ public record RedriveRequest(Filter filter, Long max, Integer ratePerSecond, Boo
                 filter.orderingKey(),
                 filter.firstSeenFrom(),
                 filter.firstSeenBefore());
-    return new RedriveOptions(wanted, max, ratePerSecond);
+    return new RedriveOptions(wanted, max, ratePerSecond, to, Boolean.TRUE.equals(includePending));
   }
 }

@@ -3,8 +3,8 @@ package io.restante.web.queue.administration;
 import io.restante.access.Capability;
 import io.restante.access.service.Authorization;
 import io.restante.queue.QueueAddress;
-import io.restante.queue.administration.RedriveJobs;
-import io.restante.queue.administration.RedriveOptions;
+import io.restante.queue.redrive.RedriveJobs;
+import io.restante.queue.redrive.RedriveOptions;
 import io.restante.web.call.QueueCall;
 import io.restante.web.idempotency.Responses;
 import io.restante.web.idempotency.Writes;
@@ -41,7 +41,8 @@ public class RedriveResource {
       summary = "Redrive the dead letters of a queue in the background",
       description =
           "If the node stops, another node continues. Messages that become dead letters after the"
-              + " request are not redriven. With `dryRun`, the dead letters are only counted.")
+              + " request are not redriven. With `to`, they move to another queue."
+              + " With `dryRun`, the dead letters are only counted.")
   @APIResponse(
       responseCode = "202",
       description = "The redrive has started",

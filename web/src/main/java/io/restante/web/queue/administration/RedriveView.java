@@ -1,16 +1,16 @@
 package io.restante.web.queue.administration;
 
-import io.restante.queue.administration.RedriveFilter;
-import io.restante.queue.administration.RedriveJobs;
-import io.restante.queue.administration.RedriveProgress;
+import io.restante.queue.redrive.RedriveFilter;
+import io.restante.queue.redrive.RedriveJobs;
+import io.restante.queue.redrive.RedriveProgress;
 import java.time.Instant;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /**
  * A redrive of dead letters, and its progress.
  *
- * @param redriven messages that have returned to the queue
- * @param skipped dead letters that were selected, but have expired
+ * @param redriven messages that have returned to the queue, or have moved
+ * @param skipped dead letters that were selected, but have expired or were refused by the target
  * @param finishedAt absent while the redrive runs
  */
 @Schema(name = "Redrive")
@@ -23,7 +23,9 @@ public record RedriveView(
     long redriven,
     long skipped,
     Instant createdAt,
-    Instant finishedAt) {
+    Instant finishedAt,
+    String to,
+    Boolean includePending) {
   /** The state of a redrive. */
   @Schema(name = "RedriveState")
   public enum State {
@@ -46,7 +48,9 @@ public record RedriveView(
         progress.redriven(),
         progress.skipped(),
         progress.createdAt(),
-        progress.finishedAt());
+        progress.finishedAt(),
+        progress.options().to(),
+        progress.options().includePending() ? true : null);
   }
 
   /** The result of a dry run. */

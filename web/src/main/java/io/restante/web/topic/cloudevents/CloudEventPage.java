@@ -69,6 +69,9 @@ public final class CloudEventPage {
       fields.putIfAbsent("causationid", details.causationId());
       fields.putIfAbsent("schemaversion", details.schemaVersion());
     }
+    if (event.redacted() != null) {
+      fields.put("redacted", true);
+    }
     fields.put(Attributes.VERSION, Attributes.SUPPORTED_VERSION);
     fields.put(Attributes.TYPE, event.type());
     fields.put(Attributes.KEY, event.key());

@@ -55,14 +55,16 @@ public class GroupReceiveResource {
       Integer maxEvents,
       Integer maxBytes,
       Integer leaseSeconds,
-      Integer waitSeconds)
+      Integer waitSeconds,
+      Boolean complete)
       implements Receives.Body {
     private ReceiveRequest toRequest() {
       if (maxEvents != null && (maxEvents < 1 || maxEvents > ReceiveRequest.MAX_MESSAGES)) {
         throw new ValidationFailedException(
             "maxEvents", "must be 1 to " + ReceiveRequest.MAX_MESSAGES);
       }
-      return ReceiveBody.request(requestId, maxEvents, maxBytes, leaseSeconds);
+      return ReceiveBody.request(requestId, maxEvents, maxBytes, leaseSeconds)
+          .withComplete(Boolean.TRUE.equals(complete));
     }
   }
 

@@ -1,4 +1,4 @@
-package io.restante.topic.administration;
+package io.restante.topic.service;
 
 import io.restante.topic.NeededBy;
 

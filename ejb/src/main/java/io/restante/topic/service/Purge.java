@@ -1,4 +1,4 @@
-package io.restante.topic.administration;
+package io.restante.topic.service;
 
 import io.restante.access.Capability;
 import io.restante.access.service.Authorization;
@@ -18,12 +18,16 @@ public record Purge(long through, Long expectedGeneration, boolean upToNeeded, b
    * Returns the grants that this purge needs. An administrator who purges does not read the events.
    */
   public Authorization authorization(TopicAddress address) {
-    String domain = address.domain();
     return (access, caller) -> {
       access.require(caller, force ? Capability.ADMIN : Capability.TOPIC_MANAGE, address);
       if (!access.allows(caller, Capability.TOPIC_READ, address)) {
         access.require(caller, Capability.TOPIC_READ, address);
       }
     };
+  }
+
+  /** Returns the detail for the audit record. */
+  public String describe(Purged result) {
+    return "%d events through %d".formatted(result.events(), through);
   }
 }

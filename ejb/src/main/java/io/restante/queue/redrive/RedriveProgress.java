@@ -1,12 +1,13 @@
-package io.restante.queue.administration;
+package io.restante.queue.redrive;
 
 import java.time.Instant;
 
 /**
  * A redrive job and its progress.
  *
- * @param redriven the messages that were returned to the queue
- * @param skipped the selected messages that have expired, so that they stay parked
+ * @param redriven the messages that were returned to the queue, or moved
+ * @param skipped the selected messages that have expired or that the target has refused. They stay
+ *     parked
  * @param finishedAt null while the job runs
  */
 public record RedriveProgress(

@@ -1,4 +1,4 @@
-package io.restante.queue.administration;
+package io.restante.queue.redrive;
 
 import com.github.f4b6a3.uuid.UuidCreator;
 import io.restante.access.Caller;
@@ -8,10 +8,12 @@ import io.restante.audit.AuditEntry;
 import io.restante.audit.AuditTrail;
 import io.restante.body.WideInput;
 import io.restante.database.AfterCommit;
+import io.restante.database.MixedVersions;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.identifier.Identifiers;
 import io.restante.queue.QueueAddress;
+import io.restante.queue.service.MessageChangeCommands;
 import io.restante.queue.store.QueueEntry;
 import io.restante.queue.store.QueueStore;
 import jakarta.annotation.Resource;
@@ -28,10 +30,14 @@ import java.time.Clock;
  */
 @Stateless
 public class RedriveJobs {
+  private static final int MOVES_MIGRATION = 19;
+
   @Inject private QueueStore queues;
   @Inject private RedriveStore store;
   @Inject private RedriveRunner runner;
   @Inject private AccessControl access;
+  @Inject private MixedVersions versions;
+  @Inject private MessageChangeCommands commands;
   @Inject private WideInput wide;
   @Inject private AuditTrail audit;
   @Inject private Clock clock;
@@ -45,8 +51,8 @@ public class RedriveJobs {
   /** Returns what a redrive job would do. Changes and locks nothing. */
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
   public Preview preview(Caller caller, QueueAddress queue, RedriveOptions options) {
-    QueueEntry entry = require(caller, queue);
-    RedriveStore.Count count = store.count(entry.id(), options.filter(), clock.instant());
+    QueueEntry entry = commands.requireRedriver(caller, queue, options.target(queue));
+    RedriveStore.Count count = store.count(entry.id(), options, clock.instant());
     return new Preview(Math.min(count.redriven(), options.max()), count.skipped());
   }
 
@@ -57,9 +63,12 @@ public class RedriveJobs {
    *     they become inconsistent later, the job waits for the repair
    */
   public RedriveProgress begin(Caller caller, QueueAddress queue, RedriveOptions options) {
-    QueueEntry entry = require(caller, queue);
+    QueueEntry entry = commands.requireRedriver(caller, queue, options.target(queue));
     queues.requireConsistent(entry);
     wide.require(null, options.filter().orderingKey());
+    if (options.to() != null || options.includePending()) {
+      versions.require(MOVES_MIGRATION, "Redrive jobs with to or includePending");
+    }
     RedriveJob job =
         new RedriveJob(
             UuidCreator.getTimeOrderedEpoch().toString(),
@@ -72,7 +81,11 @@ public class RedriveJobs {
     audit.record(
         AuditEntry.of(caller.principalId(), "dead-letters.redrive")
             .on(queue)
-            .withDetail(job.redriveId() + ": max " + options.max()));
+            .withDetail(
+                job.redriveId()
+                    + ": max "
+                    + options.max()
+                    + (options.to() == null ? "" : ", to " + options.to())));
     transaction.registerInterposedSynchronization(new AfterCommit(runner::startSoon));
     return job.progress();
   }
@@ -89,10 +102,5 @@ public class RedriveJobs {
         .flatMap(entry -> store.find(entry.id(), redriveId))
         .map(RedriveJob::progress)
         .orElseThrow(NotFoundException::new);
-  }
-
-  private QueueEntry require(Caller caller, QueueAddress queue) {
-    access.require(caller, Capability.DEADLETTER_REDRIVE, queue);
-    return queues.find(queue).orElseThrow(NotFoundException::new);
   }
 }

@@ -1,4 +1,4 @@
-package io.restante.queue.administration;
+package io.restante.queue.redrive;
 
 import io.restante.database.Entities;
 import io.restante.database.FirstEntries;
@@ -20,27 +20,39 @@ import java.util.Optional;
  * then the row of the job. A transaction that postpones a job locks only its row.
  */
 @ApplicationScoped
-class RedriveStore {
+public class RedriveStore {
   private static final TimeIndex FINISHED =
       TimeIndex.of("queue_redrive", "queue_redrive_finished", "finished_at");
 
-  private static final Sql COUNT =
+  private static final String COUNT =
+      """
+      SELECT COUNT(*), COALESCE(SUM(m.expires_at <= ?1), 0) FROM %s
+        AND (?3 IS NULL OR m.reason = ?3) AND (?4 IS NULL OR m.ordering_key = ?4)
+        AND (?5 IS NULL OR m.enqueued_at >= ?5) AND (?6 IS NULL OR m.enqueued_at < ?6)
+      """;
+
+  private static final Sql COUNT_DEAD =
       Sql.numbered(
-          """
-          SELECT COUNT(*), COALESCE(SUM(m.expires_at <= ?1), 0)
-            FROM queue_place p FORCE INDEX (PRIMARY)
-              STRAIGHT_JOIN queue_message m FORCE INDEX (PRIMARY)
-                ON m.queue_id = p.queue_id AND m.sequence = p.sequence
+          COUNT.formatted(
+              """
+          queue_place p FORCE INDEX (PRIMARY) STRAIGHT_JOIN queue_message m FORCE INDEX (PRIMARY)
+            ON m.queue_id = p.queue_id AND m.sequence = p.sequence
             WHERE p.queue_id = ?2 AND p.state = 4
-              AND (?3 IS NULL OR m.reason = ?3) AND (?4 IS NULL OR m.ordering_key = ?4)
-              AND (?5 IS NULL OR m.enqueued_at >= ?5) AND (?6 IS NULL OR m.enqueued_at < ?6)
-          """);
+          """));
+
+  /** Pending messages have no places, so this reads all messages of the queue. */
+  private static final Sql COUNT_WITH_PENDING =
+      Sql.numbered(
+          COUNT.formatted(
+              "queue_message m FORCE INDEX (PRIMARY) WHERE m.queue_id = ?2 AND m.state IN (4, 7)"));
 
   @PersistenceContext private EntityManager entities;
   @Inject private FirstEntries firstEntries;
 
-  /** A redrive job that is due, and its queue. */
-  record Due(long id, long queueId) {}
+  /**
+   * A redrive job that is due, with its queue, its principal, and the name of its target or null.
+   */
+  record Due(long id, long queueId, String principalId, String to) {}
 
   /** The effect that a redrive job would have now. */
   record Count(long redriven, long skipped) {}
@@ -68,7 +80,8 @@ class RedriveStore {
   List<Due> due(Instant now, int max) {
     return entities
         .createQuery(
-            "select new io.restante.queue.administration.RedriveStore$Due(r.id, r.queueId)"
+            "select new io.restante.queue.redrive.RedriveStore$Due("
+                + "r.id, r.queueId, r.principalId, r.toQueue)"
                 + " from RedriveJob r where r.nextAt <= :now order by r.nextAt",
             Due.class)
         .setParameter("now", now)
@@ -76,15 +89,16 @@ class RedriveStore {
         .getResultList();
   }
 
-  /** Counts the dead letters that a filter selects, without a lock. */
-  Count count(long queueId, RedriveFilter filter, Instant now) {
+  /** Counts the dead letters that a job would select, without a lock. */
+  Count count(long queueId, RedriveOptions options, Instant now) {
+    RedriveFilter filter = options.filter();
     Sql.Reader<Count> count =
         row -> {
           long found = row.number();
           long expired = row.number();
           return new Count(found - expired, expired);
         };
-    return COUNT
+    return (options.includePending() ? COUNT_WITH_PENDING : COUNT_DEAD)
         .list(
             entities,
             count,
@@ -114,7 +128,7 @@ class RedriveStore {
   }
 
   /** Deletes up to {@code limit} jobs that were finished up to a time. Returns how many. */
-  int prune(Instant until, int limit) {
+  public int prune(Instant until, int limit) {
     return firstEntries.delete(FINISHED, until, limit);
   }
 }

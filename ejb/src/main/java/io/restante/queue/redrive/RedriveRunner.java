@@ -1,4 +1,4 @@
-package io.restante.queue.administration;
+package io.restante.queue.redrive;
 
 import io.restante.database.BoundedSweep;
 import io.restante.database.FailureLog;
@@ -18,8 +18,10 @@ import org.jboss.logging.Logger;
 
 /** The runner of redrive jobs, in batches. If several run at the same time, they take turns. */
 @ApplicationScoped
-class RedriveRunner {
-  private static final Logger LOG = Logger.getLogger(RedriveRunner.class);
+public class RedriveRunner {
+  // The category is released, so it differs from the name of the class.
+  private static final Logger LOG =
+      Logger.getLogger("io.restante.queue.administration.RedriveRunner");
 
   @Inject private RedriveTransaction transaction;
   @Inject private TransactionRetry retry;
@@ -38,13 +40,19 @@ class RedriveRunner {
   /**
    * Runs all due jobs until nothing is left for now. If a queue refuses a batch, this run also
    * postpones the other jobs of the queue without trying them, because each might wait for a lock.
+   * A refusal for a job's principal or target affects only this job.
    */
-  void run() {
+  public void run() {
     Map<Long, ErrorCode> refusals = new HashMap<>();
     for (RedriveStore.Due job : transaction.due()) {
       ErrorCode refusal =
-          refusals.computeIfAbsent(job.queueId(), queue -> runBatches(job).orElse(null));
+          refusals.containsKey(job.queueId())
+              ? refusals.get(job.queueId())
+              : runBatches(job).orElse(null);
       if (refusal != null) {
+        if (job.to() == null && refusal != ErrorCode.FORBIDDEN) {
+          refusals.put(job.queueId(), refusal);
+        }
         postpone(job, refusal);
       }
     }

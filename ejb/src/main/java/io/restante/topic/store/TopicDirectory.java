@@ -1,8 +1,7 @@
-package io.restante.topic.service;
+package io.restante.topic.store;
 
 import io.restante.resource.ResourceDirectory;
 import io.restante.topic.TopicAddress;
-import io.restante.topic.store.TopicEntry;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Collection;
@@ -11,7 +10,7 @@ import java.util.Optional;
 
 @ApplicationScoped
 public class TopicDirectory extends ResourceDirectory<TopicAddress, TopicEntry> {
-  @Inject private TopicReader reader;
+  @Inject private TopicEntries reader;
 
   @Override
   protected Optional<TopicEntry> read(TopicAddress address) {

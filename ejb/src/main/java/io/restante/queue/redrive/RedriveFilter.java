@@ -1,4 +1,4 @@
-package io.restante.queue.administration;
+package io.restante.queue.redrive;
 
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Identifiers;

@@ -1,7 +1,8 @@
-package io.restante.queue.administration;
+package io.restante.queue.redrive;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.restante.access.Protection;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.store.QueueEntry;
 import java.time.Duration;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class RedriveJobTest {
   private static final Instant T0 = Instant.parse("2026-01-01T00:00:00Z");
   private static final QueueEntry QUEUE =
-      new QueueEntry(1, new QueueAddress("main", "orders"), "incarnation");
+      new QueueEntry(1, new QueueAddress("main", "orders"), "incarnation", Protection.NONE);
 
   @Test
   void jobReachesAHighRateAlthoughTheTimerRunsOnceASecond() {
@@ -106,7 +107,8 @@ class RedriveJobTest {
         "id",
         "principal",
         QUEUE,
-        new RedriveOptions(new RedriveFilter(null, null, null, null), 1_000_000, ratePerSecond),
+        new RedriveOptions(
+            new RedriveFilter(null, null, null, null), 1_000_000, ratePerSecond, null, false),
         1_000_000,
         T0);
   }

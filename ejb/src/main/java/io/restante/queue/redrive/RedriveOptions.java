@@ -1,14 +1,19 @@
-package io.restante.queue.administration;
+package io.restante.queue.redrive;
 
 import io.restante.error.ValidationFailedException;
+import io.restante.identifier.Identifiers;
+import io.restante.queue.QueueAddress;
 
 /**
  * A request to redrive dead letters of a queue in the background.
  *
  * @param max the most messages to redrive, 1 to 1,000,000
  * @param ratePerSecond the most messages to redrive in a second, 1 to 10,000; null for no limit
+ * @param to the name of the queue to which the messages move; null for their own queue
+ * @param includePending whether messages that wait for room among the dead letters are taken, too
  */
-public record RedriveOptions(RedriveFilter filter, long max, Integer ratePerSecond) {
+public record RedriveOptions(
+    RedriveFilter filter, long max, Integer ratePerSecond, String to, boolean includePending) {
   private static final long MAX_MESSAGES = 1_000_000;
   private static final int FASTEST = 10_000;
 
@@ -22,5 +27,13 @@ public record RedriveOptions(RedriveFilter filter, long max, Integer ratePerSeco
     if (ratePerSecond != null && (ratePerSecond < 1 || ratePerSecond > FASTEST)) {
       throw new ValidationFailedException("ratePerSecond", "must be 1 to " + FASTEST);
     }
+    if (to != null) {
+      Identifiers.require("to", to);
+    }
+  }
+
+  /** Returns the queue to which the messages of a source move, or null. */
+  QueueAddress target(QueueAddress source) {
+    return to == null ? null : new QueueAddress(source.domain(), to);
   }
 }

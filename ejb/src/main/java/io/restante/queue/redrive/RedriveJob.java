@@ -1,7 +1,7 @@
-package io.restante.queue.administration;
+package io.restante.queue.redrive;
 
 import io.restante.queue.message.QueueMessage;
-import io.restante.queue.service.LockedQueue;
+import io.restante.queue.store.MessageListStore;
 import io.restante.queue.store.QueueEntry;
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
@@ -11,7 +11,7 @@ import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
+import java.util.function.Function;
 
 /**
  * A redrive job and its progress. The progress changes in the transaction that redrives the
@@ -63,11 +63,20 @@ class RedriveJob {
   @Column(name = "rate_per_second", updatable = false)
   private Integer ratePerSecond;
 
+  @Column(name = "to_queue", updatable = false)
+  private String toQueue;
+
+  @Column(name = "include_pending", updatable = false)
+  private boolean includePending;
+
   @Column(name = "last_parked", updatable = false)
   private long lastParked;
 
   @Column(name = "done_parked")
   private long doneParked;
+
+  @Column(name = "done_pending")
+  private long donePending;
 
   private long redriven;
   private long skipped;
@@ -106,6 +115,8 @@ class RedriveJob {
     this.firstSeenBefore = options.filter().firstSeenBefore();
     this.maxMessages = options.max();
     this.ratePerSecond = options.ratePerSecond();
+    this.toQueue = options.to();
+    this.includePending = options.includePending();
     this.lastParked = lastParked;
     this.createdAt = now;
     this.nextAt = now;
@@ -121,6 +132,15 @@ class RedriveJob {
 
   long doneParked() {
     return doneParked;
+  }
+
+  long donePending() {
+    return donePending;
+  }
+
+  /** Returns true if the job is past the dead letters, and searches the pending ones. */
+  boolean isAtPending() {
+    return includePending && doneParked == lastParked;
   }
 
   long lastParked() {
@@ -143,38 +163,62 @@ class RedriveJob {
     return finishedAt != null;
   }
 
+  /** The result for one message. */
+  enum Outcome {
+    REDRIVEN,
+    SKIPPED,
+    /** The batch ends before the message. */
+    LATER
+  }
+
   /**
-   * Redrives the next dead letters, at most as many as the rate allows in a second. Finishes the
-   * job after the last one.
+   * Redrives the next messages, at most as many as the rate allows in a second. Finishes the job
+   * after the last one.
    *
-   * @param next the dead letters behind {@link #doneParked}. If there are fewer than {@link
-   *     #BATCH}, they are the last ones
+   * @param next the dead letters behind {@link #doneParked}, or the pending ones behind {@link
+   *     #donePending}
    */
-  void redrive(List<QueueMessage> next, LockedQueue queue) {
+  void redrive(MessageListStore.Found next, Function<QueueMessage, Outcome> redrive, Instant now) {
+    boolean pending = isAtPending();
     RedriveFilter filter = filter();
     long allowed = Math.min(ratePerSecond == null ? BATCH : ratePerSecond, maxMessages - redriven);
     long redrivenNow = 0;
     int seen = 0;
-    for (QueueMessage read : next) {
+    for (QueueMessage read : next.messages()) {
       if (redrivenNow == allowed) {
         break;
       }
-      seen++;
-      doneParked = read.place();
-      if (filter.accepts(read)) {
-        if (queue.redrive(read)) {
-          redrivenNow++;
-        } else {
-          skipped++;
+      // A message that became pending after the start may be one that this job has redriven.
+      if (filter.accepts(read) && !(pending && read.status().time().isAfter(createdAt))) {
+        Outcome outcome = redrive.apply(read);
+        if (outcome == Outcome.LATER) {
+          break;
         }
+        redrivenNow += outcome == Outcome.REDRIVEN ? 1 : 0;
+        skipped += outcome == Outcome.SKIPPED ? 1 : 0;
       }
+      seen++;
+      advance(pending, pending ? read.sequence() : read.place());
     }
     redriven += redrivenNow;
-    if (redriven == maxMessages || (seen == next.size() && next.size() < BATCH)) {
-      finishedAt = queue.now();
+    boolean seenAll = seen == next.messages().size();
+    if (seenAll) {
+      advance(pending, next.end());
+    }
+    boolean atEnd = seenAll && (next.complete() || next.end() >= lastParked);
+    if (redriven == maxMessages || (atEnd && pending == includePending)) {
+      finishedAt = now;
       nextAt = null;
     } else if (ratePerSecond != null) {
-      scheduleNext(redrivenNow, queue.now());
+      scheduleNext(redrivenNow, now);
+    }
+  }
+
+  private void advance(boolean pending, long done) {
+    if (pending) {
+      donePending = done;
+    } else {
+      doneParked = done;
     }
   }
 
@@ -218,13 +262,11 @@ class RedriveJob {
   }
 
   RedriveProgress progress() {
-    return new RedriveProgress(
-        redriveId,
-        new RedriveOptions(filter(), maxMessages, ratePerSecond),
-        redriven,
-        skipped,
-        createdAt,
-        finishedAt);
+    return new RedriveProgress(redriveId, options(), redriven, skipped, createdAt, finishedAt);
+  }
+
+  RedriveOptions options() {
+    return new RedriveOptions(filter(), maxMessages, ratePerSecond, toQueue, includePending);
   }
 
   private RedriveFilter filter() {

@@ -1,0 +1,2 @@
+/** Tests of protected fields and headers. */
+package io.restante.test.protection;

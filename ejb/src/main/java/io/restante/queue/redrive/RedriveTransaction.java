@@ -1,0 +1,176 @@
+package io.restante.queue.redrive;
+
+import io.restante.access.Caller;
+import io.restante.audit.AuditEntry;
+import io.restante.audit.AuditTrail;
+import io.restante.command.CommandTransaction;
+import io.restante.database.AfterCommit;
+import io.restante.error.ErrorCode;
+import io.restante.error.RestanteException;
+import io.restante.queue.MessageState;
+import io.restante.queue.QueueAddress;
+import io.restante.queue.message.QueueMessage;
+import io.restante.queue.redrive.RedriveJob.Outcome;
+import io.restante.queue.service.MessageChangeCommands;
+import io.restante.queue.service.QueueChange;
+import io.restante.queue.store.MessageListStore;
+import io.restante.queue.store.PlaceStore;
+import io.restante.queue.store.QueueEntry;
+import io.restante.queue.store.QueueStore;
+import jakarta.annotation.Resource;
+import jakarta.ejb.Stateless;
+import jakarta.ejb.TransactionAttribute;
+import jakarta.ejb.TransactionAttributeType;
+import jakarta.inject.Inject;
+import jakarta.transaction.TransactionSynchronizationRegistry;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jboss.logging.Logger;
+
+/**
+ * The transaction of one batch of a redrive job.
+ *
+ * <p>Order of locks: the counters of the queue and of its target by ascending id, then the row of
+ * the job. Messages, counters and progress are committed together. After a crash, any node repeats
+ * the batch that was lost.
+ *
+ * <p>When a queue begins to refuse a job, or accepts it again, one node logs one line.
+ */
+@Stateless
+@TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
+public class RedriveTransaction {
+  // The category is released, so it differs from the name of the class.
+  private static final Logger LOG =
+      Logger.getLogger("io.restante.queue.administration.RedriveTransaction");
+  private static final int JOBS = 100;
+
+  @Inject private QueueStore queues;
+  @Inject private PlaceStore places;
+  @Inject private MessageListStore lists;
+  @Inject private RedriveStore store;
+  @Inject private MessageChangeCommands changes;
+  @Inject private CommandTransaction commands;
+  @Inject private AuditTrail audit;
+  @Inject private Clock clock;
+
+  @Resource(lookup = "java:comp/TransactionSynchronizationRegistry")
+  private TransactionSynchronizationRegistry transaction;
+
+  /** Returns due redrive jobs, read without a lock. */
+  @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
+  public List<RedriveStore.Due> due() {
+    return store.due(clock.instant(), JOBS);
+  }
+
+  /**
+   * Runs the next batch, unless the job was deleted, is finished, or is not due.
+   *
+   * @return whether another batch may run now
+   */
+  public boolean step(RedriveStore.Due due) {
+    return queues.entries(List.of(due.queueId())).stream()
+        .findFirst()
+        .map(entry -> step(entry, due))
+        .orElse(false);
+  }
+
+  /**
+   * Postpones a job whose batch was refused, unless another node has continued or postponed it. It
+   * locks only the row of the job, because another transaction may have locked the counters of the
+   * queue.
+   */
+  public void refuse(RedriveStore.Due due, ErrorCode refusal) {
+    Instant now = clock.instant();
+    Optional<RedriveJob> job = store.lock(due.id()).filter(found -> found.isDue(now));
+    if (job.isPresent() && job.get().postpone(now)) {
+      String id = job.get().redriveId();
+      afterCommit(
+          () -> LOG.warnf("The redrive job %s waits. Its queue refuses it: %s.", id, refusal));
+    }
+  }
+
+  private boolean step(QueueEntry entry, RedriveStore.Due due) {
+    Caller caller = new Caller(due.principalId());
+    QueueAddress to =
+        due.to() == null ? null : new QueueAddress(entry.address().domain(), due.to());
+    if (!changes.mayRedrive(caller, entry, to)) {
+      throw new RestanteException(
+          ErrorCode.FORBIDDEN, "The principal of the job has lost a grant.");
+    }
+    Optional<QueueEntry> target = Optional.ofNullable(to).flatMap(queues::find);
+    if (target.isPresent()) {
+      return commands.runWithCaller(
+          changes.move(
+              caller,
+              entry,
+              target.get(),
+              move ->
+                  step(
+                      entry,
+                      due,
+                      move.source().now(),
+                      next -> {
+                        move.prepare(next);
+                        return new MoveBatch(move);
+                      })));
+    }
+    // If the target was deleted, the job skips its messages.
+    return commands.runWithCaller(
+        new QueueChange<>(
+            entry,
+            queue ->
+                step(
+                    entry,
+                    due,
+                    queue.now(),
+                    next ->
+                        read ->
+                            to == null && queue.redrive(read)
+                                ? Outcome.REDRIVEN
+                                : Outcome.SKIPPED)));
+  }
+
+  /** Returns the function that redrives each message of a batch. */
+  private interface Redrive {
+    Function<QueueMessage, Outcome> prepare(List<QueueMessage> batch);
+  }
+
+  private boolean step(QueueEntry entry, RedriveStore.Due due, Instant now, Redrive redrive) {
+    RedriveJob job = store.lock(due.id()).filter(found -> found.isDue(now)).orElse(null);
+    if (job == null) {
+      return false;
+    }
+    if (job.resume()) {
+      afterCommit(() -> LOG.infof("The redrive job %s continues.", job.redriveId()));
+    }
+    MessageListStore.Found next = next(entry.id(), job);
+    job.redrive(next, redrive.prepare(next.messages()), now);
+    if (job.isFinished()) {
+      audit.record(
+          AuditEntry.of(job.principalId(), "dead-letters.redrive.end")
+              .on(entry.address())
+              .withDetail(
+                  job.redriveId() + ": redriven " + job.redriven() + ", skipped " + job.skipped()));
+    }
+    return job.isDue(now);
+  }
+
+  private MessageListStore.Found next(long queueId, RedriveJob job) {
+    if (job.isAtPending()) {
+      return lists.search(
+          queueId, MessageState.PENDING_DEAD_LETTER, job.donePending(), RedriveJob.BATCH);
+    }
+    List<QueueMessage> dead =
+        places.deadLetters(queueId, job.doneParked(), job.lastParked(), RedriveJob.BATCH);
+    return dead.size() < RedriveJob.BATCH
+        ? new MessageListStore.Found(dead, job.lastParked(), true)
+        : new MessageListStore.Found(dead, dead.get(dead.size() - 1).place(), false);
+  }
+
+  private void afterCommit(Runnable then) {
+    transaction.registerInterposedSynchronization(new AfterCommit(then));
+  }
+}

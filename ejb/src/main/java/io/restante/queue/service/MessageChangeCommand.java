@@ -1,0 +1,43 @@
+package io.restante.queue.service;
+
+import io.restante.audit.AuditEntry;
+import io.restante.command.SingleItem;
+import io.restante.command.UnitOfWork;
+import io.restante.queue.message.MessageDetails;
+import io.restante.queue.message.QueueMessage;
+import io.restante.queue.store.QueueEntry;
+import io.restante.queue.store.SentId;
+import io.restante.resource.ResourceId;
+import java.util.Collection;
+import java.util.List;
+
+/**
+ * A command that redrives, cancels or parks one message. Its audit record is part of the change.
+ */
+record MessageChangeCommand(QueueEntry queue, MessageChange change, AuditEntry audit)
+    implements SingleItem<MessageDetails> {
+  @Override
+  public Collection<ResourceId> resources() {
+    return List.of(queue.resource());
+  }
+
+  @Override
+  public void announce(UnitOfWork work) {
+    LockedQueues queues = LockedQueues.of(work);
+    queues.expect(queue);
+    queues.expectStored(id());
+  }
+
+  @Override
+  public MessageDetails decide(UnitOfWork work) {
+    LockedQueues queues = LockedQueues.of(work);
+    LockedQueue locked = queues.queue(queue);
+    QueueMessage changed = queues.decide(() -> change.applyTo(locked, queues.requireStored(id())));
+    work.auditChange(audit.withDetail(MessageChange.describe(changed)));
+    return changed.details(null);
+  }
+
+  private SentId id() {
+    return new SentId(queue.id(), change.messageId());
+  }
+}

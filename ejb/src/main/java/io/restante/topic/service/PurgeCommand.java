@@ -1,0 +1,29 @@
+package io.restante.topic.service;
+
+import io.restante.audit.AuditEntry;
+import io.restante.command.SingleItem;
+import io.restante.command.UnitOfWork;
+import io.restante.resource.ResourceId;
+import io.restante.topic.store.TopicEntry;
+import java.util.Collection;
+import java.util.List;
+
+/**
+ * The member of an atomic command that removes events. It sees the stored checkpoints of groups.
+ */
+record PurgeCommand(TopicEntry topic, Purge purge, AuditEntry audit) implements SingleItem<Purged> {
+  @Override
+  public Collection<ResourceId> resources() {
+    return List.of(topic.resource());
+  }
+
+  @Override
+  public void announce(UnitOfWork work) {}
+
+  @Override
+  public Purged decide(UnitOfWork work) {
+    Purged purged = LockedTopics.of(work).purge(topic, purge);
+    work.auditChange(audit.withDetail(purge.describe(purged)));
+    return purged;
+  }
+}

@@ -1,0 +1,32 @@
+package io.restante.topic.store;
+
+import io.restante.access.Protection;
+import io.restante.body.MessageBody;
+import io.restante.body.Redaction;
+import io.restante.topic.PublishedEvent;
+
+/** Events without their protected parts. */
+public final class RedactedEvents {
+  private RedactedEvents() {}
+
+  /** Returns an event without the hidden parts, and without its original form, which has them. */
+  public static PublishedEvent without(Protection hidden, PublishedEvent event) {
+    if (hidden.isEmpty()) {
+      return event;
+    }
+    MessageBody content =
+        Redaction.apply(hidden, new MessageBody(event.payload(), event.headers()));
+    return new PublishedEvent(
+        event.position(),
+        event.sequence(),
+        event.eventId(),
+        event.type(),
+        event.key(),
+        content.payload(),
+        content.headers(),
+        event.details(),
+        event.publishedAt(),
+        null,
+        hidden);
+  }
+}
