@@ -45,7 +45,10 @@ class ProtectedReadsIT {
           "Saga",
           "SendRefusal",
           "AuditRecord",
-          "HealthCheck", "SettleResult", "EventFilter", "ProtectedParts");
+          "HealthCheck",
+          "SettleResult",
+          "EventFilter",
+          "ProtectedParts");
 
   /** Each route that returns content, with a call that leaves all messages available. */
   private static final Map<String, BiFunction<Vault, RestClient, String>> READS =
