@@ -12,7 +12,8 @@ import java.util.regex.Pattern;
  * Capability#PROTECTED_READ} and {@link Capability#PROTECTED_WRITE}.
  *
  * @param fields up to 32 JSON Pointers into the payload or value, such as {@code /card}. A segment
- *     that is only an asterisk matches each element or field. The last segment names a field
+ *     that is only an asterisk matches each element or field. The last segment names a field or one
+ *     element
  * @param headers up to 32 names of headers. Their case makes no difference
  */
 public record Protection(List<String> fields, List<String> headers) {

@@ -74,7 +74,8 @@ public class ProtectedContent {
     }
     if (Redaction.isOpaque(protection, content)) {
       throw new ValidationFailedException(
-          "data", "must be JSON, because the resource has protected fields");
+          "payload",
+          "must be JSON, and not text or bytes of another media type, because fields are protected");
     }
     if (!access.allows(caller, Capability.PROTECTED_WRITE, resource)
         && !Redaction.apply(protection, content).equals(content)) {

@@ -115,7 +115,14 @@ public final class Redaction {
     int index = 0;
     for (Event next = parser.next(); next != Event.END_ARRAY; next = parser.next(), index++) {
       copy.append(index > 0 ? "," : "");
-      value(next, paths.isEmpty() ? paths : below(paths, Integer.toString(index)));
+      List<List<String>> below = paths.isEmpty() ? paths : below(paths, Integer.toString(index));
+      int before = copy.length();
+      value(next, below);
+      if (below.contains(List.<String>of())) {
+        // The later elements keep their numbers.
+        copy.replace(before, copy.length(), "null");
+        removed = true;
+      }
     }
     copy.append(']');
   }

@@ -34,6 +34,7 @@ class RedactionTest {
           /items/*/price   | {"items":{"x":{"price":1},"y":null}}           | {"items":{"x":{},"y":null}}
           /*/*/price       | [[{"price":1}],[],[{"price":2},{"price":3}]]   | [[{}],[],[{},{}]]
           /items/1/price   | {"items":[{"price":1},{"price":2}]}            | {"items":[{"price":1},{}]}
+          /cards/0         | {"cards":[[1],2]}                              | {"cards":[null,2]}
           /0               | {"0":1}                                        | {}
           /card            | {"z":1.10,"card":0,"e":1e400,"n":-0,"t":true}  | {"z":1.10,"e":1e400,"n":-0,"t":true}
           /card            | {"card":0,"a\\"b":"\\n\\"ü"}                      | {"a\\"b":"\\n\\"ü"}

@@ -163,7 +163,7 @@ class ProtectedReadsIT {
             .client()
             .with("Content-Type", "application/cloudevents+json")
             .post(topic.path() + "/events", event.formatted(3, "application/pdf", spaced));
-    assertThat(refused.expect(400).text("detail")).startsWith("data must be JSON");
+    assertThat(refused.expect(400).text("detail")).startsWith("payload must be JSON");
   }
 
   @Test

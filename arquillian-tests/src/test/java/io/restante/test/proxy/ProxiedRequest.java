@@ -1,5 +1,7 @@
 package io.restante.test.proxy;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.sun.net.httpserver.HttpExchange;
 import java.io.IOException;
 import java.net.URI;
@@ -26,9 +28,10 @@ public final class ProxiedRequest {
 
   private final HttpExchange exchange;
   private final HttpRequest request;
+  private final byte[] body;
 
   ProxiedRequest(HttpExchange exchange, URI server) throws IOException {
-    byte[] body = exchange.getRequestBody().readAllBytes();
+    body = exchange.getRequestBody().readAllBytes();
     HttpRequest.Builder copy = HttpRequest.newBuilder(server.resolve(exchange.getRequestURI()));
     copyHeaders(exchange.getRequestHeaders(), copy::header);
     this.exchange = exchange;
@@ -39,6 +42,10 @@ public final class ProxiedRequest {
   /** Returns the connection to the client, for an answer that no server would give. */
   public HttpExchange exchange() {
     return exchange;
+  }
+
+  public String body() {
+    return new String(body, UTF_8);
   }
 
   public long bodyBytes() {

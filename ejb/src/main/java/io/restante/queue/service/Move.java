@@ -112,6 +112,7 @@ public final class Move {
               .formatted(target.address().queue(), refusal.getMessage()),
           refusal.retryAfter().orElse(null));
     }
-    return source.moved(message);
+    // If the counters of the source prove wrong, the copy must not be committed.
+    return queues.decide(() -> source.moved(message));
   }
 }

@@ -42,6 +42,7 @@ class RecordCollection {
   @Column(name = "ttl_seconds")
   private Long ttlSeconds;
 
+  @Column(name = "protection")
   private String protection;
 
   protected RecordCollection() {}
