@@ -54,18 +54,22 @@ public class AllowedOrigins {
   }
 
   static Origins parse(String text) {
+    return parse(KEY, text);
+  }
+
+  static Origins parse(String key, String text) {
     return new Origins(
         Stream.of(text.split("[,\\s]+", -1))
             .filter(origin -> !origin.isEmpty())
-            .map(origin -> origin.equals(ANY) ? ANY : normalized(origin))
+            .map(origin -> origin.equals(ANY) ? ANY : normalized(key, origin))
             .toList());
   }
 
-  private static String normalized(String origin) {
+  private static String normalized(String key, String origin) {
     Matcher parts = ORIGIN.matcher(origin.toLowerCase(Locale.ROOT));
     if (!parts.matches()) {
       throw new ConfigurationException(
-          KEY, origin, "origins such as https://shop.example.com, comma separated, or *");
+          key, origin, "origins such as https://shop.example.com, comma separated, or *");
     }
     String port = Objects.requireNonNullElse(parts.group(3), "");
     return parts.group(1)

@@ -1,2 +1,5 @@
-/** The HTTP client with which Restante calls webhooks and peers. It uses no other package. */
+/**
+ * The HTTP client with which Restante calls webhooks and peers, and the settings for browsers and
+ * MCP clients.
+ */
 package io.restante.http;

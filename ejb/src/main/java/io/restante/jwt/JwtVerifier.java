@@ -84,6 +84,11 @@ public class JwtVerifier {
     }
   }
 
+  /** Returns the issuer of the identity provider, if one is configured. */
+  public Optional<String> issuer() {
+    return config.get().issuer();
+  }
+
   /** Returns the current settings, for the log. */
   String describe() {
     return config.get().toString();

@@ -1,6 +1,7 @@
 package io.restante.webhook;
 
 import io.restante.http.AllowedOrigins;
+import io.restante.http.McpSettings;
 import io.restante.notification.StreamLimits;
 import jakarta.annotation.PostConstruct;
 import jakarta.ejb.Singleton;
@@ -20,9 +21,11 @@ public class WebhookStart {
   @Inject private WebhookSettings settings;
   @Inject private StreamLimits streams;
   @Inject private AllowedOrigins origins;
+  @Inject private McpSettings mcp;
 
   @PostConstruct
   void read() {
-    LOG.infof("Allowing %s; %s; %s.", settings.get(), streams.config(), origins.get());
+    LOG.infof(
+        "Allowing %s; %s; %s; %s.", settings.get(), streams.config(), origins.get(), mcp.get());
   }
 }

@@ -50,14 +50,19 @@ public record RawJson(String text) {
 
     @Override
     public RawJson deserialize(JsonParser json, DeserializationContext context) throws IOException {
+      return new RawJson(text(json, JsonText.MAX_DEPTH));
+    }
+
+    /** Returns the text of the value at which the parser is. */
+    static String text(JsonParser json, int maxDepth) throws IOException {
       StringWriter text = new StringWriter();
       try (JsonGenerator copy = json.getCodec().getFactory().createGenerator(text)) {
         copy.enable(JsonGenerator.Feature.STRICT_DUPLICATE_DETECTION);
-        ((BoundedParser) json).readPayload(unchecked -> copyValue(unchecked, copy));
+        ((BoundedParser) json).readPayload(unchecked -> copyValue(unchecked, copy, maxDepth));
       } catch (JsonGenerationException repeated) {
         throw new BrokenRule(json, "must not have a name twice in one object");
       }
-      return new RawJson(WellFormedText.require(json, text.toString()));
+      return WellFormedText.require(json, text.toString());
     }
 
     /** Returns the value of a field that is {@code null}. */
@@ -72,7 +77,8 @@ public record RawJson(String text) {
       return null;
     }
 
-    private static void copyValue(JsonParser json, JsonGenerator copy) throws IOException {
+    private static void copyValue(JsonParser json, JsonGenerator copy, int maxDepth)
+        throws IOException {
       int depth = 0;
       for (JsonToken token = json.currentToken(); ; token = json.nextToken()) {
         if (token.isNumeric()) {
@@ -81,8 +87,8 @@ public record RawJson(String text) {
           copy.copyCurrentEvent(json);
         }
         depth += token.isStructStart() ? 1 : token.isStructEnd() ? -1 : 0;
-        if (depth > JsonText.MAX_DEPTH) {
-          throw new BrokenRule(json, "must have at most " + JsonText.MAX_DEPTH + " levels");
+        if (depth > maxDepth) {
+          throw new BrokenRule(json, "must have at most " + maxDepth + " levels");
         }
         if (depth == 0) {
           return;

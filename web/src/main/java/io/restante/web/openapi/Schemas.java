@@ -1,19 +1,12 @@
 package io.restante.web.openapi;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.restante.access.Capability;
 import io.restante.web.queue.QueueView;
 import io.restante.web.topic.TopicView;
-import java.io.IOException;
-import java.io.InputStreamReader;
-import java.io.Reader;
-import java.io.UncheckedIOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.openapi.OASFactory;
 import org.eclipse.microprofile.openapi.models.media.Schema;
@@ -21,7 +14,6 @@ import org.eclipse.microprofile.openapi.models.media.Schema.SchemaType;
 
 /** Completes the schemas of requests and responses. */
 final class Schemas {
-  private static final String ALL = "*";
 
   private Schemas() {}
 
@@ -29,13 +21,11 @@ final class Schemas {
     addAlternatives(schemas);
     restoreOrder(schemas.get("Queue"), QueueView.class);
     restoreOrder(schemas.get("Topic"), TopicView.class);
-    Properties descriptions = read("descriptions.properties");
-    Properties required = read("required.properties");
     schemas.forEach(
         (name, schema) -> {
           if (schema.getProperties() != null) {
-            describe(name, schema, descriptions);
-            require(schema, required.getProperty(name, ""));
+            describe(name, schema);
+            require(name, schema);
           }
         });
     // These routes read the record of another route, and refuse one of its fields.
@@ -89,23 +79,20 @@ final class Schemas {
                     : Stream.of(field.getName()));
   }
 
-  private static void describe(String name, Schema schema, Properties descriptions) {
+  private static void describe(String name, Schema schema) {
     schema
         .getProperties()
         .forEach(
             (field, property) -> {
               if (property.getDescription() == null) {
-                property.setDescription(
-                    descriptions.getProperty(name + "." + field, descriptions.getProperty(field)));
+                property.setDescription(Fields.description(name, field));
               }
             });
   }
 
-  /** Marks the listed fields as required. After {@code *}, the list has the optional ones. */
-  private static void require(Schema schema, String list) {
-    List<String> listed = List.of(list.split("\\s+", -1));
+  private static void require(String name, Schema schema) {
     schema.getProperties().keySet().stream()
-        .filter(field -> listed.contains(ALL) != listed.contains(field))
+        .filter(field -> Fields.isRequired(name, field))
         .forEach(schema::addRequired);
   }
 
@@ -126,15 +113,5 @@ final class Schemas {
 
   private static Schema listOf(String name) {
     return OASFactory.createSchema().addType(SchemaType.ARRAY).items(reference(name));
-  }
-
-  private static Properties read(String resource) {
-    try (Reader text = new InputStreamReader(Schemas.class.getResourceAsStream(resource), UTF_8)) {
-      Properties properties = new Properties();
-      properties.load(text);
-      return properties;
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 }

@@ -47,31 +47,35 @@ public class AuthenticationFilter implements ContainerRequestFilter {
         authentication.caller(
             RequestFacts.address(servletRequest),
             request.getHeaderString(HttpHeaders.AUTHORIZATION));
-    count(caller, request.getMethod());
+    Method method = route.getResourceMethod();
+    if (!limited(method).map(Limited::countsItself).orElse(false)) {
+      limits.take(rateLimit(request.getMethod(), method), caller.principalId());
+    }
     new RequestFacts(
             RequestFacts.requestId(servletRequest),
             caller,
-            request.getMethod() + " " + template(),
+            request.getMethod() + " " + template(method),
             parameters(request),
             idempotencyKey(request.getHeaders()))
         .attachTo(servletRequest);
   }
 
-  private void count(Caller caller, String method) {
-    Limited limited =
-        Optional.ofNullable(route.getResourceMethod().getAnnotation(Limited.class))
-            .orElse(route.getResourceClass().getAnnotation(Limited.class));
-    RateLimit limit =
-        limited != null
-            ? limited.value()
-            : READS.contains(method) ? RateLimit.READ : RateLimit.WRITE;
-    limits.take(limit, caller.principalId());
+  /** Returns the rate limit for which the requests of a route count. */
+  public static RateLimit rateLimit(String httpMethod, Method route) {
+    return limited(route)
+        .map(Limited::value)
+        .orElse(READS.contains(httpMethod) ? RateLimit.READ : RateLimit.WRITE);
   }
 
-  private String template() {
-    Method method = route.getResourceMethod();
-    Path below = method.getAnnotation(Path.class);
-    return route.getResourceClass().getAnnotation(Path.class).value()
+  private static Optional<Limited> limited(Method route) {
+    return Optional.ofNullable(route.getAnnotation(Limited.class))
+        .or(() -> Optional.ofNullable(route.getDeclaringClass().getAnnotation(Limited.class)));
+  }
+
+  /** Returns the template of the path of a route. */
+  public static String template(Method route) {
+    Path below = route.getAnnotation(Path.class);
+    return route.getDeclaringClass().getAnnotation(Path.class).value()
         + (below == null ? "" : "/" + below.value());
   }
 

@@ -14,6 +14,7 @@ import jakarta.ws.rs.ext.Provider;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.reflect.Method;
 
 /**
  * The filter that refuses request bodies that are larger than their route allows. If the header
@@ -28,8 +29,7 @@ public class BodyLimitFilter implements ContainerRequestFilter {
   @Override
   public void filter(ContainerRequestContext request) {
     SlowClients.requireBody();
-    BodyLimit declared = route.getResourceMethod().getAnnotation(BodyLimit.class);
-    long limit = declared == null ? BodyLimit.DEFAULT : declared.value();
+    long limit = limitOf(route.getResourceMethod());
     String length = request.getHeaderString(HttpHeaders.CONTENT_LENGTH);
     if (length != null && isAbove(length, limit)) {
       throw tooLarge(limit);
@@ -42,6 +42,12 @@ public class BodyLimitFilter implements ContainerRequestFilter {
               ? body
               : new LimitedStream(UnpackedBody.of(body, encoding), limit));
     }
+  }
+
+  /** Returns the size of the largest body that a route accepts. */
+  public static long limitOf(Method route) {
+    BodyLimit declared = route.getAnnotation(BodyLimit.class);
+    return declared == null ? BodyLimit.DEFAULT : declared.value();
   }
 
   /** Returns a body with a lower limit than that of its route. */

@@ -14,4 +14,7 @@ import java.lang.annotation.Target;
 @Retention(RetentionPolicy.RUNTIME)
 public @interface Limited {
   RateLimit value();
+
+  /** True if the limit depends on the request body. The route must then count each request. */
+  boolean countsItself() default false;
 }

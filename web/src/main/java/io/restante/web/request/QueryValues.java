@@ -31,7 +31,7 @@ public final class QueryValues {
    * Refuses values that JAX-RS would read as false, although they do not say so. Earlier releases
    * read {@code 1} as false, so it cannot mean true.
    */
-  static void requireFlag(String name, String text) {
+  public static void requireFlag(String name, String text) {
     if (!text.equalsIgnoreCase("true") && !text.equalsIgnoreCase("false") && !text.equals("0")) {
       throw new ValidationFailedException(name, "must be true or false");
     }

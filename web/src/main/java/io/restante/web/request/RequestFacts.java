@@ -26,7 +26,8 @@ public record RequestFacts(
     return (RequestFacts) request.getAttribute(ATTRIBUTE);
   }
 
-  void attachTo(HttpServletRequest request) {
+  /** Makes these the facts of a request. */
+  public void attachTo(HttpServletRequest request) {
     request.setAttribute(ATTRIBUTE, this);
   }
 

@@ -1,0 +1,60 @@
+package io.restante.web.mcp;
+
+import io.restante.error.ErrorCode;
+import io.restante.web.error.Problem;
+import io.restante.web.error.ProblemMapper;
+import io.restante.web.json.UnreadJson;
+import jakarta.ws.rs.core.Response;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The response of a route, as the result of a tool.
+ *
+ * @param body the response body, or the problem document of a refusal
+ */
+record ToolResult(int status, UnreadJson body) {
+
+  private static final int FIRST_PROBLEM = 400;
+
+  /** Converts the value that the method of a route returns. */
+  static ToolResult of(Object returned) {
+    if (!(returned instanceof Response response)) {
+      return new ToolResult(200, UnreadJson.of(returned));
+    }
+    return new ToolResult(
+        response.getStatus(),
+        response.getEntity() instanceof byte[] json
+            ? new UnreadJson(new String(json, StandardCharsets.UTF_8))
+            : UnreadJson.of(response.getEntity()));
+  }
+
+  static ToolResult refused(Throwable failure, String requestId) {
+    Problem problem = Problem.of(ProblemMapper.refusal(failure, requestId), requestId);
+    return new ToolResult(problem.status(), UnreadJson.of(problem));
+  }
+
+  boolean isRefusal() {
+    return status >= FIRST_PROBLEM;
+  }
+
+  boolean isAbsent() {
+    return status == ErrorCode.NOT_FOUND.status();
+  }
+
+  /** Returns an object with the body in one field, which is null if the route found nothing. */
+  ToolResult inField(String name) {
+    return isRefusal() && !isAbsent()
+        ? this
+        : of(Map.of(name, isAbsent() ? UnreadJson.NULL : body));
+  }
+
+  /** Returns the result of {@code tools/call}. Some clients show a model only the text. */
+  Map<String, Object> document() {
+    return Map.of(
+        "content", List.of(Map.of("type", "text", "text", body.text())),
+        "structuredContent", body,
+        "isError", isRefusal());
+  }
+}
