@@ -88,6 +88,7 @@
     <version.awaitility>4.3.0</version.awaitility>
     <version.openapi-generator>7.25.0</version.openapi-generator>
     <version.json-schema-validator>1.5.9</version.json-schema-validator>
+    <version.mcp>2.2.0</version.mcp>
     <version.cloudevents>4.0.1</version.cloudevents>
     <version.hdrhistogram>2.2.2</version.hdrhistogram>
     <version.elasticmq>1.6.14</version.elasticmq>

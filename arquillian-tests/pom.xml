@@ -208,6 +208,13 @@
       <artifactId>cloudevents-json-jackson</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- The clients of the official SDK call the MCP endpoint. -->
+    <dependency>
+      <groupId>io.modelcontextprotocol.sdk</groupId>
+      <artifactId>mcp-json-jackson2</artifactId>
+      <version>${version.mcp}</version>
+      <scope>test</scope>
+    </dependency>
     <!-- OpenApiIT loads the classes of the web module. Some of them extend types of Undertow. -->
     <dependency>
       <groupId>io.undertow</groupId>

@@ -52,10 +52,16 @@ final class DeclaredRoutes {
     if (path != null) {
       for (Method method : resource.getDeclaredMethods()) {
         httpMethod(method)
+            .filter(http -> !isHidden(method))
             .map(http -> new Route(http, template(path, method.getAnnotation(Path.class))))
             .ifPresent(routes::add);
       }
     }
+  }
+
+  /** The endpoint of MCP is no REST route. No other route may be missing from the document. */
+  private static boolean isHidden(Method method) {
+    return method.getDeclaringClass().getPackageName().equals("io.restante.web.mcp");
   }
 
   private static Optional<String> httpMethod(Method method) {
