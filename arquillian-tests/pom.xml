@@ -211,6 +211,12 @@
     <!-- The clients of the official SDK call the MCP endpoint. -->
     <dependency>
       <groupId>io.modelcontextprotocol.sdk</groupId>
+      <artifactId>mcp-core</artifactId>
+      <version>${version.mcp}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.modelcontextprotocol.sdk</groupId>
       <artifactId>mcp-json-jackson2</artifactId>
       <version>${version.mcp}</version>
       <scope>test</scope>

@@ -1,12 +1,10 @@
 package io.restante.test.mcp;
 
-import org.junit.jupiter.api.extension.ExtendWith;
-import io.restante.test.contract.OwnResources;
-
 import static io.restante.test.mcp.RawMcp.in;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.restante.test.contract.OwnResources;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.LiveSettings;
@@ -22,6 +20,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Arguments, payloads and their limits. */
 @Tag("slow")
@@ -56,6 +55,84 @@ record McpContentIT(TestDomain domain) {
 
     assertThat(read.text()).contains(payload);
     assertThat(read.json().at("/result/content/0/text").asText()).contains(payload);
+  }
+
+  @Test
+  void messageHasItsContentOnlyWithTheGrantAndUntilItIsFinished(RestQueue queue) {
+    queue.enqueue("m").expect(201);
+    String named = of("'queue': '?', 'messageId': 'm'", queue.name());
+    TestPrincipal inspector = domain.principal(domain.grant("queue:inspect", "queues/*"));
+
+    assertThat(new RawMcp(inspector.client()).call("get_message", named).fieldNames())
+        .toIterable()
+        .containsExactly("message");
+    assertThat(domain.admin().get("/admin/audit?principal=" + inspector.id()).json().get("records"))
+        .isEmpty();
+    JsonNode shown = RawMcp.admin().call("get_message", named);
+    assertThat(shown.at("/content/payload/of").asText()).isEqualTo("m");
+
+    call(
+        "commit",
+        "'idempotencyKey': 'k', 'messageChanges': [{'queue': '?', 'messageId': 'm', 'action':"
+            + " 'CANCEL', 'expectedStateVersion': ?, 'expectedGeneration': ?}]",
+        queue.name(),
+        shown.at("/message/stateVersion"),
+        shown.at("/message/generation"));
+    JsonNode finished = RawMcp.admin().call("get_message", named);
+    assertThat(finished.at("/message/state").asText()).isEqualTo("CANCELLED");
+    assertThat(finished).hasSize(1);
+  }
+
+  @Test
+  void protectedPartsReachOnlyCallersWithTheGrant() {
+    String parts = "'settings': {'protected': {'fields': ['/card'], 'headers': ['secret']}}";
+    String value = "{'card': 'MARKER', 'item': 'lamp'}";
+    String content = "'payload': " + value + ", 'headers': {'secret': 'MARKER'}";
+    call("configure", "'kind': 'queue', 'queue': 'q', " + parts);
+    call("configure", "'kind': 'topic', 'topic': 't', " + parts);
+    call("configure", "'kind': 'group', 'topic': 't', 'group': 'g'");
+    call(
+        "configure",
+        "'kind': 'collection', 'collection': 'c', 'settings': {'protected': {'fields': ['/card']}}");
+    RawMcp trusted =
+        new RawMcp(
+            domain
+                .principal(
+                    domain.grant("admin", "*"),
+                    domain.grant("protected:read", "*"),
+                    domain.grant("protected:write", "*"))
+                .client());
+    JsonNode committed =
+        trusted.call(
+            "commit",
+            of(
+                "'idempotencyKey': 'k', 'records': [{'collection': 'c', 'key': 'k', 'value': ?}],"
+                    + " 'messages': [{'queue': 'q', 'messageId': 'm', ?},"
+                    + " {'queue': 'q', 'messageId': 'n', ?}],"
+                    + " 'events': [{'topic': 't', 'eventId': 'e', 'type': 't', ?},"
+                    + " {'topic': 't', 'eventId': 'f', 'type': 't', ?}]",
+                value,
+                content,
+                content,
+                content,
+                content));
+    assertThat(committed.has("committedAt")).as("%s", committed).isTrue();
+    List<Map.Entry<String, String>> reads =
+        List.of(
+            Map.entry("get_message", "'queue': 'q', 'messageId': 'm'"),
+            Map.entry("read_events", "'topic': 't'"),
+            Map.entry("get_record", "'collection': 'c', 'key': 'k'"),
+            Map.entry("receive", "'kind': 'group', 'topic': 't', 'group': 'g', 'requestId': 'r'"),
+            Map.entry(
+                "receive",
+                "'kind': 'queue', 'requestId': 'r', 'lanes': [{'queue': 'q', 'requestId': 'l'}]"));
+
+    for (Map.Entry<String, String> read : reads) {
+      assertThat(RawMcp.admin().send(read.getKey(), of(read.getValue())).text())
+          .contains("lamp", "redacted")
+          .doesNotContain("MARKER");
+      assertThat(trusted.send(read.getKey(), of(read.getValue())).text()).contains("MARKER");
+    }
   }
 
   @Test

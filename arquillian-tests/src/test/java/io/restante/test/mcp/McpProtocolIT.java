@@ -1,6 +1,5 @@
 package io.restante.test.mcp;
 
-
 import static io.restante.test.mcp.RawMcp.META;
 import static io.restante.test.mcp.RawMcp.VERSION;
 import static io.restante.test.mcp.RawMcp.message;

@@ -1,12 +1,10 @@
 package io.restante.test.mcp;
 
-import org.junit.jupiter.api.extension.ExtendWith;
-import io.restante.test.contract.OwnResources;
-
 import static io.restante.test.mcp.RawMcp.in;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.restante.test.contract.OwnResources;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.LiveSettings;
 import io.restante.test.harness.Reply;
@@ -21,6 +19,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 @ExtendWith(OwnResources.class)

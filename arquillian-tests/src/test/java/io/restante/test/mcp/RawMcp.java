@@ -1,6 +1,5 @@
 package io.restante.test.mcp;
 
-
 import com.fasterxml.jackson.databind.JsonNode;
 import io.restante.test.harness.LiveSettings;
 import io.restante.test.harness.Reply;

@@ -1,6 +1,5 @@
 package io.restante.test.mcp;
 
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.JsonProcessingException;

@@ -2,9 +2,12 @@ package io.restante.web.mcp;
 
 import static io.restante.web.mcp.Signature.kind;
 
+import io.restante.access.Capability;
 import io.restante.access.service.AccessControl;
+import io.restante.queue.QueueAddress;
 import io.restante.web.access.WhoAmIResource;
 import io.restante.web.domain.DomainResource;
+import io.restante.web.json.UnreadJson;
 import io.restante.web.mailbox.MailboxListResource;
 import io.restante.web.mailbox.MailboxResource;
 import io.restante.web.queue.QueueListResource;
@@ -23,12 +26,16 @@ import io.restante.web.topic.TopicResource;
 import io.restante.web.topic.group.DeadEventResource;
 import io.restante.web.topic.group.GroupListResource;
 import io.restante.web.topic.group.GroupResource;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** The tools that change nothing. */
 final class ReadTools {
+
+  private static final Route PAYLOAD = Route.of(MessageResource.class, "payload");
 
   private ReadTools() {}
 
@@ -137,9 +144,30 @@ final class ReadTools {
         call -> call.send().thenCompose(message -> withContent(call, message, access)));
   }
 
+  /**
+   * Adds the content of a message. Without the grant, it does not ask the route, because the
+   * refusal would be audited and would count against the caller.
+   */
   private static CompletionStage<ToolResult> withContent(
       RouteCall call, ToolResult message, AccessControl access) {
-    return CompletableFuture.completedStage(message.inField("message"));
+    Map<String, String> names = call.input().values();
+    if (message.isRefusal()
+        || !access.allows(
+            call.http().facts().caller(),
+            Capability.QUEUE_READ,
+            new QueueAddress(names.get("domain"), names.get("queue")))) {
+      return CompletableFuture.completedStage(message.inField("message"));
+    }
+    return call.to(PAYLOAD)
+        .send()
+        .thenApply(
+            content -> {
+              Map<String, UnreadJson> both = new LinkedHashMap<>(Map.of("message", message.body()));
+              if (!content.isAbsent()) {
+                both.put(content.isRefusal() ? "contentProblem" : "content", content.body());
+              }
+              return ToolResult.of(both);
+            });
   }
 
   private static Tool readEvents() {
