@@ -153,6 +153,12 @@ record McpToolsIT(TestDomain domain) {
           "control",
           of("'kind': 'queue', 'action': 'redrive', 'queue': 'orders', 'request': {'max': 1}"));
       await().until(() -> queue.state("m1").equals("READY"));
+      assertThat(queue.state("m2"))
+          .isEqualTo(waiting.at("/message/state").asText())
+          .isEqualTo("READY");
+      String purge = "'kind': 'queue', 'action': 'purge', 'queue': 'orders'";
+      client.call("control", of(purge + ", 'request': {'before': '?'}", TestServer.now()));
+      assertThat(queue.state("m2")).isEqualTo("CANCELLED");
       assertThat(client.call("get_message", of("'queue': 'orders', 'messageId': 'm3'")))
           .hasToString("{\"message\":null}");
     }
@@ -193,6 +199,20 @@ record McpToolsIT(TestDomain domain) {
       assertThat(settled.path("settled").asInt()).isEqualTo(1);
       client.call("control", of(named + "'action': 'pause'"));
       assertThat(group.isPaused()).isTrue();
+      String seek = "'action': 'seek', 'request': {'to': {'after': 0}, 'expectedGeneration': ?}";
+      client.call("control", of(named + seek, group.get().text("generation")));
+      client.call("control", of(named + "'action': 'redrive', 'request': {'max': 1}"));
+      assertThat(
+              client.call(
+                  "list_messages", of("'kind': 'groupDeadLetter', 'topic': 't', 'group': 'g'")))
+          .isEqualTo(rest("/topics/t/groups/g/dead-letters"));
+      assertThat(
+              client
+                  .call("list_resources", of("'kind': 'record', 'collection': 'c'"))
+                  .path("records"))
+          .isEqualTo(rest("/collections/c/records").path("records"));
+      assertThat(client.call("list_resources", "{\"kind\": \"domain\"}").toString())
+          .contains(domain.domain());
     }
   }
 

@@ -54,8 +54,9 @@ final class WriteTools {
         Leases messages of 1 to 8 queues, or events of a consumer group, and does not wait. Use it \
         only to process them, and then call settle. A lease costs an attempt, and hides the \
         message from other consumers. To look at a message, use get_message or read_events. Each \
-        requestId must be new, except in a retry. All deliveries together have at most 256 KiB. \
-        If the result has neededBytes, ask for one message with this maxBytes.
+        requestId must be new, except in a retry. All deliveries together have at most 256 KiB, \
+        which is also the default of maxBytes here. If the result has neededBytes, ask for one \
+        message with this maxBytes.
         Example: {"kind": "queue", "domain": "main", "requestId": "r1", "lanes": [{"queue": \
         "orders", "requestId": "r1-orders", "maxMessages": 5}]}
         """,
