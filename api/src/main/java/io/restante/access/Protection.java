@@ -4,7 +4,7 @@ import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Identifiers;
 import io.restante.identifier.UnicodeText;
 import java.util.List;
-import java.util.Objects;
+import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 
 /**
@@ -33,10 +33,8 @@ public record Protection(List<String> fields, List<String> headers) {
    * @throws ValidationFailedException if a list is too long, or a pointer or a name is malformed
    */
   public Protection {
-    fields = parts("protected.fields", fields);
-    headers = parts("protected.headers", headers);
-    fields.forEach(Protection::requirePointer);
-    headers.forEach(name -> Identifiers.require("protected.headers", name));
+    fields = parts("protected.fields", fields, Protection::requirePointer);
+    headers = parts("protected.headers", headers, Identifiers::require);
   }
 
   /** Returns a protection of fields only. */
@@ -59,23 +57,30 @@ public record Protection(List<String> fields, List<String> headers) {
     return fields.containsAll(other.fields) && other.headers.stream().allMatch(this::hasHeader);
   }
 
-  private static List<String> parts(String field, List<String> parts) {
+  private static List<String> parts(
+      String field, List<String> parts, BiConsumer<String, String> check) {
     if (parts == null) {
       return List.of();
     }
-    if (parts.size() > MAX_PARTS || parts.stream().anyMatch(Objects::isNull)) {
+    if (parts.size() > MAX_PARTS) {
       throw new ValidationFailedException(field, "must be at most " + MAX_PARTS + " strings");
+    }
+    for (int i = 0; i < parts.size(); i++) {
+      String place = field + "[" + i + "]";
+      if (parts.get(i) == null) {
+        throw new ValidationFailedException(place, "must be a string");
+      }
+      check.accept(place, parts.get(i));
     }
     return parts.stream().distinct().toList();
   }
 
-  private static void requirePointer(String pointer) {
-    String field = "protected.fields";
+  private static void requirePointer(String field, String pointer) {
     UnicodeText.require(field, pointer);
     if (!pointer.startsWith("/") || pointer.length() > LONGEST_POINTER) {
       throw new ValidationFailedException(
           field,
-          "must be JSON Pointers such as /card or /items/*/price, with at most 256 characters");
+          "must be a JSON Pointer such as /card or /items/*/price, with at most 256 characters");
     }
     if (BAD_ESCAPE.matcher(pointer).find()) {
       throw new ValidationFailedException(field, "must have ~0 for a ~ in a name, and ~1 for a /");

@@ -74,8 +74,8 @@ class RedactionTest {
   @ParameterizedTest
   @ValueSource(strings = {"", "card", "/", "/a/", "/*", "/items/*", "/a~2", "/a~"})
   void malformedPointerIsRefused(String pointer) {
-    assertThatThrownBy(() -> Protection.ofFields(pointer))
+    assertThatThrownBy(() -> Protection.ofFields("/card", pointer))
         .isInstanceOf(ValidationFailedException.class)
-        .hasMessageStartingWith("protected.fields must");
+        .hasMessageStartingWith("protected.fields[1] must");
   }
 }

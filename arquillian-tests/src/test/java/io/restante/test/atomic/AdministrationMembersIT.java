@@ -108,6 +108,14 @@ class AdministrationMembersIT {
   }
 
   @Test
+  void messageIsChangedOnlyOnce() {
+    List<?> twice = List.of(change("REDRIVE", "dead"), change("CANCEL", "dead"));
+
+    assertThat(work.run(Map.of("messageChanges", twice)).expect(400).text("detail"))
+        .isEqualTo("messageChanges must not have the same member twice.");
+  }
+
+  @Test
   void clientCancelsALeasedMessageAndPurges() {
     Given leased = queue.take();
     QueueAddress address = new QueueAddress(domain.domain(), queue.name());

@@ -60,7 +60,8 @@ class MoveIT {
     assertThat(move(source, "taken", target.name()).expect(409).text("detail"))
         .contains(target.name());
     Refusals.require(move(source, "ready", target.name()), 409, "CONFLICT");
-    Refusals.require(move(source, "free", "unknown"), 404, "NOT_FOUND");
+    assertThat(move(source, "free", "unknown").expect(404).text("detail"))
+        .contains("the queue unknown");
     assertThat(move(source, "free", source.name()).expect(400).text("detail"))
         .startsWith("to must");
     for (String other : List.of("queue:consume", "queue:enqueue")) {

@@ -7,6 +7,7 @@ import io.restante.audit.AuditEntry;
 import io.restante.body.ProtectedContent;
 import io.restante.command.Command;
 import io.restante.command.ItemsCommand;
+import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Ids;
 import io.restante.pipeline.Decision;
@@ -82,8 +83,12 @@ public class MessageChangeCommands {
     }
     if (to != null) {
       access.require(caller, Capability.QUEUE_CONSUME, queue);
-      access.require(caller, Capability.QUEUE_ENQUEUE, to);
-      directory.require(to);
+      try {
+        access.require(caller, Capability.QUEUE_ENQUEUE, to);
+        directory.require(to);
+      } catch (RestanteException refusal) {
+        throw Move.refusedBy(to, refusal);
+      }
     }
     return source;
   }

@@ -10,6 +10,7 @@ import io.restante.error.RestanteException;
 import io.restante.queue.EnqueueReceipt;
 import io.restante.queue.MessageOrigin;
 import io.restante.queue.OutgoingMessage;
+import io.restante.queue.QueueAddress;
 import io.restante.queue.message.MessageVersion;
 import io.restante.queue.message.QueueMessage;
 import io.restante.queue.store.QueueEntry;
@@ -106,13 +107,17 @@ public final class Move {
             message.originIn(source.createdAt()));
     RestanteException refusal = sends.apply(copy).execute(work).get(0).refusal();
     if (refusal != null) {
-      throw new RestanteException(
-          refusal.code(),
-          "The queue %s has refused the message: %s"
-              .formatted(target.address().queue(), refusal.getMessage()),
-          refusal.retryAfter().orElse(null));
+      throw refusedBy(target.address(), refusal);
     }
     // If the counters of the source prove wrong, the copy must not be committed.
     return queues.decide(() -> source.moved(message));
+  }
+
+  /** Names the target in a refusal, because the caller would take it for one of the source. */
+  static RestanteException refusedBy(QueueAddress target, RestanteException refusal) {
+    return new RestanteException(
+        refusal.code(),
+        "The move to the queue %s is refused: %s".formatted(target.queue(), refusal.getMessage()),
+        refusal.retryAfter().orElse(null));
   }
 }

@@ -204,6 +204,10 @@ public record AtomicRequest(
 
   private void requireDistinctMembers() {
     requireDistinct("acks", acks, Ack::token);
+    requireDistinct(
+        "messageChanges",
+        orEmpty(messageChanges),
+        change -> Arrays.asList(change.queue(), change.messageId()));
     requireDistinct("purges", orEmpty(purges), PurgeMember::topic);
     requireDistinct("records", records, record -> Arrays.asList(record.collection(), record.key()));
     requireDistinct("sagas", sagas, SagaMember::saga);

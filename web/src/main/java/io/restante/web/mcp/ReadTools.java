@@ -136,8 +136,9 @@ final class ReadTools {
         Shows a message of a queue without leasing it. Use it to learn why a message waits or has \
         failed. notDeliverable has the cause, and its head names an earlier message with the same \
         ordering key that blocks this one. If that one is a dead letter, a redrive or a cancel \
-        unblocks the key. With the grant queue:read, content has the payload and the headers of an \
-        unfinished message. message is null if there is none.
+        unblocks the key. After a redrive, it is the last message of its key. With the grant \
+        queue:read, content has the payload and the headers of an unfinished message. message \
+        is null if there is none.
         Example: {"domain": "main", "queue": "orders", "messageId": "order-17"}
         """,
         Signature.of(MessageResource.class, "inspect"),

@@ -123,9 +123,11 @@ final class WriteTools {
         letters is corrected.
         - pause, resume: a queue, topic, group or schedule.
         - redrive: delivers the dead letters of a queue or group again. For a queue it starts a \
-        job, which get_resource shows. dryRun only counts.
+        job, which get_resource shows. dryRun only counts. With strict order, a redriven \
+        message comes after all others of its key.
         - seek: moves a group to "BEGINNING", "END", {"after": position} or {"time": instant}.
-        - purge: cancels the waiting messages of a queue. This cannot be undone.
+        - purge: cancels the waiting messages of a queue that were sent before request.before. \
+        This cannot be undone.
         Example: {"kind": "queue", "action": "redrive", "domain": "main", "queue": "orders", \
         "request": {"max": 100}}
         """,
