@@ -1,5 +1,6 @@
 package io.restante.web.json;
 
+import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonStreamContext;
 import com.fasterxml.jackson.core.JsonToken;
@@ -23,13 +24,19 @@ final class BoundedParser extends JsonParserDelegate {
   /** The names that were read in each open object, by its depth. */
   private final Map<Integer, Set<String>> names = new HashMap<>();
 
+  private final boolean hasPlaces;
+
   private int tokens;
 
   /** While a payload is read, the depth of the object that has it. */
   private int shownDepth = Integer.MAX_VALUE;
 
-  BoundedParser(JsonParser parser) {
+  /**
+   * @param hasPlaces false if errors shall name no line and no column
+   */
+  BoundedParser(JsonParser parser, boolean hasPlaces) {
     super(parser);
+    this.hasPlaces = hasPlaces;
   }
 
   /** Reads a value with a parser that checks nothing. */
@@ -70,6 +77,16 @@ final class BoundedParser extends JsonParserDelegate {
       }
     }
     return path.toString();
+  }
+
+  @Override
+  public JsonLocation currentLocation() {
+    return hasPlaces ? super.currentLocation() : JsonLocation.NA;
+  }
+
+  @Override
+  public JsonLocation currentTokenLocation() {
+    return hasPlaces ? super.currentTokenLocation() : JsonLocation.NA;
   }
 
   @Override

@@ -104,13 +104,24 @@ public final class Json {
    * @throws RestanteException if the stream throws it, for example because the body is too large
    */
   public static Object read(InputStream stream, Type type) {
-    return parse(stream, type)
-        .orElseThrow(() -> new ValidationFailedException(JsonErrors.BODY, "must not be empty"));
+    return parse(stream, type, true).orElseThrow(Json::empty);
+  }
+
+  /**
+   * Reads a part of a request, as {@link #read} does. Errors name no line and no column, because
+   * these would count from the beginning of the part.
+   */
+  public static Object readPart(InputStream stream, Type type) {
+    return parse(stream, type, false).orElseThrow(Json::empty);
+  }
+
+  private static ValidationFailedException empty() {
+    return new ValidationFailedException(JsonErrors.BODY, "must not be empty");
   }
 
   /** Reads as {@link #read} does, but skips a byte order mark, and reads no text as {@code {}}. */
   static Object readBody(InputStream stream, Type type) {
-    return parse(withoutMark(stream), type)
+    return parse(withoutMark(stream), type, true)
         .orElseGet(() -> read(new ByteArrayInputStream(new byte[] {'{', '}'}), type));
   }
 
@@ -147,8 +158,9 @@ public final class Json {
   }
 
   /** Returns the value, or nothing if the stream has only white space. */
-  private static Optional<Object> parse(InputStream stream, Type type) {
-    try (BoundedParser json = new BoundedParser(MAPPER.createParser(utf8Reader(stream)))) {
+  private static Optional<Object> parse(InputStream stream, Type type, boolean hasPlaces) {
+    try (BoundedParser json =
+        new BoundedParser(MAPPER.createParser(utf8Reader(stream)), hasPlaces)) {
       try {
         return json.nextToken() == null ? Optional.empty() : Optional.of(value(json, type));
       } catch (IOException failure) {

@@ -180,7 +180,7 @@ final class JsonErrors {
   }
 
   private static String place(JsonLocation location) {
-    return location == null
+    return location == null || JsonLocation.NA.equals(location)
         ? ""
         : " (line " + location.getLineNr() + ", column " + location.getColumnNr() + ")";
   }

@@ -79,7 +79,7 @@ public record UnreadJson(String text) {
   }
 
   private Object as(Type type) {
-    return Json.read(new ByteArrayInputStream(bytes()), type);
+    return Json.readPart(new ByteArrayInputStream(bytes()), type);
   }
 
   static final class Deserializer extends StdDeserializer<UnreadJson> {

@@ -1,6 +1,5 @@
 package io.restante.web.mcp;
 
-import io.restante.error.ValidationFailedException;
 import io.restante.web.call.Call;
 import io.restante.web.json.Json;
 import io.restante.web.request.BodyLimitFilter;
@@ -23,7 +22,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -31,9 +29,6 @@ import java.util.stream.Collectors;
  * the route checks the same grants, writes the same audit records and stores the same hashes.
  */
 record RouteCall(Route route, RouteInput input, HttpExchange http, Instance<Object> beans) {
-
-  /** The place of an error would count from the beginning of a body that the client never sent. */
-  private static final Pattern PLACE = Pattern.compile(" \\(line \\d+, column \\d+\\)");
 
   RouteCall with(RouteInput other) {
     return new RouteCall(route, other, http, beans);
@@ -126,10 +121,7 @@ record RouteCall(Route route, RouteInput input, HttpExchange http, Instance<Obje
 
   private Object body(Class<?> type) {
     InputStream body = new ByteArrayInputStream(Json.write(input.body()));
-    try {
-      return Json.read(BodyLimitFilter.limit(body, BodyLimitFilter.limitOf(route.method())), type);
-    } catch (ValidationFailedException e) {
-      throw new ValidationFailedException(e.field(), PLACE.matcher(e.rule()).replaceFirst(""));
-    }
+    return Json.readPart(
+        BodyLimitFilter.limit(body, BodyLimitFilter.limitOf(route.method())), type);
   }
 }

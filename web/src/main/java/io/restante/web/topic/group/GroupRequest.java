@@ -95,14 +95,13 @@ public record GroupRequest(
         field, "must be BEGINNING, END, or an object with one of after, time and group");
   }
 
-  /** Drops the line and column of an error, because they count from the beginning of the field. */
   private static Start readStart(String field, String text) {
     try {
       return (Start)
-          Json.read(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), Start.class);
+          Json.readPart(
+              new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), Start.class);
     } catch (ValidationFailedException e) {
-      throw new ValidationFailedException(
-          field + "." + e.field(), e.rule().replaceFirst(" \\(line .*?\\)", ""));
+      throw new ValidationFailedException(field + "." + e.field(), e.rule());
     }
   }
 
