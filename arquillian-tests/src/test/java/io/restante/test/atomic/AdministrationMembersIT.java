@@ -112,7 +112,7 @@ class AdministrationMembersIT {
     List<?> twice = List.of(change("REDRIVE", "dead"), change("CANCEL", "dead"));
 
     assertThat(work.run(Map.of("messageChanges", twice)).expect(400).text("detail"))
-        .isEqualTo("messageChanges must not have the same member twice.");
+        .isEqualTo("messageChanges must not have the same member twice");
   }
 
   @Test

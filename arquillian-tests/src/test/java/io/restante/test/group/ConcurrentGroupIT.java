@@ -61,9 +61,11 @@ record ConcurrentGroupIT(RestTopic topic) {
 
     for (int i = 0; i < GROUPS; i++) {
       assertThat(
-              finished.subList(i * CONSUMERS, (i + 1) * CONSUMERS).stream().flatMap(List::stream))
+              finished.subList(i * CONSUMERS, (i + 1) * CONSUMERS).stream()
+                  .flatMap(List::stream)
+                  .sorted())
           .as("positions that group %d acknowledged", i)
-          .containsExactlyInAnyOrderElementsOf(LongStream.rangeClosed(1, EVENTS).boxed().toList());
+          .isEqualTo(LongStream.rangeClosed(1, EVENTS).boxed().toList());
       assertThat(groups.get(i).counter("checkpoint")).isEqualTo(EVENTS);
       assertThat(groups.get(i).counter("unfinished")).isZero();
       assertThat(groups.get(i).counter("deadLetters")).isZero();

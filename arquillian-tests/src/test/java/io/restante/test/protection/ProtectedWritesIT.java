@@ -152,7 +152,7 @@ class ProtectedWritesIT {
                 .put(Map.of("protected", Map.of("fields", List.of("card"))))
                 .expect(400)
                 .text("detail"))
-        .contains("JSON Pointers");
+        .startsWith("protected.fields[0] must be a JSON Pointer");
     assertThat(filtered.get().json().has("protected")).isFalse();
   }
 

@@ -23,9 +23,12 @@ class IdentifierColumnIT {
   private static final Set<String> FREE_TEXT =
       Set.of(
           "access_token.label",
+          "collection.protection",
           "node.name",
           "principal.subject",
+          "queue.protection",
           "schedule.note",
+          "topic.protection",
           "topic_event.filter_headers",
           "topic_latest.filter_headers",
           "topic_group.filter",
