@@ -72,11 +72,12 @@ class TimersBesideInconsistencyIT {
     Rows.change(
         "INSERT INTO queue_redrive (redrive_id, queue_id, principal_id, max_messages, last_parked,"
             + " done_parked, redriven, skipped, created_at, next_at)"
-            + " SELECT UUID(), q.id, 'unknown', 10, 1, 0, 0, 0, UTC_TIMESTAMP(3),"
+            + " SELECT UUID(), q.id, ?, 10, 1, 0, 0, 0, UTC_TIMESTAMP(3),"
             + " UTC_TIMESTAMP(3) - INTERVAL 1 HOUR"
             + " FROM queue q JOIN domain d ON d.id = q.domain_id JOIN seq_1_to_"
             + REDRIVES
             + " s WHERE d.name = ? AND q.name = ?",
+        domain.principalWith("deadletter:redrive").id(),
         domain.domain(),
         inconsistent.name());
     RestQueue sound = RestQueue.in(domain, Map.of("maxAttempts", 1));
