@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -165,6 +166,7 @@ public interface ListContract {
   }
 
   @Test
+  @Tag("slow")
   default void pagingShowsEachResourceOnceWhileOthersAreCreatedAndDeleted() {
     RestClient admin = domain().admin();
     List<String> sorts = Stream.concat(Stream.of("name"), numbers().stream()).toList();

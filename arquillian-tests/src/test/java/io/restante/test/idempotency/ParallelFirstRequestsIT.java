@@ -48,6 +48,7 @@ class ParallelFirstRequestsIT {
   }
 
   @Test
+  @Tag("slow")
   void concurrentBatchesWithOneKeyAreStoredOnce() {
     RestMailbox one = fixture.mailbox();
     RestMailbox two = fixture.mailbox();
@@ -75,6 +76,7 @@ class ParallelFirstRequestsIT {
   }
 
   @Test
+  @Tag("slow")
   void concurrentRequestsWithOneKeyCreateOnePrincipal() {
     for (int round = 1; round <= 10; round++) {
       String name = TestDomain.unique("parallel");

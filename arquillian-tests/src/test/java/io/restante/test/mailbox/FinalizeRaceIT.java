@@ -8,6 +8,7 @@ import io.restante.test.harness.Together;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -22,6 +23,7 @@ record FinalizeRaceIT(RestMailbox mailbox, TestPrincipal sender) {
   private static final int ROUNDS = 20;
 
   @Test
+  @Tag("slow")
   void onlyOneOfConcurrentAcknowledgementsAndDiscardsSucceeds() {
     for (int round = 0; round < ROUNDS; round++) {
       String id = "m" + round;
@@ -43,6 +45,7 @@ record FinalizeRaceIT(RestMailbox mailbox, TestPrincipal sender) {
   }
 
   @Test
+  @Tag("slow")
   void everyEnvelopeIsInExactlyOneOfSixteenConcurrentDrains() {
     List<String> ids = IntStream.range(0, 200).mapToObj(i -> "m" + i).toList();
     mailbox.as(sender).submitAll(ids);

@@ -52,6 +52,7 @@ class SessionBeanPagingIT {
   }
 
   @Test
+  @Tag("slow")
   void pagesOfOneShowEachEnvelopeOnce() {
     assertReaderSeesEachOnce(fixture.mailbox(0), 1);
   }

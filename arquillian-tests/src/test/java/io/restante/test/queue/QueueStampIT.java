@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -33,6 +34,7 @@ record QueueStampIT(TestDomain domain) {
   private record Stored(long stamp, List<String> rows) {}
 
   @Test
+  @Tag("slow")
   void everyChangeOfAQueueGivesItANewStamp() {
     RestQueue queue = RestQueue.in(domain, Map.of("maxAttempts", 1));
     requireNewStamp(queue, () -> queue.enqueueAll(List.of("m1", "m2", "m3", "m4", "m5")));

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,6 +42,7 @@ record ConcurrentPublishIT(TestDomain domain, RestTopic topic) {
   /** The reader continues by {@code nextCursor}, also after an empty page. */
   @ParameterizedTest
   @ValueSource(ints = {1, 7, 1_000})
+  @Tag("slow")
   void readerSeesEachEventOnceAndInOrderWhileOthersPublish(int limit) {
     AtomicInteger publishing = new AtomicInteger(PUBLISHERS);
     List<JsonNode> read = new ArrayList<>();
