@@ -46,9 +46,13 @@ class TroubledDatabaseIT {
 
   private static final String QUOTED = "quoted-by-the-database";
 
-  /** Lets all events but two reach their consumer, which then cannot record the result. */
-  private static final String UNLESS_PUBLISHING =
-      "OLD.detail = '{}' OR NEW.finished_at IS NOT NULL OR NEW.last_error IS NOT NULL";
+  /**
+   * Refuses each change of two events, and the result of a third one. Events of earlier tests pass,
+   * because their failures would fill the log.
+   */
+  private static final String OWN_EVENTS =
+      "OLD.detail = '{}' OR OLD.detail = '{ }'"
+          + " AND (NEW.finished_at IS NOT NULL OR NEW.last_error IS NOT NULL)";
 
   private final OwnServer own = FaultServer.running();
 
@@ -111,7 +115,7 @@ class TroubledDatabaseIT {
             CREATE TRIGGER refuse_%1$s BEFORE UPDATE ON %1$s FOR EACH ROW
               IF %3$s THEN SIGNAL SQLSTATE '45000' SET MESSAGE_TEXT = 'refused ''%2$s'''; END IF
             """
-                .formatted(table, QUOTED, table.equals("outbox") ? UNLESS_PUBLISHING : "TRUE"));
+                .formatted(table, QUOTED, table.equals("outbox") ? OWN_EVENTS : "OLD.name = '" + mailbox.name() + "'"));
       }
       try {
         statement.execute(
