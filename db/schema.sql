@@ -21,6 +21,7 @@ CREATE TABLE `access_token` (
   `created_at` datetime(3) NOT NULL,
   `expires_at` datetime(3) DEFAULT NULL,
   `revoked_at` datetime(3) DEFAULT NULL,
+  `last_used_on` datetime(3) DEFAULT NULL,
   PRIMARY KEY (`id`),
   UNIQUE KEY `access_token_token_id` (`token_id`),
   UNIQUE KEY `access_token_hash` (`token_hash`),
@@ -38,6 +39,7 @@ CREATE TABLE `audit_record` (
   `outcome` varchar(64) CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,
   `request_id` varchar(36) CHARACTER SET ascii COLLATE ascii_nopad_bin DEFAULT NULL,
   `detail` varchar(512) CHARACTER SET ascii COLLATE ascii_nopad_bin DEFAULT NULL,
+  `message_id` varchar(128) CHARACTER SET ascii COLLATE ascii_nopad_bin DEFAULT NULL,
   PRIMARY KEY (`id`),
   KEY `audit_record_at` (`at`),
   KEY `audit_record_principal` (`principal`),
@@ -225,6 +227,11 @@ CREATE TABLE `node` (
   `version` varchar(64) CHARACTER SET ascii COLLATE ascii_nopad_bin DEFAULT NULL,
   `schema_version` int(11) DEFAULT NULL,
   `version_instance` varchar(36) CHARACTER SET ascii COLLATE ascii_nopad_bin DEFAULT NULL,
+  `health_instance` varchar(36) CHARACTER SET ascii COLLATE ascii_nopad_bin DEFAULT NULL,
+  `started_at` datetime(3) DEFAULT NULL,
+  `status` varchar(16) CHARACTER SET ascii COLLATE ascii_nopad_bin DEFAULT NULL,
+  `checks` text DEFAULT NULL,
+  `checked_at` datetime(3) DEFAULT NULL,
   PRIMARY KEY (`name`)
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
 
@@ -321,6 +328,7 @@ CREATE TABLE `queue` (
   `paused` tinyint(1) NOT NULL,
   `created_at` datetime(3) NOT NULL,
   `protection` text DEFAULT NULL,
+  `paused_at` datetime(3) DEFAULT NULL,
   PRIMARY KEY (`id`),
   UNIQUE KEY `queue_name` (`domain_id`,`name`),
   CONSTRAINT `queue_domain` FOREIGN KEY (`domain_id`) REFERENCES `domain` (`id`),
@@ -359,6 +367,8 @@ CREATE TABLE `queue_counter` (
   `ready_messages` bigint(20) NOT NULL DEFAULT 0,
   `scheduled_messages` bigint(20) NOT NULL DEFAULT 0,
   `counted_stamp` bigint(20) DEFAULT NULL,
+  `sent_messages` bigint(20) NOT NULL DEFAULT 0,
+  `parked_messages` bigint(20) NOT NULL DEFAULT 0,
   PRIMARY KEY (`queue_id`),
   KEY `queue_counter_inconsistent_since` (`inconsistent_since`),
   CONSTRAINT `queue_counter_queue` FOREIGN KEY (`queue_id`) REFERENCES `queue` (`id`) ON DELETE CASCADE,
@@ -473,6 +483,7 @@ CREATE TABLE `queue_redrive` (
   `to_queue` varchar(128) CHARACTER SET ascii COLLATE ascii_nopad_bin DEFAULT NULL,
   `include_pending` tinyint(1) NOT NULL DEFAULT 0,
   `done_pending` bigint(20) NOT NULL DEFAULT 0,
+  `stopped` tinyint(1) NOT NULL DEFAULT 0,
   PRIMARY KEY (`id`),
   UNIQUE KEY `queue_redrive_id` (`redrive_id`),
   KEY `queue_redrive_queue` (`queue_id`),
@@ -594,6 +605,51 @@ CREATE TABLE `saga_part` (
   PRIMARY KEY (`saga_id`,`number`),
   CONSTRAINT `saga_part_saga` FOREIGN KEY (`saga_id`) REFERENCES `saga` (`id`) ON DELETE CASCADE,
   CONSTRAINT `saga_part_number` CHECK (`number` between 0 and 101 and `step` is null = `number` in (0,101))
+) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
+
+CREATE TABLE `sample` (
+  `span` tinyint(4) NOT NULL,
+  `at` datetime NOT NULL,
+  `kind` tinyint(4) NOT NULL,
+  `subject` bigint(20) NOT NULL,
+  `sent` bigint(20) NOT NULL,
+  `leased` bigint(20) NOT NULL,
+  `finished` bigint(20) NOT NULL,
+  `parked` bigint(20) NOT NULL,
+  `stored` bigint(20) NOT NULL,
+  `dead` bigint(20) NOT NULL,
+  `oldest_seconds` bigint(20) DEFAULT NULL,
+  `stored_before` bigint(20) NOT NULL,
+  `dead_before` bigint(20) NOT NULL,
+  PRIMARY KEY (`span`,`at`,`kind`,`subject`)
+) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
+
+CREATE TABLE `sample_counter` (
+  `kind` tinyint(4) NOT NULL,
+  `subject` bigint(20) NOT NULL,
+  `total_sent` bigint(20) NOT NULL,
+  `total_leased` bigint(20) NOT NULL,
+  `total_finished` bigint(20) NOT NULL,
+  `total_parked` bigint(20) NOT NULL,
+  `stored` bigint(20) NOT NULL,
+  `dead` bigint(20) NOT NULL,
+  `oldest_seconds` bigint(20) DEFAULT NULL,
+  `sent` bigint(20) NOT NULL,
+  `leased` bigint(20) NOT NULL,
+  `finished` bigint(20) NOT NULL,
+  `parked` bigint(20) NOT NULL,
+  `minutes` bigint(20) NOT NULL,
+  `leased_at` datetime DEFAULT NULL,
+  `parked_at` datetime DEFAULT NULL,
+  PRIMARY KEY (`kind`,`subject`)
+) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
+
+CREATE TABLE `sample_round` (
+  `slot` tinyint(4) NOT NULL,
+  `first_at` datetime DEFAULT NULL,
+  `last_at` datetime DEFAULT NULL,
+  `comparable` tinyint(1) NOT NULL,
+  PRIMARY KEY (`slot`)
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
 
 CREATE TABLE `schedule` (
@@ -867,6 +923,8 @@ CREATE TABLE `topic_progress` (
   `arrivals` bigint(20) NOT NULL,
   `received_at` datetime(3) NOT NULL,
   `inconsistent_since` datetime(3) DEFAULT NULL,
+  `finished_events` bigint(20) NOT NULL DEFAULT 0,
+  `parked_events` bigint(20) NOT NULL DEFAULT 0,
   PRIMARY KEY (`group_id`),
   KEY `topic_progress_topic` (`topic_id`),
   KEY `topic_progress_inconsistent_since` (`inconsistent_since`),

@@ -40,4 +40,15 @@
       <module name="org.jboss.xnio"/>
     </dependencies>
   </sub-deployment>
+  <sub-deployment name="restante-operator.war">
+    <!-- It has only static files. -->
+    <exclude-subsystems>
+      <subsystem name="batch-jberet"/>
+      <subsystem name="jaxrs"/>
+      <subsystem name="jpa"/>
+      <subsystem name="microprofile-openapi-smallrye"/>
+      <subsystem name="webservices"/>
+      <subsystem name="weld"/>
+    </exclude-subsystems>
+  </sub-deployment>
 </jboss-deployment-structure>

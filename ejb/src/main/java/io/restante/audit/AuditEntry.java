@@ -8,6 +8,7 @@ import org.jboss.logging.MDC;
  * identifiers, but never a body, a token or the name of a person.
  *
  * @param detail more about the outcome, such as numbers, or null; at most 512 ASCII characters
+ * @param messageId the message of a queue that the action concerns, or null
  */
 public record AuditEntry(
     String principalId,
@@ -16,7 +17,8 @@ public record AuditEntry(
     String resource,
     String outcome,
     String requestId,
-    String detail) {
+    String detail,
+    String messageId) {
   public static final String DONE = "DONE";
 
   private static final int MAX_RESOURCE = 256;
@@ -33,11 +35,12 @@ public record AuditEntry(
    */
   public static AuditEntry of(String principalId, String action) {
     return new AuditEntry(
-        principalId, action, null, null, DONE, (String) MDC.get(REQUEST_ID), null);
+        principalId, action, null, null, DONE, (String) MDC.get(REQUEST_ID), null, null);
   }
 
   public AuditEntry in(String aDomain) {
-    return new AuditEntry(principalId, action, aDomain, resource, outcome, requestId, detail);
+    return new AuditEntry(
+        principalId, action, aDomain, resource, outcome, requestId, detail, messageId);
   }
 
   /**
@@ -53,18 +56,26 @@ public record AuditEntry(
         aResource != null && aResource.length() > MAX_RESOURCE
             ? aResource.substring(0, MAX_RESOURCE)
             : aResource;
-    return new AuditEntry(principalId, action, domain, kept, outcome, requestId, detail);
+    return new AuditEntry(principalId, action, domain, kept, outcome, requestId, detail, messageId);
   }
 
   public AuditEntry during(String aRequestId) {
-    return new AuditEntry(principalId, action, domain, resource, outcome, aRequestId, detail);
+    return new AuditEntry(
+        principalId, action, domain, resource, outcome, aRequestId, detail, messageId);
   }
 
   public AuditEntry withOutcome(String anOutcome) {
-    return new AuditEntry(principalId, action, domain, resource, anOutcome, requestId, detail);
+    return new AuditEntry(
+        principalId, action, domain, resource, anOutcome, requestId, detail, messageId);
   }
 
   public AuditEntry withDetail(String aDetail) {
-    return new AuditEntry(principalId, action, domain, resource, outcome, requestId, aDetail);
+    return new AuditEntry(
+        principalId, action, domain, resource, outcome, requestId, aDetail, messageId);
+  }
+
+  public AuditEntry about(String aMessageId) {
+    return new AuditEntry(
+        principalId, action, domain, resource, outcome, requestId, detail, aMessageId);
   }
 }

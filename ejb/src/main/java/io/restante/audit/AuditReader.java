@@ -17,7 +17,8 @@ import java.util.List;
  * Reads the audit trail, outside of any transaction. Callers must check that this is allowed.
  *
  * <p>Pages of table {@code audit_record} are in the order of the id, which rises with time. So
- * entries that are added between two pages do not move the others. Each filter has an index.
+ * entries that are added between two pages do not move the others. Each filter but the message has
+ * an index.
  */
 @Stateless
 @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
@@ -49,12 +50,15 @@ public class AuditReader {
     List<Predicate> filters = new ArrayList<>();
     filters.add(is.lt(record.get("id"), before));
     equal(filters, is, record, "principal", wanted.principal());
-    if (wanted.action() != null) {
+    if (wanted.action() != null && wanted.action().endsWith("*")) {
+      filters.add(is.like(record.get("action"), wanted.action().replace('*', '%')));
+    } else if (wanted.action() != null) {
       filters.add(record.get("action").in(FormerNames.all(wanted.action())));
     }
     equal(filters, is, record, "domain", wanted.domain());
     equal(filters, is, record, "resource", wanted.resource());
     equal(filters, is, record, "outcome", wanted.outcome());
+    equal(filters, is, record, "messageId", wanted.messageId());
     if (wanted.from() != null) {
       filters.add(is.greaterThanOrEqualTo(record.get("at"), wanted.from()));
     }

@@ -30,6 +30,9 @@ class AuditRecord {
 
   private String detail;
 
+  @Column(name = "message_id")
+  private String messageId;
+
   protected AuditRecord() {}
 
   AuditRecord(Instant at, AuditEntry entry) {
@@ -41,6 +44,7 @@ class AuditRecord {
     this.outcome = entry.outcome();
     this.requestId = entry.requestId();
     this.detail = entry.detail();
+    this.messageId = entry.messageId();
   }
 
   long id() {
@@ -49,6 +53,7 @@ class AuditRecord {
 
   RecordedEntry view() {
     return new RecordedEntry(
-        at, new AuditEntry(principal, action, domain, resource, outcome, requestId, detail));
+        at,
+        new AuditEntry(principal, action, domain, resource, outcome, requestId, detail, messageId));
   }
 }

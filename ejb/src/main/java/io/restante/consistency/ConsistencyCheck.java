@@ -4,6 +4,8 @@ import io.restante.database.TransactionRetry;
 import io.restante.resource.NameRange;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.time.Clock;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,6 +18,9 @@ public class ConsistencyCheck {
 
   @Inject private ConsistencyTransaction transaction;
   @Inject private TransactionRetry retry;
+  @Inject private Clock clock;
+
+  private volatile Instant lastEnd;
 
   /**
    * The result of one batch.
@@ -61,5 +66,14 @@ public class ConsistencyCheck {
   public <F extends ResourceTotals<F>> Optional<Comparison<F>> confirm(
       CountedResources<F> resources, long id) {
     return retry.call(() -> transaction.confirm(resources, id));
+  }
+
+  /** Returns when this node last compared all resources, or null if it has not yet. */
+  public Instant lastEnd() {
+    return lastEnd;
+  }
+
+  void noteEnd() {
+    lastEnd = clock.instant();
   }
 }

@@ -26,7 +26,10 @@ class ConsistencyTasks {
             "17",
             "45",
             "compare counters with rows",
-            () -> kinds.forEach(kind -> check(check, kind)))
+            () -> {
+              kinds.forEach(kind -> check(check, kind));
+              check.noteEnd();
+            })
         .alsoInAPause();
   }
 

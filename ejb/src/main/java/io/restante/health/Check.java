@@ -1,5 +1,8 @@
 package io.restante.health;
 
+import java.util.Comparator;
+import java.util.List;
+
 /**
  * The result of one readiness check.
  *
@@ -13,6 +16,11 @@ public record Check(String name, Status status, String detail) {
     UP,
     DEGRADED,
     DOWN
+  }
+
+  /** Returns the status of a node with these checks: the worst one. */
+  public static Status worst(List<Check> checks) {
+    return checks.stream().map(Check::status).max(Comparator.naturalOrder()).orElseThrow();
   }
 
   static Check up(String name, String detail) {

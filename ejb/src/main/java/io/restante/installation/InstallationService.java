@@ -12,6 +12,7 @@ import io.restante.dispatch.DispatchState;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.resource.ResourceKind;
+import io.restante.sample.Sampler;
 import jakarta.annotation.Resource;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
@@ -40,6 +41,7 @@ public class InstallationService {
   @Inject private InstallationStore store;
   @Inject private DispatchGate gate;
   @Inject private ConsistencyTransaction resources;
+  @Inject private Sampler sampler;
   @Inject private MixedVersions versions;
   @Inject private AccessControl access;
   @Inject private AuditTrail audit;
@@ -101,6 +103,7 @@ public class InstallationService {
    */
   public Map<ResourceKind, Integer> restored(Caller caller, long skipped, boolean resumes) {
     Map<ResourceKind, Integer> raised = resources.restored(caller, skipped);
+    sampler.forgetGrowth();
     Installation row = store.lock(clock.instant()).nextBeat().aboveLostBeats(store.databaseTime());
     boolean runs = resumes || row.dispatch() == DispatchState.RUNNING;
     change(row, runs ? DispatchState.RUNNING : DispatchState.PAUSED, caller.principalId());

@@ -71,7 +71,8 @@ record JwksLocation(String text) {
         || text.regionMatches(true, 0, "http:", 0, 5);
   }
 
-  private static boolean isAllowed(URI url) {
+  /** Returns true if a URL uses TLS, or is on this machine. */
+  static boolean isAllowed(URI url) {
     return url.getHost() != null
         && ("https".equalsIgnoreCase(url.getScheme()) || THIS_MACHINE.contains(url.getHost()));
   }

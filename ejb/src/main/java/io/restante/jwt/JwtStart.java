@@ -16,9 +16,11 @@ public class JwtStart {
   private static final Logger LOG = Logger.getLogger(JwtStart.class);
 
   @Inject private JwtVerifier verifier;
+  @Inject private SignIn signIn;
 
   @PostConstruct
   void read() {
     LOG.infof("Accepting tokens of Restante, and %s.", verifier.describe());
+    LOG.infof("Offering %s.", signIn.describe());
   }
 }

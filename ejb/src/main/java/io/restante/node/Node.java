@@ -3,6 +3,8 @@ package io.restante.node;
 import io.restante.database.MixedVersions.NodeBuild;
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
+import jakarta.persistence.EnumType;
+import jakarta.persistence.Enumerated;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import java.time.Instant;
@@ -32,6 +34,20 @@ class Node {
   @Column(name = "version_instance")
   private String versionInstance;
 
+  @Column(name = "health_instance")
+  private String healthInstance;
+
+  @Column(name = "started_at")
+  private Instant startedAt;
+
+  @Enumerated(EnumType.STRING)
+  private NodeStatus status;
+
+  private String checks;
+
+  @Column(name = "checked_at")
+  private Instant checkedAt;
+
   protected Node() {}
 
   Node(String name) {
@@ -56,5 +72,38 @@ class Node {
     versionInstance = instance;
     encryptionKey = key;
     seenAt = now;
+    if (!instance.equals(healthInstance)) {
+      healthInstance = instance;
+      startedAt = now;
+      status = NodeStatus.UNKNOWN;
+      checks = null;
+    }
+  }
+
+  /** Records the health of the node. A report that arrives after its stop has no effect. */
+  void report(NodeHealth health) {
+    if (status != NodeStatus.STOPPED) {
+      status = health.status();
+      checks = health.checks();
+      checkedAt = health.checkedAt() == null ? checkedAt : health.checkedAt();
+    }
+  }
+
+  /**
+   * Returns the state of the node.
+   *
+   * @param silentUntil a node that has not reported since this time is silent
+   */
+  NodeState state(Instant silentUntil) {
+    boolean reports = instance.equals(healthInstance);
+    NodeStatus last = reports ? status : NodeStatus.UNKNOWN;
+    boolean silent = last != NodeStatus.STOPPED && !seenAt.isAfter(silentUntil);
+    return new NodeState(
+        name,
+        build().version(),
+        reports ? startedAt : null,
+        seenAt,
+        new NodeHealth(
+            silent ? NodeStatus.SILENT : last, reports && !silent ? checks : null, checkedAt));
   }
 }

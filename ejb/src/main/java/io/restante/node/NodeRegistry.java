@@ -5,6 +5,8 @@ import io.restante.database.MixedVersions.NodeBuild;
 import io.restante.database.SchemaMigration;
 import io.restante.keys.Keys;
 import jakarta.ejb.Stateless;
+import jakarta.ejb.TransactionAttribute;
+import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
@@ -71,6 +73,26 @@ public class NodeRegistry {
         .stream()
         .map(Node::build)
         .filter(build -> build.lastMigration() < schema.lastMigration())
+        .toList();
+  }
+
+  /** Records the health of this node, unless another run has taken over its row. */
+  public void report(NodeHealth health) {
+    Node row = Entities.lock(entities, Node.class, node.name());
+    if (row != null && row.isInstance(node.instance())) {
+      row.report(health);
+    }
+  }
+
+  /** Returns all nodes that have run within the last day, by name. Takes no lock. */
+  @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
+  public List<NodeState> all() {
+    Instant silentUntil = clock.instant().minus(SILENT);
+    return entities
+        .createQuery("select n from Node n order by n.name", Node.class)
+        .getResultList()
+        .stream()
+        .map(row -> row.state(silentUntil))
         .toList();
   }
 

@@ -62,6 +62,7 @@ public class NodeStart {
   @Inject private AdministratorBootstrap administrator;
   @Inject private RestoreWatch restores;
   @Inject private NodeReporter reporter;
+  @Inject private StopReport stopReport;
   @Inject private MaintenanceTimers timers;
   @Inject private DueTimer due;
   @Resource private ManagedThreadFactory threads;
@@ -96,6 +97,9 @@ public class NodeStart {
   void stop() {
     if (background != null) {
       background.interrupt();
+    }
+    if (start.isComplete()) {
+      stopReport.send();
     }
   }
 

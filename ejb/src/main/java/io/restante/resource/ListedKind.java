@@ -47,7 +47,10 @@ public interface ListedKind<T> {
     return "TRUE";
   }
 
-  /** Returns the numbers that the list can be sorted by: the field of an item, and its SQL. */
+  /**
+   * Returns the numbers that the list can be sorted by: the field of an item, and its SQL. The SQL
+   * must not return NULL.
+   */
   default Map<String, String> numbers() {
     return Map.of();
   }

@@ -17,16 +17,19 @@ record ListedRows(String sql, List<Object> parameters) {
    */
   static ListedRows of(
       ListedKind<?> kind, long domainId, List<String> granted, ResourceQuery query) {
-    List<NameRange> names = names(granted, kind.collection() + "/", query.prefix());
+    String collection = kind.collection();
+    NameRanges names =
+        NameRanges.of(
+            granted, collection, NameRange.startingWith(collection + "/" + query.prefix()));
     List<Object> parameters = new ArrayList<>();
     parameters.add(domainId);
-    names.forEach(range -> parameters.addAll(List.of(range.lowest(), range.end())));
+    parameters.addAll(names.parameters());
     return new ListedRows(
         " FROM "
             + kind.tables()
-            + " WHERE r.domain_id = ? AND (FALSE"
-            + " OR r.name >= ? AND r.name < ?".repeat(names.size())
-            + ") AND "
+            + " WHERE r.domain_id = ? AND "
+            + names.condition("r.name")
+            + " AND "
             + condition(kind, query.state()),
         parameters);
   }
@@ -34,17 +37,6 @@ record ListedRows(String sql, List<Object> parameters) {
   /** Returns the parameters, followed by those of the rest of the statement. */
   Object[] parametersAnd(Object... more) {
     return Stream.concat(parameters.stream(), Stream.of(more)).toArray();
-  }
-
-  /** Returns the names that both the grants and the prefix allow. */
-  private static List<NameRange> names(List<String> granted, String collection, String prefix) {
-    NameRange wanted = NameRange.startingWith(collection + prefix);
-    return granted.stream()
-        .map(pattern -> NameRange.of(pattern).and(wanted))
-        .filter(range -> !range.isEmpty())
-        .map(range -> range.without(collection))
-        .distinct()
-        .toList();
   }
 
   private static String condition(ListedKind<?> kind, ListedState state) {

@@ -7,6 +7,8 @@ import java.time.Duration;
  * Each limit applies to all threads of its bean together. No other {@code @PreDestroy} may wait.
  */
 public enum StopLimit {
+  /** The node records its stop. */
+  REPORT(1),
   /** The loops of schedules and sagas end their rounds. */
   DUE_WORK(1),
 

@@ -151,6 +151,7 @@ class ArchitectureTest {
                   "body",
                   "command",
                   "consistency",
+                  "deadletter",
                   "dispatch",
                   "encryption",
                   "failure",
@@ -160,9 +161,11 @@ class ArchitectureTest {
                   "jwt",
                   "notification",
                   "outbox",
+                  "overview",
                   "pipeline",
                   "ratelimit",
-                  "resource"))
+                  "resource",
+                  "sample"))
           .layer("kinds")
           .definedBy(packages("mailbox", "queue", "record", "retention", "topic"))
           .layer("edges")

@@ -96,7 +96,9 @@ class OpenApiIT {
     for (Route route : ApiDocument.routes()) {
       JsonNode answers = operation(document.path("paths"), route).path("responses");
       if (!route.isOfApi()) {
-        assertThat(answers.has("401")).as(route.toString()).isFalse();
+        assertThat(answers.has("401"))
+            .as(route.toString())
+            .isEqualTo(route.template().endsWith("/sign-in"));
         continue;
       }
       assertThat(answers.fieldNames())
@@ -174,7 +176,7 @@ class OpenApiIT {
   }
 
   @Test
-  void everyRouteExceptHealthNeedsAToken() {
+  void everyRouteExceptHealthAndSignInNeedsAToken() {
     JsonNode document = ApiDocument.read();
 
     assertThat(document.path("security").findValuesAsText("token")).hasSize(1);

@@ -12,7 +12,7 @@ public record Baseline(String commit) {
   public static final Baseline FORMAT_1 = new Baseline("453e5d3");
 
   /** The release whose nodes must run beside those of this build. */
-  static final Baseline PREVIOUS = new Baseline("4842a87");
+  public static final Baseline PREVIOUS = new Baseline("4842a87");
 
   public static List<Baseline> all() throws IOException {
     try (Stream<Path> entries = Files.list(ROOT)) {

@@ -144,9 +144,11 @@ public interface ListContract {
       Comparator<JsonNode> order =
           Comparator.comparingLong((JsonNode item) -> -item.path(number).longValue())
               .thenComparing(this::name);
+      // Values from samples may change between two reads.
       assertThat(read(caller, "limit=3&sort=" + number + filter, expected.size()))
           .as(number + filter)
-          .isEqualTo(byName.stream().sorted(order).toList());
+          .extracting(this::name)
+          .isEqualTo(byName.stream().sorted(order).map(this::name).toList());
     }
   }
 

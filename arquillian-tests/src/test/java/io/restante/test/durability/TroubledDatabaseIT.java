@@ -115,7 +115,10 @@ class TroubledDatabaseIT {
             CREATE TRIGGER refuse_%1$s BEFORE UPDATE ON %1$s FOR EACH ROW
               IF %3$s THEN SIGNAL SQLSTATE '45000' SET MESSAGE_TEXT = 'refused ''%2$s'''; END IF
             """
-                .formatted(table, QUOTED, table.equals("outbox") ? OWN_EVENTS : "OLD.name = '" + mailbox.name() + "'"));
+                .formatted(
+                    table,
+                    QUOTED,
+                    table.equals("outbox") ? OWN_EVENTS : "OLD.name = '" + mailbox.name() + "'"));
       }
       try {
         statement.execute(

@@ -73,7 +73,10 @@ class DocumentedAnswersIT {
       assertDocumented(
           route,
           RestClient.at(TestServer.rootUri().resolve("/restante"))
-              .get(route.template().substring("/restante".length())));
+              .send(
+                  route.method(),
+                  route.template().substring("/restante".length()),
+                  route.method().equals("GET") ? null : Map.of()));
       return;
     }
     List<RestClient.Call> calls = new ArrayList<>();

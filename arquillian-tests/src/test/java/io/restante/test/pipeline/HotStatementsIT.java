@@ -50,6 +50,14 @@ class HotStatementsIT {
         1, 0, 0, UTC_TIMESTAMP(3) FROM seq_1_to_5000 s
       """;
 
+  /** These tasks read all resources on purpose, once a minute or once an hour. */
+  private static final List<String> OF_ALL_RESOURCES =
+      List.of(
+          "compare counters with rows",
+          "store samples",
+          "delete old samples",
+          "delete the samples of deleted resources");
+
   private static final int FILLING = 1_000;
 
   /**
@@ -96,7 +104,7 @@ class HotStatementsIT {
           q.max_stored_messages, q.max_stored_bytes, q.max_in_flight_messages,
           q.max_in_flight_bytes, q.max_lease_seconds, q.retry_base_millis, q.retry_max_millis,
           q.retry_factor, q.retry_jitter, q.max_dead_letter_messages, q.max_dead_letter_bytes,
-          q.ordering, q.parked_head, q.payload_limit_bytes, q.paused, q.created_at, NULL
+          q.ordering, q.parked_head, q.payload_limit_bytes, q.paused, q.created_at, NULL, NULL
           FROM (SELECT * FROM queue LIMIT 1) q JOIN seq_1_to_1000 s
       """;
 
@@ -119,8 +127,7 @@ class HotStatementsIT {
     own.administerDatabase("SET GLOBAL general_log_file = '" + log + "'");
     own.administerDatabase("SET GLOBAL general_log = ON");
     try (Management management = own.management(0)) {
-      // This hourly task reads whole mailboxes and queues on purpose.
-      Timers.suspend(management, "compare counters with rows");
+      OF_ALL_RESOURCES.forEach(task -> Timers.suspend(management, task));
       // The log lacks the parameters of statements that were prepared before it was on.
       management.execute(
           Management.operation(
@@ -177,7 +184,7 @@ class HotStatementsIT {
   static void stopLog() throws SQLException {
     own.administerDatabase("SET GLOBAL general_log = OFF");
     try (Management management = own.management(0)) {
-      Timers.activate(management, "compare counters with rows");
+      OF_ALL_RESOURCES.forEach(task -> Timers.activate(management, task));
     }
   }
 

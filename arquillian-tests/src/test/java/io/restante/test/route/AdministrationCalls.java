@@ -48,6 +48,7 @@ public final class AdministrationCalls {
           new Sample("GET", "/restante/v1/admin/dispatch", ADMINISTRATOR, null),
           new Sample("POST", PAUSE.template(), ADMINISTRATOR, null),
           new Sample("POST", "/restante/v1/admin/dispatch/resume", ADMINISTRATOR, null),
+          new Sample("GET", "/restante/v1/admin/nodes", ADMINISTRATOR, null),
           new Sample("GET", "/restante/v1/admin/audit", ADMINISTRATOR, null),
           new Sample("GET", "/restante/v1/admin/encryption", ADMINISTRATOR, null),
           new Sample("GET", "/restante/v1/admin/sealing", ADMINISTRATOR, null),

@@ -61,6 +61,13 @@ public final class QueueCalls {
           new Sample("DELETE", QUEUE + "/forward", TRANSFER, null),
           new Sample("GET", QUEUE + "/dead-letters", "deadletter:read", null),
           new Sample("POST", QUEUE + "/dead-letters/redrive", REDRIVE, "{\"max\":1}"),
+          new Sample("GET", "/restante/v1/domains/{domain}/forwards", TRANSFER, null),
+          new Sample("GET", "/restante/v1/domains/{domain}/overview", INSPECT, null),
+          new Sample("GET", "/restante/v1/domains/{domain}/samples", INSPECT, null),
+          new Sample("GET", "/restante/v1/domains/{domain}/dead-letters", "deadletter:read", null),
+          new Sample("GET", QUEUE + "/samples", INSPECT, null),
+          new Sample("GET", QUEUE + "/dead-letters/redrive", REDRIVE, null),
+          new Sample("DELETE", QUEUE + "/dead-letters/redrive/{job}", REDRIVE, null),
           new Sample("GET", QUEUE + "/dead-letters/redrive/{job}", REDRIVE, null));
 
   private QueueCalls() {}

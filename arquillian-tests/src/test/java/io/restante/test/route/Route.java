@@ -11,14 +11,19 @@ public record Route(String method, String template) implements Comparable<Route>
 
   private static final String API = "/restante/v1";
 
-  /** Returns true if the path is under {@code /restante/v1}. The other routes need no token. */
+  /** Returns true if the route is one of the two for the sign-in to the console. */
+  public boolean isOfSignIn() {
+    return template.startsWith(API + "/operator");
+  }
+
+  /** Returns true if the route needs a token. Only the health and the sign-in do not. */
   public boolean isOfApi() {
-    return template.startsWith(API + "/");
+    return template.startsWith(API + "/") && !isOfSignIn();
   }
 
   /** Returns true if the route may change data. */
   public boolean isWrite() {
-    return !method.equals("GET");
+    return !method.equals("GET") && !isOfSignIn();
   }
 
   /** Returns true if the route is for a mailbox. */

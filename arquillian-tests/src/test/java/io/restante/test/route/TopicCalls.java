@@ -24,6 +24,8 @@ public final class TopicCalls {
           new Sample("GET", "/restante/v1/domains/{domain}/topics", TOPICS, null),
           new Sample("PUT", TOPIC, TOPICS, "{\"maxEvents\":3}"),
           new Sample("GET", TOPIC, TOPICS, null),
+          new Sample("GET", TOPIC + "/samples", TOPICS, null),
+          new Sample("GET", GROUP + "/samples", GROUPS, null),
           new Sample("DELETE", TOPIC, TOPICS, null),
           new Sample("POST", TOPIC + "/pause", TOPICS, null),
           new Sample("POST", TOPIC + "/resume", TOPICS, null),

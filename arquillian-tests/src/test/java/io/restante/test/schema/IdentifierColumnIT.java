@@ -24,6 +24,7 @@ class IdentifierColumnIT {
       Set.of(
           "access_token.label",
           "collection.protection",
+          "node.checks",
           "node.name",
           "principal.subject",
           "queue.protection",

@@ -12,7 +12,10 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
@@ -51,7 +54,7 @@ class StartWithoutDatabaseIT {
 
   /** The node waits longer than WildFly allows a deployment to take. */
   @Test
-  void nodeWaitsForTheDatabaseAndThenStartsByItself() {
+  void nodeWaitsForTheDatabaseAndThenStartsByItself() throws SQLException {
     own.database().stop();
     ServerLog log = ServerLog.fromNow(own);
 
@@ -75,6 +78,9 @@ class StartWithoutDatabaseIT {
         .anyMatch(line -> line.matches(".* Restante \\S+ started on node1 in \\d+ s."));
     assertThat(waiting(log)).isLessThanOrEqualTo(log.age().toSeconds() / 10);
     assertThat(log.lines()).noneMatch(line -> line.startsWith("\tat "));
+
+    own.node(0).stop();
+    assertThat(reportedStatus()).isEqualTo("STOPPED");
   }
 
   @Test
@@ -93,6 +99,15 @@ class StartWithoutDatabaseIT {
     assertThat(Files.readString(failed)).contains(reason).doesNotContain("another");
     assertThat(Files.readString(own.node(0).serverLog()))
         .contains("The node does not start. " + reason);
+  }
+
+  private static String reportedStatus() throws SQLException {
+    try (Connection database = own.openDatabase();
+        Statement statement = database.createStatement();
+        ResultSet row = statement.executeQuery("SELECT status FROM node")) {
+      assertThat(row.next()).isTrue();
+      return row.getString(1);
+    }
   }
 
   private static long waiting(ServerLog log) {

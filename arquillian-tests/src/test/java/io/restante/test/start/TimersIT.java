@@ -37,6 +37,10 @@ class TimersIT {
     "delete finished sagas, 41",
     "delete old occurrences and ended schedules, 43",
     "apply new time zone data, 47",
+    "store samples, 1",
+    "delete old samples, 16/20",
+    "store the last uses of tokens, 2/10",
+    "report the readiness of this node, 6/10",
     "report that this node runs, 4/10"
   })
   void taskHasATimerWithThisSchedule(String task, String seconds) {

@@ -12,6 +12,7 @@ import io.restante.client.request.CommandRequests;
 import io.restante.client.request.GroupRequests;
 import io.restante.client.request.InboxRequests;
 import io.restante.client.request.MailboxRequests;
+import io.restante.client.request.OverviewRequests;
 import io.restante.client.request.PrincipalRequests;
 import io.restante.client.request.QueueRequests;
 import io.restante.client.request.RecordRequests;
@@ -99,6 +100,10 @@ public final class RestanteClient implements AutoCloseable {
 
   public PrincipalRequests principals() {
     return new PrincipalRequests(transport);
+  }
+
+  public OverviewRequests overview() {
+    return new OverviewRequests(transport);
   }
 
   public AdminRequests admin() {

@@ -41,6 +41,10 @@ class AccessToken {
   @Column(name = "revoked_at")
   private Instant revokedAt;
 
+  /** {@link TokenUses} writes it. */
+  @Column(name = "last_used_on", insertable = false, updatable = false)
+  private Instant lastUsedOn;
+
   protected AccessToken() {}
 
   AccessToken(
@@ -70,11 +74,15 @@ class AccessToken {
         && !principal.isDisabled();
   }
 
+  long id() {
+    return id;
+  }
+
   Principal principal() {
     return principal;
   }
 
   TokenState state() {
-    return new TokenState(tokenId, label, createdAt, expiresAt, revokedAt);
+    return new TokenState(tokenId, label, createdAt, expiresAt, revokedAt, lastUsedOn);
   }
 }

@@ -3,7 +3,10 @@ package io.restante.access.service;
 import io.restante.access.Capability;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Identifiers;
+import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A capability on all resources that match a pattern.
@@ -66,7 +69,16 @@ public record Grant(String domain, Capability capability, String resource) {
         : resource.equals(aResource);
   }
 
-  private static void requirePattern(String pattern) {
+  /** Returns all patterns that match a resource. */
+  static List<String> patternsOf(String resource) {
+    return Stream.concat(
+            Stream.of(resource),
+            IntStream.rangeClosed(0, resource.length())
+                .mapToObj(end -> resource.substring(0, end) + ANY))
+        .toList();
+  }
+
+  static void requirePattern(String pattern) {
     String stem =
         pattern != null && pattern.endsWith(ANY)
             ? pattern.substring(0, pattern.length() - 1)

@@ -7,6 +7,7 @@ import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -18,16 +19,16 @@ import java.util.Optional;
 @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
 public class PolicyReader {
   @Inject private PrincipalStore store;
+  @Inject private TokenUses uses;
   @Inject private Clock clock;
 
   public Optional<TokenOwner> owner(byte[] hash) {
-    return store
-        .findToken(hash)
-        .filter(token -> token.isUsable(clock.instant()))
-        .map(
-            token ->
-                new TokenOwner(
-                    new Caller(token.principal().principalId()), token.state().expiresAt()));
+    Instant now = clock.instant();
+    Optional<AccessToken> usable = store.findToken(hash).filter(token -> token.isUsable(now));
+    usable.ifPresent(token -> uses.note(token, now));
+    return usable.map(
+        token ->
+            new TokenOwner(new Caller(token.principal().principalId()), token.state().expiresAt()));
   }
 
   /** Returns the principal with this subject, unless it is disabled. */

@@ -108,6 +108,24 @@ public class PrincipalService {
     return store.all().stream().map(Principal::state).toList();
   }
 
+  /** A page of principals, and how many the filter selects. */
+  public record Page(List<PrincipalState> principals, long total, boolean hasMore) {}
+
+  /**
+   * Returns principals in the order of their names.
+   *
+   * @param after the last name of the page before, or {@code ""}
+   */
+  @TransactionAttribute(TransactionAttributeType.SUPPORTS)
+  public Page page(Caller caller, PrincipalFilter filter, String after, int limit) {
+    access.requireAdministrator(caller, "principal.list");
+    List<Principal> found = store.page(filter, after, limit + 1);
+    return new Page(
+        found.stream().limit(limit).map(Principal::state).toList(),
+        store.count(filter),
+        found.size() > limit);
+  }
+
   @TransactionAttribute(TransactionAttributeType.SUPPORTS)
   public Policy policy(Caller caller, String principalId) {
     if (!caller.principalId().equals(principalId)) {

@@ -8,6 +8,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.LockModeType;
 import jakarta.persistence.PersistenceContext;
+import jakarta.persistence.TypedQuery;
 import java.util.List;
 import java.util.Optional;
 
@@ -26,6 +27,16 @@ class PrincipalStore {
               AND p.id <> ? AND p.disabled_at IS NULL LIMIT 1 FOR UPDATE
           """);
 
+  /** Names have only visible ASCII characters. */
+  private static final char AFTER_ALL = '\u007f';
+
+  private static final String IN_RANGE = " where p.name >= :lowest and p.name < :end";
+
+  /** No index has the resource, so this reads all grants. Only administrators can ask for it. */
+  private static final String WITH_GRANT =
+      " and p.disabledAt is null and p.id in (select g.principal from GrantRecord g"
+          + " where g.domain in ('*', :domain) and g.resource in :patterns)";
+
   @PersistenceContext private EntityManager entities;
 
   void add(Object entity) {
@@ -36,6 +47,40 @@ class PrincipalStore {
     return entities
         .createQuery("select p from Principal p order by p.id", Principal.class)
         .getResultList();
+  }
+
+  /** Returns principals in the order of their names. */
+  List<Principal> page(PrincipalFilter filter, String after, int limit) {
+    return select("p", filter, " and p.name > :after order by p.name", Principal.class)
+        .setParameter("after", after)
+        .setMaxResults(limit)
+        .getResultList();
+  }
+
+  long count(PrincipalFilter filter) {
+    return select("count(p)", filter, "", Long.class).getSingleResult();
+  }
+
+  private <T> TypedQuery<T> select(
+      String what, PrincipalFilter filter, String rest, Class<T> type) {
+    boolean byGrant = filter.resource() != null;
+    TypedQuery<T> query =
+        entities
+            .createQuery(
+                "select "
+                    + what
+                    + " from Principal p"
+                    + IN_RANGE
+                    + (byGrant ? WITH_GRANT : "")
+                    + rest,
+                type)
+            .setParameter("lowest", filter.prefix())
+            .setParameter("end", filter.prefix() + AFTER_ALL);
+    return byGrant
+        ? query
+            .setParameter("domain", filter.domain())
+            .setParameter("patterns", Grant.patternsOf(filter.resource()))
+        : query;
   }
 
   Optional<Principal> find(String principalId) {

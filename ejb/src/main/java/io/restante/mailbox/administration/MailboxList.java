@@ -15,7 +15,7 @@ import java.util.Map;
 
 /** The list of mailboxes: table {@code mailbox}, and {@code mailbox_webhook} for the webhook. */
 public final class MailboxList implements ListedKind<ListedMailbox> {
-  private static final String FULL_PERCENT =
+  static final String FULL_PERCENT =
       "GREATEST(100 * r.pending_count DIV r.max_pending_count,"
           + " 100 * r.pending_bytes DIV r.max_pending_bytes)";
 

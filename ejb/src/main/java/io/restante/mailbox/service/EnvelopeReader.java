@@ -60,17 +60,7 @@ public class EnvelopeReader {
    * @param range the result of an earlier read
    */
   public EnvelopePage page(long mailboxId, PullQuery query, SequenceRange range) {
-    int rows = query.limit() + 1;
-    List<StoredEnvelope> found =
-        pending.pending(
-            new PendingStore.Range(
-                mailboxId,
-                Math.max(query.after(), range.first() - 1),
-                range.end(),
-                query.sender(),
-                rows,
-                PageMemory.FREE / rows),
-            clock.instant());
+    List<StoredEnvelope> found = stored(mailboxId, query, range);
     List<StoredEnvelope> taken =
         PageBytes.PULL.cut(found.subList(0, Math.min(found.size(), query.limit())));
     if (taken.isEmpty()) {
@@ -85,6 +75,20 @@ public class EnvelopeReader {
             () -> decryption.open(query.mailbox(), taken));
     long position = taken.get(taken.size() - 1).head().sequence();
     return new EnvelopePage(envelopes, position, found.size() > taken.size());
+  }
+
+  /** Returns the envelopes of a page and one more, not decrypted, and without large bodies. */
+  public List<StoredEnvelope> stored(long mailboxId, PullQuery query, SequenceRange range) {
+    int rows = query.limit() + 1;
+    return pending.pending(
+        new PendingStore.Range(
+            mailboxId,
+            Math.max(query.after(), range.first() - 1),
+            range.end(),
+            query.sender(),
+            rows,
+            PageMemory.FREE / rows),
+        clock.instant());
   }
 
   /**

@@ -83,6 +83,23 @@ public class EnvelopeDecryption {
   }
 
   /**
+   * Returns false if the body of a pending envelope is damaged, or if this node lacks its key. Logs
+   * nothing, because lists call it again and again. An envelope that was just finalized is not
+   * damaged.
+   */
+  public boolean canRead(MailboxAddress mailbox, StoredEnvelope envelope) {
+    try {
+      List<StoredEnvelope> whole =
+          envelope.body() == null
+              ? store.read(EnvelopeTable.PENDING, List.of(envelope.head()))
+              : List.of(envelope);
+      return whole.stream().allMatch(found -> encryption.decrypt(mailbox, found).isPresent());
+    } catch (MissingKeyException e) {
+      return false;
+    }
+  }
+
+  /**
    * Returns true if the body of a quarantined envelope is not damaged any more.
    *
    * @throws MissingKeyException if this node lacks its key

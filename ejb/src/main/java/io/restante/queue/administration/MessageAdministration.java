@@ -29,6 +29,7 @@ import io.restante.queue.service.MessageChange;
 import io.restante.queue.service.MessageChangeCommands;
 import io.restante.queue.service.QueueChange;
 import io.restante.queue.store.MessageEncryption;
+import io.restante.queue.store.MessageFilter;
 import io.restante.queue.store.MessageListStore;
 import io.restante.queue.store.MessageStore;
 import io.restante.queue.store.PlaceStore;
@@ -92,22 +93,30 @@ public class MessageAdministration {
   }
 
   /**
+   * The messages of a page.
+   *
+   * @param explained whether each has the reason why it cannot be leased
+   */
+  public record Listing(MessageFilter filter, boolean explained, int limit) {}
+
+  /**
    * Returns messages in the order in which they were sent.
    *
-   * @param state null for all
    * @param after the position of the page before, or 0
    */
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
-  public MessagePage list(
-      Caller caller, QueueAddress queue, MessageState state, long after, int limit) {
+  public MessagePage list(Caller caller, QueueAddress queue, Listing listing, long after) {
     QueueEntry entry = require(caller, Capability.QUEUE_INSPECT, queue);
     long id = entry.id();
+    int limit = listing.limit();
+    QueueState state =
+        listing.explained() ? store.read(entry).orElseThrow(NotFoundException::new) : null;
     Function<List<QueueMessage>, List<MessageDetails>> details =
-        found -> details(caller, entry, found);
-    if (state == null) {
+        found -> details(caller, entry, found, state);
+    if (listing.filter().selectsAll()) {
       return page(lists.page(id, after, limit + 1), details, after, limit, QueueMessage::sequence);
     }
-    MessageListStore.Found found = lists.search(id, state, after, limit + 1);
+    MessageListStore.Found found = lists.search(id, listing.filter(), after, limit + 1);
     return found.messages().size() > limit
         ? page(found.messages(), details, after, limit, QueueMessage::sequence)
         : new MessagePage(details.apply(found.messages()), found.end(), !found.complete());
@@ -120,7 +129,7 @@ public class MessageAdministration {
     long id = entry.id();
     return page(
         places.deadLetters(id, after, Long.MAX_VALUE, limit + 1),
-        found -> details(caller, entry, found),
+        found -> details(caller, entry, found, null),
         after,
         limit,
         QueueMessage::place);
@@ -153,6 +162,7 @@ public class MessageAdministration {
     audit.recordAlone(
         AuditEntry.of(caller.principalId(), "message.read")
             .on(queue)
+            .about(messageId)
             .withDetail("message " + messageId + (hidden.isEmpty() ? "" : ", redacted")));
     return hidden.isEmpty()
         ? new Content(body, null)
@@ -252,10 +262,16 @@ public class MessageAdministration {
         found.size() > limit);
   }
 
-  private List<MessageDetails> details(Caller caller, QueueEntry queue, List<QueueMessage> found) {
+  /** Returns the details of messages. If the state of the queue is null, they have no obstacles. */
+  private List<MessageDetails> details(
+      Caller caller, QueueEntry queue, List<QueueMessage> found, QueueState state) {
     Map<Failure, String> texts = failures(caller, queue, found);
     return found.stream()
-        .map(message -> message.details(null, texts.get(message.failure())))
+        .map(
+            message ->
+                message.details(
+                    state == null ? null : obstacle(queue, state, message),
+                    texts.get(message.failure())))
         .toList();
   }
 

@@ -102,17 +102,23 @@ public class QueueAdministration {
   /** Returns the committed state of a queue. Reads outside the caller's transaction. */
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
   public QueueState get(Caller caller, QueueAddress address) {
-    if (!access.allows(caller, Capability.QUEUE_INSPECT, address)) {
-      requireManager(caller, address);
-    }
-    QueueEntry entry = store.find(address).orElseThrow(NotFoundException::new);
+    QueueEntry entry = requireReader(caller, address);
     QueueState state = store.read(entry).orElseThrow(NotFoundException::new);
     return state.withOldestSeconds(backlogs.oldestSeconds(entry.id(), state));
   }
 
+  /** Requires that the caller may see a queue, and that it exists. */
+  @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
+  public QueueEntry requireReader(Caller caller, QueueAddress address) {
+    if (!access.allows(caller, Capability.QUEUE_INSPECT, address)) {
+      requireManager(caller, address);
+    }
+    return store.find(address).orElseThrow(NotFoundException::new);
+  }
+
   /** Pauses a queue: no message is leased any more. Present leases can still be settled. */
   public QueueState pause(Caller caller, QueueAddress address) {
-    return change(caller, address, "queue.pause", Queue::pause);
+    return change(caller, address, "queue.pause", queue -> queue.pause(clock.instant()));
   }
 
   public QueueState resume(Caller caller, QueueAddress address) {

@@ -6,6 +6,7 @@ import io.restante.queue.QueueOrdering;
 import io.restante.queue.QueueState;
 import io.restante.queue.message.QueueMessage;
 import io.restante.queue.message.SearchStarts;
+import io.restante.queue.store.MessageFilter;
 import io.restante.queue.store.MessageListStore;
 import io.restante.queue.store.MessageStore;
 import io.restante.queue.store.QueueStore;
@@ -74,7 +75,7 @@ public class QueueBacklogs {
           .forEach(next -> first.add(next.message()));
     } else {
       // A message that waits for its ordering key has no place yet.
-      first.addAll(lists.search(queueId, MessageState.READY, 0, 1).messages());
+      first.addAll(lists.search(queueId, MessageFilter.of(MessageState.READY), 0, 1).messages());
     }
     return first.stream()
         .map(message -> message.status().time())

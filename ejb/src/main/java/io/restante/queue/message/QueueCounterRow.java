@@ -49,7 +49,9 @@ public class QueueCounterRow {
           "inconsistent_since",
           "ready_messages",
           "scheduled_messages",
-          "counted_stamp");
+          "counted_stamp",
+          "sent_messages",
+          "parked_messages");
 
   @Id
   @Column(name = "queue_id")
@@ -87,6 +89,13 @@ public class QueueCounterRow {
   @Column(updatable = false)
   private long arrivals;
 
+  /** This counter and the next one only rise. Samples read them, and no decision does. */
+  @Column(name = "sent_messages", updatable = false)
+  private long sentMessages;
+
+  @Column(name = "parked_messages", updatable = false)
+  private long parkedMessages;
+
   @Embedded private BacklogCounts backlog = new BacklogCounts();
 
   @Embedded private SearchStarts starts = new SearchStarts();
@@ -117,6 +126,8 @@ public class QueueCounterRow {
     starts = new SearchStarts(row);
     inconsistentSince = row.instant();
     backlog = new BacklogCounts(row);
+    sentMessages = row.number();
+    parkedMessages = row.number();
     if (waitingMessages() == 0) {
       backlog.clear(stamp);
     }
@@ -156,6 +167,8 @@ public class QueueCounterRow {
     deadLetterBytes = other.deadLetterBytes;
     nextSequence = other.nextSequence;
     nextFence = other.nextFence;
+    sentMessages = other.sentMessages;
+    parkedMessages = other.parkedMessages;
     starts.copy(other.starts);
     backlog.copy(other.backlog);
   }
@@ -217,7 +230,7 @@ public class QueueCounterRow {
         .write(arrivals);
     starts.writeTo(json);
     backlog.writeTo(json);
-    json.writeEnd();
+    json.write(sentMessages).write(parkedMessages).writeEnd();
   }
 
   public boolean isEmpty() {
@@ -295,6 +308,7 @@ public class QueueCounterRow {
           "The queue is full. Repeat the request later.",
           Duration.ofSeconds(1));
     }
+    sentMessages++;
     storedMessages++;
     storedBytes += bytes;
   }
@@ -339,6 +353,7 @@ public class QueueCounterRow {
   }
 
   void park(long bytes) {
+    parkedMessages++;
     deadLetterMessages++;
     deadLetterBytes += bytes;
   }

@@ -93,6 +93,8 @@ class RedriveJob {
   @Column(name = "refused_at")
   private Instant refusedAt;
 
+  private boolean stopped;
+
   protected RedriveJob() {}
 
   /**
@@ -147,12 +149,9 @@ class RedriveJob {
     return lastParked;
   }
 
-  long redriven() {
-    return redriven;
-  }
-
-  long skipped() {
-    return skipped;
+  /** Returns the result of the job, for the audit. */
+  String summary() {
+    return redriveId + ": redriven " + redriven + ", skipped " + skipped;
   }
 
   boolean isDue(Instant now) {
@@ -261,8 +260,21 @@ class RedriveJob {
     return resumes;
   }
 
+  /** Ends the job before its next batch. Returns false if it has ended already. */
+  boolean stop(Instant now) {
+    if (isFinished()) {
+      return false;
+    }
+    stopped = true;
+    finishedAt = now;
+    nextAt = null;
+    refusedAt = null;
+    return true;
+  }
+
   RedriveProgress progress() {
-    return new RedriveProgress(redriveId, options(), redriven, skipped, createdAt, finishedAt);
+    return new RedriveProgress(
+        redriveId, options(), redriven, skipped, createdAt, finishedAt, stopped);
   }
 
   RedriveOptions options() {

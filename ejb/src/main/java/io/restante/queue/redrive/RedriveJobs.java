@@ -23,6 +23,7 @@ import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.time.Clock;
+import java.util.List;
 
 /**
  * The operations of administrators on redrive jobs. {@link RedriveTransaction} does the work in the
@@ -31,6 +32,7 @@ import java.time.Clock;
 @Stateless
 public class RedriveJobs {
   private static final int MOVES_MIGRATION = 19;
+  private static final int LISTED = 100;
 
   @Inject private QueueStore queues;
   @Inject private RedriveStore store;
@@ -93,14 +95,46 @@ public class RedriveJobs {
   /** Returns the progress of a redrive job. */
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
   public RedriveProgress get(Caller caller, QueueAddress queue, String redriveId) {
-    if (!access.allows(caller, Capability.DEADLETTER_REDRIVE, queue)) {
-      access.require(caller, Capability.DEADLETTER_READ, queue);
-    }
+    requireReader(caller, queue);
     Identifiers.require("redrive", redriveId);
     return queues
         .find(queue)
         .flatMap(entry -> store.find(entry.id(), redriveId))
         .map(RedriveJob::progress)
         .orElseThrow(NotFoundException::new);
+  }
+
+  /** Returns the newest 100 jobs of a queue, newest first. */
+  @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
+  public List<RedriveProgress> list(Caller caller, QueueAddress queue) {
+    requireReader(caller, queue);
+    long queueId = queues.find(queue).orElseThrow(NotFoundException::new).id();
+    return store.newest(queueId, LISTED).stream().map(RedriveJob::progress).toList();
+  }
+
+  /**
+   * Stops a job, unless it has ended. Locks only the row of the job, so it waits for a running
+   * batch. The stop and its audit record are one commit.
+   */
+  public void stop(Caller caller, QueueAddress queue, String redriveId) {
+    access.require(caller, Capability.DEADLETTER_REDRIVE, queue);
+    Identifiers.require("redrive", redriveId);
+    RedriveJob job =
+        queues
+            .find(queue)
+            .flatMap(entry -> store.lock(entry.id(), redriveId))
+            .orElseThrow(NotFoundException::new);
+    if (job.stop(clock.instant())) {
+      audit.record(
+          AuditEntry.of(caller.principalId(), "dead-letters.redrive.stop")
+              .on(queue)
+              .withDetail(job.summary()));
+    }
+  }
+
+  private void requireReader(Caller caller, QueueAddress queue) {
+    if (!access.allows(caller, Capability.DEADLETTER_REDRIVE, queue)) {
+      access.require(caller, Capability.DEADLETTER_READ, queue);
+    }
   }
 }

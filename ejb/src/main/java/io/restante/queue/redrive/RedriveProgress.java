@@ -9,6 +9,7 @@ import java.time.Instant;
  * @param skipped the selected messages that have expired or that the target has refused. They stay
  *     parked
  * @param finishedAt null while the job runs
+ * @param stopped whether an operator has ended the job
  */
 public record RedriveProgress(
     String redriveId,
@@ -16,4 +17,5 @@ public record RedriveProgress(
     long redriven,
     long skipped,
     Instant createdAt,
-    Instant finishedAt) {}
+    Instant finishedAt,
+    boolean stopped) {}

@@ -17,7 +17,7 @@ import java.util.Optional;
  * Table {@code queue_redrive}: unique by job id, indexed by the time of the next batch.
  *
  * <p>A transaction that runs a batch, or deletes the queue, locks the counters of the queue first,
- * then the row of the job. A transaction that postpones a job locks only its row.
+ * then the row of the job. A transaction that postpones or stops a job locks only its row.
  */
 @ApplicationScoped
 public class RedriveStore {
@@ -70,6 +70,31 @@ public class RedriveStore {
         .setParameter("queue", queueId)
         .getResultStream()
         .findFirst();
+  }
+
+  /** Returns the newest jobs of a queue, read without a lock. */
+  List<RedriveJob> newest(long queueId, int limit) {
+    return entities
+        .createQuery(
+            "select r from RedriveJob r where r.queueId = :queue order by r.id desc",
+            RedriveJob.class)
+        .setParameter("queue", queueId)
+        .setMaxResults(limit)
+        .getResultList();
+  }
+
+  /** Locks a job by its primary key, as a batch does. Another index could cause a deadlock. */
+  Optional<RedriveJob> lock(long queueId, String redriveId) {
+    return entities
+        .createQuery(
+            "select r.id from RedriveJob r where r.redriveId = :id and r.queueId = :queue",
+            Long.class)
+        .setParameter("id", redriveId)
+        .setParameter("queue", queueId)
+        .getResultList()
+        .stream()
+        .findFirst()
+        .flatMap(this::lock);
   }
 
   Optional<RedriveJob> lock(long id) {

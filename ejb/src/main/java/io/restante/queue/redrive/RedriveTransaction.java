@@ -13,6 +13,7 @@ import io.restante.queue.message.QueueMessage;
 import io.restante.queue.redrive.RedriveJob.Outcome;
 import io.restante.queue.service.MessageChangeCommands;
 import io.restante.queue.service.QueueChange;
+import io.restante.queue.store.MessageFilter;
 import io.restante.queue.store.MessageListStore;
 import io.restante.queue.store.PlaceStore;
 import io.restante.queue.store.QueueEntry;
@@ -152,8 +153,7 @@ public class RedriveTransaction {
       audit.record(
           AuditEntry.of(job.principalId(), "dead-letters.redrive.end")
               .on(entry.address())
-              .withDetail(
-                  job.redriveId() + ": redriven " + job.redriven() + ", skipped " + job.skipped()));
+              .withDetail(job.summary()));
     }
     return job.isDue(now);
   }
@@ -161,7 +161,10 @@ public class RedriveTransaction {
   private MessageListStore.Found next(long queueId, RedriveJob job) {
     if (job.isAtPending()) {
       return lists.search(
-          queueId, MessageState.PENDING_DEAD_LETTER, job.donePending(), RedriveJob.BATCH);
+          queueId,
+          MessageFilter.of(MessageState.PENDING_DEAD_LETTER),
+          job.donePending(),
+          RedriveJob.BATCH);
     }
     List<QueueMessage> dead =
         places.deadLetters(queueId, job.doneParked(), job.lastParked(), RedriveJob.BATCH);

@@ -2,7 +2,6 @@ package io.restante.queue.store;
 
 import io.restante.database.Row;
 import io.restante.database.Sql;
-import io.restante.queue.MessageState;
 import io.restante.queue.message.QueueMessage;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.persistence.EntityManager;
@@ -17,7 +16,7 @@ import java.util.List;
  * sequences, and a reader misses none. All reads are without locks. In a transaction that has
  * locked the queue, they return its present state.
  *
- * <p>No index has the state, because each lease would change it. A search for one state looks at a
+ * <p>No index has the state, because each lease would change it. A search with a filter looks at a
  * limited number of messages. Unfinished messages are found by their bodies, because only they have
  * one.
  */
@@ -43,10 +42,12 @@ public class MessageListStore {
       MessageStore.messages(
           UNFINISHED + " WHERE b.queue_id = ? AND b.sequence > ? ORDER BY b.sequence LIMIT ?");
 
-  private static final Sql PAGE_OF_STATE =
+  private static final Sql PAGE_OF_FILTER =
       MessageStore.messages(
           MESSAGES
-              + " WHERE m.queue_id = ? AND m.sequence > ? AND m.sequence <= ? AND m.state = ?"
+              + " WHERE m.queue_id = ? AND m.sequence > ? AND m.sequence <= ?"
+              + " AND (? IS NULL OR m.state = ?) AND (? IS NULL OR m.ordering_key = ?)"
+              + " AND (? IS NULL OR m.state = 2 AND m.holder = ?) AND (? IS NULL OR m.reason = ?)"
               + " ORDER BY m.sequence LIMIT ?");
 
   private static final Sql LARGEST =
@@ -85,9 +86,10 @@ public class MessageListStore {
     return PAGE_OF_UNFINISHED.list(entities, MessageStore::message, queueId, after, limit);
   }
 
-  /** Searches messages of one state by ascending sequence. */
-  public Found search(long queueId, MessageState state, long after, int limit) {
-    Sql windows = state.isTerminal() ? Window.OF_MESSAGES : Window.OF_BODIES;
+  /** Searches messages by ascending sequence. */
+  public Found search(long queueId, MessageFilter filter, long after, int limit) {
+    Sql windows = filter.selectsOnlyUnfinished() ? Window.OF_BODIES : Window.OF_MESSAGES;
+    Integer state = filter.state() == null ? null : Integer.valueOf(filter.state().code());
     List<QueueMessage> found = new ArrayList<>();
     long position = after;
     for (int i = 0; i < WINDOWS; i++) {
@@ -104,13 +106,20 @@ public class MessageListStore {
         return new Found(found, position, true);
       }
       found.addAll(
-          PAGE_OF_STATE.list(
+          PAGE_OF_FILTER.list(
               entities,
               MessageStore::message,
               queueId,
               position,
               window.end(),
-              state.code(),
+              state,
+              state,
+              filter.orderingKey(),
+              filter.orderingKey(),
+              filter.holder(),
+              filter.holder(),
+              filter.reason(),
+              filter.reason(),
               limit - found.size()));
       if (found.size() == limit) {
         return new Found(found, found.get(limit - 1).sequence(), false);

@@ -121,6 +121,10 @@ public class Queue {
 
   private boolean paused;
 
+  /** Only the overview reads it, so it is not among the {@link #COLUMNS}. */
+  @Column(name = "paused_at")
+  private Instant pausedAt;
+
   @Column(name = "created_at", updatable = false)
   private Instant createdAt;
 
@@ -224,12 +228,16 @@ public class Queue {
     apply(wanted);
   }
 
-  public void pause() {
+  public void pause(Instant now) {
+    if (!paused) {
+      pausedAt = now;
+    }
     paused = true;
   }
 
   public void resume() {
     paused = false;
+    pausedAt = null;
   }
 
   /**

@@ -84,7 +84,8 @@ public class QueueStore {
             first_retained BIGINT PATH '$[14]',
             retained_since DATETIME(3) PATH '$[15]',
             ready_messages BIGINT PATH '$[16]', scheduled_messages BIGINT PATH '$[17]',
-            counted_stamp BIGINT PATH '$[18]')) k
+            counted_stamp BIGINT PATH '$[18]',
+            sent_messages BIGINT PATH '$[19]', parked_messages BIGINT PATH '$[20]')) k
             STRAIGHT_JOIN queue_counter c FORCE INDEX (PRIMARY) ON c.queue_id = k.queue_id
             SET c.stored_messages = k.stored_messages, c.stored_bytes = k.stored_bytes,
               c.stamp = k.stamp,
@@ -95,7 +96,8 @@ public class QueueStore {
               c.first_ready = k.first_ready, c.first_timer = k.first_timer,
               c.first_retained = k.first_retained, c.retained_since = k.retained_since,
             c.ready_messages = k.ready_messages, c.scheduled_messages = k.scheduled_messages,
-            c.counted_stamp = k.counted_stamp
+            c.counted_stamp = k.counted_stamp,
+            c.sent_messages = k.sent_messages, c.parked_messages = k.parked_messages
           """);
 
   private static final List<String> CONTENT =

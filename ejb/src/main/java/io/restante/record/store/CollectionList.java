@@ -9,6 +9,9 @@ import java.util.Map;
 
 /** The list of collections. */
 public final class CollectionList implements ListedKind<CollectionRow> {
+  static final String FULL_PERCENT =
+      "GREATEST(100 * r.record_count DIV r.max_records, 100 * r.record_bytes DIV r.max_bytes)";
+
   @Override
   public String collection() {
     return "collections";
@@ -36,7 +39,13 @@ public final class CollectionList implements ListedKind<CollectionRow> {
 
   @Override
   public Map<String, String> numbers() {
-    return Map.of("recordCount", "r.record_count", "recordBytes", "r.record_bytes");
+    return Map.of(
+        "recordCount",
+        "r.record_count",
+        "recordBytes",
+        "r.record_bytes",
+        "fullPercent",
+        FULL_PERCENT);
   }
 
   @Override

@@ -14,6 +14,13 @@ import java.util.Map;
 
 /** The list of topics: tables {@code topic} and {@code topic_counter}. */
 public final class TopicList implements ListedKind<TopicState> {
+  static final String FULL_PERCENT =
+      "GREATEST(100 * GREATEST(c.total_events - c.removed_events, c.latest_events) DIV r.max_events,"
+          + " 100 * GREATEST(c.total_bytes - c.removed_bytes, c.latest_bytes) DIV r.max_bytes)";
+
+  private static final String GROUPS =
+      "(SELECT COUNT(*) FROM topic_group g WHERE g.topic_id = r.id)";
+
   @Override
   public String collection() {
     return "topics";
@@ -34,7 +41,8 @@ public final class TopicList implements ListedKind<TopicState> {
     return Sql.columns("r", Topic.COLUMNS)
         + ", "
         + Sql.columns("c", TopicCounters.COLUMNS)
-        + ", (SELECT COUNT(*) FROM topic_group g WHERE g.topic_id = r.id)";
+        + ", "
+        + GROUPS;
   }
 
   @Override
@@ -50,8 +58,14 @@ public final class TopicList implements ListedKind<TopicState> {
   @Override
   public Map<String, String> numbers() {
     return Map.of(
-        "storedEvents", "(c.total_events - c.removed_events)",
-        "storedBytes", "(c.total_bytes - c.removed_bytes)");
+        "storedEvents",
+        "(c.total_events - c.removed_events)",
+        "storedBytes",
+        "(c.total_bytes - c.removed_bytes)",
+        "fullPercent",
+        FULL_PERCENT,
+        "groups",
+        GROUPS);
   }
 
   @Override

@@ -52,6 +52,8 @@ public final class LockedGroup {
   private long deadLetters;
   private long arrivals;
   private Instant receivedAt;
+  private long finishedEvents;
+  private long parkedEvents;
   private boolean modified;
 
   LockedGroup(GroupStores stores, StoredGroup stored, FailureChanges failures, Instant now) {
@@ -73,6 +75,8 @@ public final class LockedGroup {
     deadLetters = progress.deadLetters();
     arrivals = progress.arrivals();
     receivedAt = progress.receivedAt();
+    finishedEvents = progress.finishedEvents();
+    parkedEvents = progress.parkedEvents();
   }
 
   GroupProgress progress() {
@@ -88,7 +92,9 @@ public final class LockedGroup {
         deadLetters,
         arrivals,
         receivedAt,
-        stored.progress().inconsistentSince());
+        stored.progress().inconsistentSince(),
+        finishedEvents,
+        parkedEvents);
   }
 
   /** Adds all that a settlement changes to a mark. Keys change only later, in {@link #advance}. */
@@ -193,6 +199,7 @@ public final class LockedGroup {
         if (event.hasDeadLetter()) {
           forget(event.position());
         }
+        finishedEvents++;
         yield MessageState.ACKED;
       }
       case NACK -> fail(event, how);
@@ -256,6 +263,7 @@ public final class LockedGroup {
   void park(UnfinishedEvent event, String reason, String detail) {
     DeadEvent dead = DeadEvent.create(topicId(), event, reason, now);
     events.park(dead);
+    parkedEvents++;
     if (event.hasDeadLetter()) {
       failures.delete(id(), event.position());
     }
@@ -279,6 +287,7 @@ public final class LockedGroup {
       Optional.ofNullable(events.find(each.position())).ifPresent(this::remove);
       forget(each.position());
     }
+    finishedEvents += dead.size();
     return dead.size();
   }
 

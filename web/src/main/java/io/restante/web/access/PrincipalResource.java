@@ -1,14 +1,19 @@
 package io.restante.web.access;
 
+import io.restante.access.Caller;
 import io.restante.access.service.Authorization;
+import io.restante.access.service.PrincipalFilter;
 import io.restante.access.service.PrincipalService;
+import io.restante.access.service.PrincipalState;
 import io.restante.error.ValidationFailedException;
 import io.restante.ratelimit.RateLimit;
+import io.restante.resource.Cursors;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Responses;
 import io.restante.web.idempotency.Writes;
 import io.restante.web.request.Limited;
 import io.restante.web.request.Preconditions;
+import io.restante.web.request.QueryNumbers;
 import io.restante.web.request.RequestFacts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -22,9 +27,13 @@ import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.extensions.Extension;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
@@ -42,6 +51,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Tag(name = "Administration")
 public class PrincipalResource {
   @Inject private PrincipalService principals;
+  @Inject private Cursors cursors;
   @Inject private Writes writes;
 
   @POST
@@ -69,10 +79,46 @@ public class PrincipalResource {
   }
 
   @GET
-  @Operation(operationId = "listPrincipals", summary = "List all principals")
-  public PrincipalView.Page list(@Context HttpServletRequest http) {
+  @Operation(
+      operationId = "listPrincipals",
+      summary = "List principals",
+      description =
+          "Without a parameter, the response has all principals, oldest first. With one, it is a page by name.")
+  public PrincipalView.Page list(
+      @Parameter(description = "Only names with this prefix") @QueryParam("prefix") String prefix,
+      @Parameter(description = "1 to 100. Default: 50") @QueryParam("limit") String limit,
+      @Parameter(description = "`nextCursor` of the previous page") @QueryParam("cursor")
+          String cursor,
+      @Parameter(description = "The domain of `resource`") @QueryParam("domain") String domain,
+      @Parameter(
+              description =
+                  "Only principals that are not disabled, and have a grant on this resource")
+          @QueryParam("resource")
+          String resource,
+      @Context HttpServletRequest http) {
+    Caller caller = RequestFacts.of(http).caller();
+    if (Stream.of(prefix, limit, cursor, domain, resource).allMatch(Objects::isNull)) {
+      return new PrincipalView.Page(views(principals.list(caller)), null, null, null);
+    }
+    PrincipalFilter filter =
+        new PrincipalFilter(Objects.requireNonNullElse(prefix, ""), domain, resource);
+    String list = "principals?prefix=" + filter.prefix();
+    PrincipalService.Page page =
+        principals.page(
+            caller,
+            filter,
+            cursor == null ? "" : cursors.decryptText(list, cursor),
+            (int) QueryNumbers.parse("limit", limit, 50, 1, 100));
+    List<PrincipalView> views = views(page.principals());
     return new PrincipalView.Page(
-        principals.list(RequestFacts.of(http).caller()).stream().map(PrincipalView::of).toList());
+        views,
+        page.total(),
+        page.hasMore(),
+        page.hasMore() ? cursors.encryptText(list, views.get(views.size() - 1).name()) : null);
+  }
+
+  private static List<PrincipalView> views(List<PrincipalState> states) {
+    return states.stream().map(PrincipalView::of).toList();
   }
 
   @GET

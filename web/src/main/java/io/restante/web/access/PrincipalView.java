@@ -30,9 +30,10 @@ public record PrincipalView(
         state.subject());
   }
 
-  /** All principals. */
+  /** All principals, or a page of them with the other components. */
   @Schema(name = "PrincipalList")
-  public record Page(List<PrincipalView> principals) {}
+  public record Page(
+      List<PrincipalView> principals, Long total, Boolean hasMore, String nextCursor) {}
 
   /** The grants of a principal, with the policy epoch that a change must name. */
   public record Grants(long policyEpoch, List<GrantsRequest.Item> grants) {
@@ -84,10 +85,20 @@ public record PrincipalView(
   /** The description of a token, without the token itself. */
   @Schema(name = "TokenInfo")
   public record Token(
-      String tokenId, String label, Instant createdAt, Instant expiresAt, Instant revokedAt) {
+      String tokenId,
+      String label,
+      Instant createdAt,
+      Instant expiresAt,
+      Instant revokedAt,
+      Instant lastUsedAt) {
     static Token of(TokenState state) {
       return new Token(
-          state.tokenId(), state.label(), state.createdAt(), state.expiresAt(), state.revokedAt());
+          state.tokenId(),
+          state.label(),
+          state.createdAt(),
+          state.expiresAt(),
+          state.revokedAt(),
+          state.lastUsedOn());
     }
   }
 

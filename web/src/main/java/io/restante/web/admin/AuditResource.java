@@ -42,7 +42,7 @@ public class AuditResource {
       operationId = "listAuditRecords",
       summary = "List the records of the audit, newest first",
       description =
-          "A filter must match the whole value. A cursor is also valid with other filters.")
+          "A filter must match the whole value, except an action with `*`. A cursor is also valid with other filters.")
   public AuditView read(
       @Parameter(description = "`nextCursor` of the previous page") @QueryParam("cursor")
           String cursor,
@@ -50,7 +50,9 @@ public class AuditResource {
       @Parameter(description = "Only records of the principal with this id")
           @QueryParam("principal")
           String principal,
-      @Parameter(description = "Only records of this action, such as mailbox.delete")
+      @Parameter(
+              description =
+                  "Only records of this action, such as `mailbox.delete`. With `*` at the end, all that begin so")
           @QueryParam("action")
           String action,
       @Parameter(description = "Only records of this domain") @QueryParam("domain") String domain,
@@ -63,6 +65,9 @@ public class AuditResource {
       @Parameter(description = "Only records of this time or later") @QueryParam("from")
           String from,
       @Parameter(description = "Only records before this time") @QueryParam("to") String to,
+      @Parameter(description = "Only records of this message. Needs `resource`")
+          @QueryParam("messageId")
+          String messageId,
       @Context HttpServletRequest http) {
     Caller caller = RequestFacts.of(http).caller();
     access.requireAdministrator(caller, "audit.read");
@@ -74,7 +79,8 @@ public class AuditResource {
             resource,
             outcome,
             QueryValues.time("from", from),
-            QueryValues.time("to", to));
+            QueryValues.time("to", to),
+            messageId);
     long before = cursor == null ? AuditReader.NEWEST : cursors.decrypt(RESOURCE, cursor, caller);
     AuditPage page =
         audit.page(query, before, (int) QueryNumbers.parse("limit", limit, 50, 1, 100));

@@ -25,7 +25,8 @@ public record AuditView(List<Item> records, String nextCursor, boolean hasMore) 
       String resource,
       String outcome,
       String requestId,
-      String detail) {
+      String detail,
+      String messageId) {
     static Item of(RecordedEntry recorded) {
       AuditEntry entry = recorded.entry();
       return new Item(
@@ -36,7 +37,8 @@ public record AuditView(List<Item> records, String nextCursor, boolean hasMore) 
           entry.resource(),
           entry.outcome(),
           entry.requestId(),
-          entry.detail());
+          entry.detail(),
+          entry.messageId());
     }
   }
 }

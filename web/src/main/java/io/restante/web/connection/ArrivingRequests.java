@@ -38,6 +38,9 @@ final class ArrivingRequests implements HttpHandler {
 
   private static final int BUFFER = 16 << 10;
 
+  /** The only route with a body and without credentials. Its body fits into one buffer. */
+  private static final String SIGN_IN = "/v1/operator/sign-in";
+
   private final HttpHandler next;
   private final ClientMemory memory;
 
@@ -57,8 +60,7 @@ final class ArrivingRequests implements HttpHandler {
       return;
     }
     Arrival arrival = new Arrival(exchange);
-    if (!exchange.getRequestHeaders().contains(Headers.AUTHORIZATION)
-        || exchange.getRequestContentLength() > LONGEST) {
+    if (!mayHaveBody(exchange)) {
       arrival.discard();
       next.handleRequest(exchange);
     } else if (arrival.readAll()) {
@@ -66,6 +68,13 @@ final class ArrivingRequests implements HttpHandler {
     } else {
       arrival.awaitMore();
     }
+  }
+
+  private static boolean mayHaveBody(HttpServerExchange exchange) {
+    long length = exchange.getRequestContentLength();
+    return exchange.getRequestHeaders().contains(Headers.AUTHORIZATION)
+        ? length <= LONGEST
+        : exchange.getRelativePath().equals(SIGN_IN) && length >= 0 && length <= BUFFER;
   }
 
   /**

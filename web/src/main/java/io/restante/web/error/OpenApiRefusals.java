@@ -34,6 +34,7 @@ public final class OpenApiRefusals {
 
   private static final String API = "/v1/";
   private static final String SELF = "/whoami";
+  private static final String PUBLIC = "/v1/operator";
   private static final String DOMAIN = "/domains/{domain}";
   private static final String RECEIVE = "/receive";
   private static final Set<HttpMethod> WRITES =
@@ -81,7 +82,10 @@ public final class OpenApiRefusals {
             ErrorCode.RATE_LIMITED,
             ErrorCode.UNAVAILABLE,
             ErrorCode.INTERNAL);
-    if (!path.endsWith(SELF)) {
+    boolean isPublic = path.contains(PUBLIC);
+    if (isPublic) {
+      codes.remove(ErrorCode.UNAUTHENTICATED);
+    } else if (!path.endsWith(SELF)) {
       codes.add(ErrorCode.FORBIDDEN);
     }
     if (path.contains("{") && !path.endsWith(DOMAIN)) {
@@ -93,7 +97,7 @@ public final class OpenApiRefusals {
     if (operation.getRequestBody() != null) {
       codes.addAll(List.of(ErrorCode.PAYLOAD_TOO_LARGE, ErrorCode.UNSUPPORTED_MEDIA_TYPE));
     }
-    if (WRITES.contains(method)) {
+    if (WRITES.contains(method) && !isPublic) {
       codes.add(ErrorCode.UNKNOWN_OUTCOME);
       if (isOfCountedResource(path)) {
         codes.addAll(List.of(ErrorCode.OVERLOADED, ErrorCode.RECOVERY_REQUIRED));
@@ -125,7 +129,7 @@ public final class OpenApiRefusals {
   }
 
   private static boolean acceptsKey(String path, HttpMethod method) {
-    return WRITES.contains(method) && !path.endsWith(RECEIVE);
+    return WRITES.contains(method) && !path.endsWith(RECEIVE) && !path.contains(PUBLIC);
   }
 
   private static boolean isOfCountedResource(String path) {

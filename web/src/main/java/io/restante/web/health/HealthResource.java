@@ -12,7 +12,6 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import java.util.Comparator;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
@@ -55,8 +54,7 @@ public class HealthResource {
       content = @Content(schema = @Schema(implementation = HealthView.class)))
   public Response ready() {
     List<Check> checks = readiness.checks();
-    Check.Status status =
-        checks.stream().map(Check::status).max(Comparator.naturalOrder()).orElseThrow();
+    Check.Status status = Check.worst(checks);
     return Response.status(status == Check.Status.DOWN ? 503 : 200)
         .type(MediaType.APPLICATION_JSON)
         .entity(Json.write(new HealthView(status, node.version(), checks)))

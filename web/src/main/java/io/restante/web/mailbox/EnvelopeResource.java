@@ -4,6 +4,7 @@ import io.restante.access.Caller;
 import io.restante.error.ValidationFailedException;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.PullQuery;
+import io.restante.mailbox.administration.EnvelopeInspection;
 import io.restante.mailbox.service.EnvelopeService;
 import io.restante.resource.Cursors;
 import io.restante.web.call.MailboxCall;
@@ -13,6 +14,7 @@ import io.restante.web.request.QueryNumbers;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
+import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
@@ -20,6 +22,7 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.extensions.Extension;
@@ -35,6 +38,7 @@ public class EnvelopeResource {
   private static final int MAX_WAIT_SECONDS = 25;
 
   @Inject private EnvelopeService envelopes;
+  @Inject private EnvelopeInspection inspection;
   @Inject private Cursors cursors;
   @Inject private Authentication authentication;
 
@@ -57,19 +61,36 @@ public class EnvelopeResource {
       @Parameter(description = "Only envelopes of the sender with this principal id")
           @QueryParam("sender")
           String sender,
-      @Parameter(description = "0 to 25. Default: 0") @QueryParam("waitSeconds")
-          String waitSeconds) {
+      @Parameter(description = "0 to 25. Default: 0") @QueryParam("waitSeconds") String waitSeconds,
+      @Parameter(
+              description =
+                  "If false, the envelopes have `bodyBytes` and `damaged` in place of `body`."
+                      + " Then the request needs `mailbox:manage`, and cannot wait")
+          @QueryParam("content")
+          @DefaultValue("true")
+          boolean content) {
     Caller caller = call.caller();
     MailboxAddress address = call.address();
     if (cursor != null && after != null) {
       throw new ValidationFailedException("after", "must be absent if cursor is present");
     }
-    String list = list(caller, address, envelopes.requireReceiver(caller, address));
+    String list =
+        content
+            ? caller.principalId() + " " + list(address, envelopes.requireReceiver(caller, address))
+            : list(address, inspection.require(caller, address));
     long position =
         cursor == null
             ? QueryNumbers.parse("after", after, 0, 0, Long.MAX_VALUE)
             : cursors.decrypt(list, cursor);
     PullQuery query = new PullQuery(address, position, limit(limit), sender);
+    if (!content) {
+      if (waitSeconds != null) {
+        throw new ValidationFailedException("waitSeconds", "must be absent if content is false");
+      }
+      EnvelopeInspection.Page page = inspection.page(caller, query);
+      return CompletableFuture.completedStage(
+          EnvelopeView.Page.of(page, cursors.encrypt(list, page.position())));
+    }
     Duration wait =
         Duration.ofSeconds(QueryNumbers.parse("waitSeconds", waitSeconds, 0, 0, MAX_WAIT_SECONDS));
     String authorization = call.header(HttpHeaders.AUTHORIZATION);
@@ -99,18 +120,12 @@ public class EnvelopeResource {
   }
 
   /**
-   * Returns the list to which cursors of pulls belong: one receiver of one mailbox. It has the id
-   * of the mailbox, because a deleted mailbox can be created again, and then begins with sequence
-   * 1.
+   * Returns the list to which cursors belong. Those of pulls also belong to one receiver. The list
+   * has the id of the mailbox, because a deleted mailbox can be created again, and then begins with
+   * sequence 1.
    */
-  private static String list(Caller caller, MailboxAddress address, long mailboxId) {
-    return caller.principalId()
-        + " "
-        + address.domain()
-        + "/"
-        + address.resource()
-        + "#"
-        + mailboxId;
+  private static String list(MailboxAddress address, long mailboxId) {
+    return address.domain() + "/" + address.resource() + "#" + mailboxId;
   }
 
   private static int limit(String limit) {

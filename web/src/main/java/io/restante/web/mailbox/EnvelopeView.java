@@ -4,12 +4,14 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.restante.mailbox.EnvelopeKind;
 import io.restante.mailbox.EnvelopePage;
 import io.restante.mailbox.PendingEnvelope;
+import io.restante.mailbox.administration.EnvelopeInspection;
+import io.restante.mailbox.store.EnvelopeHead;
 import java.time.Instant;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
-/** An envelope with its body, for a receiver. */
+/** An envelope: with its body for a receiver, or with its size and state for a manager. */
 @Schema(name = "Envelope")
 public record EnvelopeView(
     String sender,
@@ -20,7 +22,9 @@ public record EnvelopeView(
     Instant expiresAt,
     int protocolVersion,
     String contentType,
-    @Schema(type = SchemaType.STRING, implementation = String.class, format = "byte") byte[] body) {
+    @Schema(type = SchemaType.STRING, implementation = String.class, format = "byte") byte[] body,
+    Integer bodyBytes,
+    Boolean damaged) {
   static EnvelopeView of(PendingEnvelope envelope) {
     return new EnvelopeView(
         envelope.sender(),
@@ -31,7 +35,25 @@ public record EnvelopeView(
         envelope.expiresAt(),
         envelope.protocolVersion(),
         envelope.contentType(),
-        envelope.body());
+        envelope.body(),
+        null,
+        null);
+  }
+
+  private static EnvelopeView of(EnvelopeInspection.Inspected envelope) {
+    EnvelopeHead head = envelope.head();
+    return new EnvelopeView(
+        head.sender(),
+        head.messageId(),
+        head.sequence(),
+        head.kind(),
+        head.acceptedAt(),
+        head.expiresAt(),
+        head.protocolVersion(),
+        head.contentType(),
+        null,
+        head.bodyBytes(),
+        envelope.damaged());
   }
 
   /**
@@ -50,6 +72,14 @@ public record EnvelopeView(
           nextCursor,
           page.hasMore(),
           page.nextAfterSequence());
+    }
+
+    static Page of(EnvelopeInspection.Page page, String nextCursor) {
+      return new Page(
+          page.envelopes().stream().map(EnvelopeView::of).toList(),
+          nextCursor,
+          page.hasMore(),
+          page.hasMore() ? Long.valueOf(page.position()) : null);
     }
   }
 

@@ -27,7 +27,8 @@ public class QueueListResource {
       operationId = "listQueues",
       summary = "List the queues that the caller may read, with their counters",
       description =
-          "`sort` is `name`, `storedMessages`, `inFlightMessages` or `deadLetterMessages`.")
+          "`sort` is `name`, `storedMessages`, `inFlightMessages`, `deadLetterMessages`,"
+              + " `oldestSeconds`, `sentPerMinute` or `finishedPerMinute`.")
   public QueueView.Page list(@BeanParam Call call, @BeanParam ListParameters parameters) {
     return QueueView.Page.of(
         lists.page(call.caller(), new QueueList(), parameters.of(call.domain())));

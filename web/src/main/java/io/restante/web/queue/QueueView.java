@@ -6,6 +6,7 @@ import io.restante.queue.QueueBacklog;
 import io.restante.queue.QueueCounters;
 import io.restante.queue.QueuePolicy;
 import io.restante.queue.QueueState;
+import io.restante.queue.administration.ListedQueue;
 import io.restante.resource.ResourcePage;
 import io.restante.web.json.ProtectedParts;
 import java.time.Instant;
@@ -17,6 +18,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
  *
  * @param inconsistent true if the counters do not match the messages. Then the queue accepts no
  *     writes until it is repaired
+ * @param sentPerMinute only in lists, as are the components after it
  */
 @Schema(name = "Queue")
 public record QueueView(
@@ -28,8 +30,20 @@ public record QueueView(
     @JsonUnwrapped QueueCounters counters,
     @JsonUnwrapped QueueBacklog backlog,
     Instant createdAt,
-    @JsonProperty("protected") ProtectedParts protection) {
+    @JsonProperty("protected") ProtectedParts protection,
+    Long sentPerMinute,
+    Long finishedPerMinute,
+    ListedQueue.ForwardHealth forward) {
   static QueueView of(QueueState state) {
+    return of(state, null, null, null);
+  }
+
+  private static QueueView of(ListedQueue listed) {
+    return of(listed.state(), listed.sentPerMinute(), listed.finishedPerMinute(), listed.forward());
+  }
+
+  private static QueueView of(
+      QueueState state, Long sent, Long finished, ListedQueue.ForwardHealth forward) {
     return new QueueView(
         state.address().domain(),
         state.address().queue(),
@@ -39,7 +53,10 @@ public record QueueView(
         state.counters(),
         state.backlog(),
         state.createdAt(),
-        ProtectedParts.of(state.protection()));
+        ProtectedParts.of(state.protection()),
+        sent,
+        finished,
+        forward);
   }
 
   @Schema(deprecated = true, description = "The same as `inconsistent`")
@@ -50,7 +67,7 @@ public record QueueView(
   /** A page of the queues of a domain. */
   @Schema(name = "QueuePage")
   public record Page(List<QueueView> queues, long total, boolean hasMore, String nextCursor) {
-    static Page of(ResourcePage<QueueState> page) {
+    static Page of(ResourcePage<ListedQueue> page) {
       return new Page(
           page.items().stream().map(QueueView::of).toList(),
           page.total(),

@@ -50,7 +50,7 @@ public class CollectionResource {
   @Operation(
       operationId = "listCollections",
       summary = "List the collections that the caller may manage, with their counters",
-      description = "`sort` is `name`, `recordCount` or `recordBytes`.")
+      description = "`sort` is `name`, `recordCount`, `recordBytes` or `fullPercent`.")
   public CollectionView.Page list(@BeanParam Call call, @BeanParam ListParameters parameters) {
     return CollectionView.Page.of(
         lists

@@ -25,7 +25,8 @@ public record CollectionView(
     long recordBytes,
     boolean inconsistent,
     Instant createdAt,
-    @JsonProperty("protected") ProtectedParts protection) {
+    @JsonProperty("protected") ProtectedParts protection,
+    long fullPercent) {
   static CollectionView of(String domain, CollectionRow row) {
     CollectionSettings settings = row.settings();
     return new CollectionView(
@@ -39,7 +40,10 @@ public record CollectionView(
         row.totals().recordBytes(),
         row.inconsistent(),
         row.createdAt(),
-        ProtectedParts.of(row.protection()));
+        ProtectedParts.of(row.protection()),
+        Math.max(
+            100 * row.totals().recordCount() / settings.maxRecords(),
+            100 * row.totals().recordBytes() / settings.maxBytes()));
   }
 
   /** A page of the list of collections. */

@@ -9,6 +9,7 @@ import io.restante.ratelimit.RateLimit;
 import io.restante.ratelimit.RateLimits;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import jakarta.servlet.http.HttpServletRequest;
 import java.util.Optional;
 
 /**
@@ -63,6 +64,15 @@ public class Authentication {
         .flatMap(access::authenticate)
         .map(this::requireServed)
         .orElseThrow(Authentication::unauthenticated);
+  }
+
+  /**
+   * Counts a request that needs no token, but causes work, as one without a valid token.
+   *
+   * @throws RestanteException RATE_LIMITED if its address has sent too many
+   */
+  public void admitWithoutToken(HttpServletRequest request) {
+    limits.take(RateLimit.UNAUTHENTICATED, RequestFacts.address(request));
   }
 
   private Caller requireServed(Caller caller) {

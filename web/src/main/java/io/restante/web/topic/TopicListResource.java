@@ -26,7 +26,7 @@ public class TopicListResource {
   @Operation(
       operationId = "listTopics",
       summary = "List the topics that the caller may read, with their counters",
-      description = "`sort` is `name`, `storedEvents` or `storedBytes`.")
+      description = "`sort` is `name`, `storedEvents`, `storedBytes`, `fullPercent` or `groups`.")
   public TopicView.Page list(@BeanParam Call call, @BeanParam ListParameters parameters) {
     return TopicView.Page.of(
         lists.page(call.caller(), new TopicList(), parameters.of(call.domain())));

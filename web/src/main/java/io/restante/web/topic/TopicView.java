@@ -36,7 +36,8 @@ public record TopicView(
     long groups,
     NeededBy neededBy,
     Instant createdAt,
-    @JsonProperty("protected") ProtectedParts protection) {
+    @JsonProperty("protected") ProtectedParts protection,
+    long fullPercent) {
   static TopicView of(TopicState state) {
     return new TopicView(
         state.address().domain(),
@@ -54,7 +55,15 @@ public record TopicView(
         state.groups(),
         state.neededBy(),
         state.createdAt(),
-        ProtectedParts.of(state.protection()));
+        ProtectedParts.of(state.protection()),
+        fullPercent(state));
+  }
+
+  /** The latest events have quotas of their own, as large as those of the retained events. */
+  private static long fullPercent(TopicState state) {
+    return Math.max(
+        100 * Math.max(state.storedEvents(), state.latestEvents()) / state.settings().maxEvents(),
+        100 * Math.max(state.storedBytes(), state.latestBytes()) / state.settings().maxBytes());
   }
 
   /** A page of the topics of a domain. */

@@ -46,6 +46,7 @@ record EveryRouteIT(TestDomain fixture) {
                   new TopicScenarios(client, fixture).all(),
                   new MailboxScenarios(client, fixture).all(),
                   new StateScenarios(client, fixture).all(),
+                  new OverviewScenarios(client, fixture).all(),
                   new AdminScenarios(client, fixture).all())
               .flatMap(Function.identity()));
     }

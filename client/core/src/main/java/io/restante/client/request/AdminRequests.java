@@ -43,7 +43,7 @@ public final class AdminRequests {
 
   /**
    * Lists the audit, newest first. Parameters: {@code principal}, {@code action}, {@code domain},
-   * {@code resource}, {@code outcome}, {@code from}, {@code to}.
+   * {@code resource}, {@code outcome}, {@code from}, {@code to}, {@code messageId}.
    */
   public Listing<JsonObject> audit() {
     return Listing.of(transport, path("/admin/audit"), "records", Function.identity());
@@ -62,6 +62,11 @@ public final class AdminRequests {
    */
   public JsonObject repair(JsonObject resource) {
     return transport.send(Request.post("/admin/check/repair").body(resource)).body();
+  }
+
+  /** Returns the nodes that have run within the last day, with their readiness. */
+  public List<JsonObject> nodes() {
+    return transport.send(Request.get("/admin/nodes"), answer -> answer.objects("nodes"));
   }
 
   /** Returns the encryption keys and the tables that use them. */

@@ -166,6 +166,15 @@ public final class MailboxRequests {
     transport.send(path(mailbox).below("/webhook").delete());
   }
 
+  /**
+   * Lists the pending envelopes without their bodies, with {@code bodyBytes} and {@code damaged}.
+   */
+  public Listing<JsonObject> inspect(MailboxAddress mailbox) {
+    return Listing.of(
+            transport, path(mailbox).below("/envelopes"), "envelopes", Function.identity())
+        .where("content", false);
+  }
+
   /** Quarantines an envelope whose body cannot be decrypted. */
   public JsonObject quarantine(MailboxAddress mailbox, long sequence) {
     return transport

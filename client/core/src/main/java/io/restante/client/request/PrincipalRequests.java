@@ -43,6 +43,16 @@ public final class PrincipalRequests {
     return transport.send(Request.get("/principals"), answer -> answer.objects("principals"));
   }
 
+  /**
+   * Lists the principals whose names have a prefix, by name. The prefix may be empty. The
+   * parameters {@code domain} and {@code resource} select those with a grant on a resource.
+   */
+  public Listing<JsonObject> list(String prefix) {
+    return Listing.of(transport, path("/principals"), "principals", Function.identity())
+        .where("prefix", prefix)
+        .pageSize(100);
+  }
+
   /** Disables a principal for good. */
   public void disable(String principalId) {
     transport.send(principal(principalId).delete());

@@ -239,6 +239,23 @@ public final class QueueRequests {
         path(queue).below("/dead-letters/redrive/{}", jobId).get(), Function.identity());
   }
 
+  /** Returns the newest 100 redrives of a queue, newest first. */
+  public List<JsonObject> redrives(QueueAddress queue) {
+    return transport.send(
+        path(queue).below("/dead-letters/redrive").get(), answer -> answer.objects("jobs"));
+  }
+
+  /** Stops a redrive. Redriven messages stay redriven. */
+  public void stopRedrive(QueueAddress queue, String jobId) {
+    transport.send(path(queue).below("/dead-letters/redrive/{}", jobId).delete());
+  }
+
+  /** Lists the forwards of a domain. Parameter: {@code prefix}. */
+  public Listing<JsonObject> forwards(String domain) {
+    return Listing.of(
+        transport, path("/domains/{}/forwards", domain), "forwards", Function.identity());
+  }
+
   /**
    * Forwards the messages of a queue to another one. Fields: {@code peer}, {@code domain}, {@code
    * queue}, {@code prefix}.

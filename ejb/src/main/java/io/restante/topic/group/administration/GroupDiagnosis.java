@@ -38,7 +38,7 @@ import java.util.stream.Stream;
 @ApplicationScoped
 class GroupDiagnosis {
 
-  private static final Duration WITHOUT_CONSUMER = Duration.ofSeconds(60);
+  static final Duration WITHOUT_CONSUMER = Duration.ofSeconds(60);
   private static final int EXAMINED = 100;
 
   @Inject private UnfinishedStore unfinished;

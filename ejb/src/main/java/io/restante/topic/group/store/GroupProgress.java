@@ -18,6 +18,7 @@ import java.util.List;
  * @param firstDue no unfinished event is due earlier
  * @param arrivals rises when an event can be leased again
  * @param receivedAt the time of the last receive, or of the creation of the group
+ * @param finishedEvents only rises, as does {@code parkedEvents}. Samples read both
  */
 public record GroupProgress(
     long groupId,
@@ -31,7 +32,9 @@ public record GroupProgress(
     long deadLetters,
     long arrivals,
     Instant receivedAt,
-    Instant inconsistentSince) {
+    Instant inconsistentSince,
+    long finishedEvents,
+    long parkedEvents) {
   public static final List<String> COLUMNS =
       List.of(
           "group_id",
@@ -50,7 +53,9 @@ public record GroupProgress(
           "dead_letters",
           "arrivals",
           "received_at",
-          "inconsistent_since");
+          "inconsistent_since",
+          "finished_events",
+          "parked_events");
 
   private static final Duration REPAIR_RETRY_AFTER = Duration.ofMinutes(1);
 
@@ -78,7 +83,9 @@ public record GroupProgress(
         row.number(),
         row.number(),
         row.instant(),
-        row.instant());
+        row.instant(),
+        row.number(),
+        row.number());
   }
 
   /**
@@ -112,7 +119,9 @@ public record GroupProgress(
         deadLetters,
         arrivals + 1,
         receivedAt,
-        inconsistentSince);
+        inconsistentSince,
+        finishedEvents,
+        parkedEvents);
   }
 
   /**
@@ -135,7 +144,9 @@ public record GroupProgress(
         leftDeadLetters,
         arrivals + 1,
         receivedAt,
-        inconsistentSince);
+        inconsistentSince,
+        finishedEvents,
+        parkedEvents);
   }
 
   public long checkpoint() {
@@ -152,6 +163,10 @@ public record GroupProgress(
         .write(window.oldestNumber())
         .write(nextFence);
     JsonList.write(json, firstDue).write(deadLetters).write(arrivals).write(window.replayFrom());
-    JsonList.write(json, receivedAt).write(window.occupied()).writeEnd();
+    JsonList.write(json, receivedAt)
+        .write(window.occupied())
+        .write(finishedEvents)
+        .write(parkedEvents)
+        .writeEnd();
   }
 }

@@ -75,13 +75,16 @@ public class GroupStore {
             arrivals BIGINT PATH '$[11]',
             replay_from BIGINT PATH '$[12]',
             received_at DATETIME(3) PATH '$[13]',
-            occupied BIGINT PATH '$[14]')) k
+            occupied BIGINT PATH '$[14]',
+            finished_events BIGINT PATH '$[15]',
+            parked_events BIGINT PATH '$[16]')) k
             STRAIGHT_JOIN topic_progress p FORCE INDEX (PRIMARY) ON p.group_id = k.group_id
             SET p.generation = k.generation, p.pause = k.pause, p.checkpoint = k.checkpoint,
               p.issued = k.issued, p.unfinished = k.unfinished, p.delivered = k.delivered,
               p.oldest_number = k.oldest_number, p.next_fence = k.next_fence,
               p.first_due = k.first_due, p.dead_letters = k.dead_letters, p.arrivals = k.arrivals,
-              p.replay_from = k.replay_from, p.received_at = k.received_at, p.occupied = k.occupied
+              p.replay_from = k.replay_from, p.received_at = k.received_at, p.occupied = k.occupied,
+              p.finished_events = k.finished_events, p.parked_events = k.parked_events
           """);
 
   /** {@link Window#needsAfter} of a progress {@code p}. */

@@ -9,6 +9,7 @@ import io.restante.queue.administration.MessageAdministration;
 import io.restante.queue.administration.MessagePage;
 import io.restante.queue.message.MessageDetails;
 import io.restante.queue.service.MessageChange;
+import io.restante.queue.store.MessageFilter;
 import io.restante.resource.Cursors;
 import io.restante.web.call.QueueCall;
 import io.restante.web.error.OpenApiRefusals;
@@ -20,6 +21,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -59,7 +61,19 @@ public class MessageResource {
           String state,
       @Parameter(description = "`nextCursor` of the previous page") @QueryParam("cursor")
           String cursor,
-      @Parameter(description = "1 to 100. Default: 50") @QueryParam("limit") String limit) {
+      @Parameter(description = "1 to 100. Default: 50") @QueryParam("limit") String limit,
+      @Parameter(description = "Only messages with this ordering key") @QueryParam("key")
+          String key,
+      @Parameter(description = "Only messages that the principal with this id has leased")
+          @QueryParam("holder")
+          String holder,
+      @Parameter(description = "Only messages whose last failure has this reason")
+          @QueryParam("reason")
+          String reason,
+      @Parameter(description = "Add `notDeliverable` to the messages")
+          @QueryParam("explain")
+          @DefaultValue("false")
+          boolean explain) {
     Caller caller = call.caller();
     QueueAddress address = call.address();
     String resource =
@@ -69,13 +83,13 @@ public class MessageResource {
             + "/messages#"
             + messages.requireInspector(caller, address);
     long after = cursor == null ? 0 : cursors.decrypt(resource, cursor, caller);
-    MessagePage page =
-        messages.list(
-            caller,
-            address,
-            QueryValues.constant("state", state, MessageState.class),
-            after,
+    MessageAdministration.Listing listing =
+        new MessageAdministration.Listing(
+            new MessageFilter(
+                QueryValues.constant("state", state, MessageState.class), key, holder, reason),
+            explain,
             (int) QueryNumbers.parse("limit", limit, 50, 1, 100));
+    MessagePage page = messages.list(caller, address, listing, after);
     return MessageView.Page.of(page, cursors.encrypt(resource, page.position()));
   }
 

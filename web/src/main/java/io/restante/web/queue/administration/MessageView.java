@@ -17,8 +17,8 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
  *
  * @param neededBytes the smallest {@code maxBytes} of a receive that gets the message, if it is
  *     ready
- * @param notDeliverable why the message is not delivered; absent in lists, and if it is the next
- *     one
+ * @param notDeliverable why the message is not delivered; absent if it is the next one, and in
+ *     lists without {@code explain}
  */
 @Schema(name = "Message")
 public record MessageView(

@@ -12,6 +12,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -25,7 +26,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
-/** Routes that redrive many dead letters in the background, and show the progress. */
+/** Routes that redrive many dead letters in the background, show the progress, and stop them. */
 @Path("/v1/domains/{domain}/queues/{queue}/dead-letters/redrive")
 @ApplicationScoped
 @Produces(MediaType.APPLICATION_JSON)
@@ -70,5 +71,28 @@ public class RedriveResource {
   @Operation(operationId = "getRedrive", summary = "Show the progress of a redrive")
   public RedriveView get(@BeanParam QueueCall call, @PathParam("job") String job) {
     return RedriveView.of(jobs.get(call.caller(), call.address(), job));
+  }
+
+  @GET
+  @Operation(operationId = "listRedrives", summary = "List the newest 100 redrives of a queue")
+  public RedriveView.Jobs list(@BeanParam QueueCall call) {
+    return new RedriveView.Jobs(
+        jobs.list(call.caller(), call.address()).stream().map(RedriveView::of).toList());
+  }
+
+  @DELETE
+  @Path("{job}")
+  @Operation(
+      operationId = "stopRedrive",
+      summary = "Stop a redrive",
+      description = "Redriven messages stay redriven. If the redrive has ended, nothing changes.")
+  @Produces(MediaType.WILDCARD)
+  @APIResponse(responseCode = "204", description = "The redrive has ended")
+  public Response stop(@BeanParam QueueCall call, @PathParam("job") String job) {
+    QueueAddress address = call.address();
+    return writes.run(
+        call.facts(),
+        Authorization.on(address, Capability.DEADLETTER_REDRIVE),
+        () -> jobs.stop(call.caller(), address, job));
   }
 }

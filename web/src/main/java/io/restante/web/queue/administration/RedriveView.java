@@ -4,6 +4,7 @@ import io.restante.queue.redrive.RedriveFilter;
 import io.restante.queue.redrive.RedriveJobs;
 import io.restante.queue.redrive.RedriveProgress;
 import java.time.Instant;
+import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /**
@@ -25,7 +26,8 @@ public record RedriveView(
     Instant createdAt,
     Instant finishedAt,
     String to,
-    Boolean includePending) {
+    Boolean includePending,
+    Boolean stopped) {
   /** The state of a redrive. */
   @Schema(name = "RedriveState")
   public enum State {
@@ -50,7 +52,8 @@ public record RedriveView(
         progress.createdAt(),
         progress.finishedAt(),
         progress.options().to(),
-        progress.options().includePending() ? true : null);
+        progress.options().includePending() ? true : null,
+        progress.stopped() ? true : null);
   }
 
   /** The result of a dry run. */
@@ -60,4 +63,8 @@ public record RedriveView(
       return new Preview(true, preview.redriven(), preview.skipped());
     }
   }
+
+  /** The newest redrives of a queue. */
+  @Schema(name = "RedriveList")
+  public record Jobs(List<RedriveView> jobs) {}
 }

@@ -1,0 +1,2 @@
+/** The routes that were made for the Restante console: overview, samples, counts and lists. */
+package io.restante.test.overview;

@@ -1,0 +1,25 @@
+package io.restante.access.service;
+
+import io.restante.identifier.Identifiers;
+
+/**
+ * The principals that a list selects.
+ *
+ * @param prefix the start of their names, or {@code ""}
+ * @param resource only principals that are not disabled, and have a grant on this resource of the
+ *     domain. If it is null, so is the domain
+ */
+public record PrincipalFilter(String prefix, String domain, String resource) {
+  /**
+   * @throws ValidationFailedException if a component is malformed
+   */
+  public PrincipalFilter {
+    if (!prefix.isEmpty()) {
+      Identifiers.require("prefix", prefix);
+    }
+    if (domain != null || resource != null) {
+      Identifiers.require("domain", domain);
+      Grant.requirePattern(resource);
+    }
+  }
+}

@@ -1,0 +1,20 @@
+package io.restante.health;
+
+import io.restante.node.NodeStatus;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * A node as administrators see it.
+ *
+ * @param checks empty unless the node runs and reports its readiness
+ * @param checkedAt the end of its last consistency check, or null
+ */
+public record NodeReport(
+    String name,
+    String version,
+    Instant startedAt,
+    NodeStatus status,
+    List<Check> checks,
+    Instant checkedAt,
+    Instant seenAt) {}

@@ -1,0 +1,120 @@
+package io.restante.health;
+
+import io.restante.access.Caller;
+import io.restante.access.service.AccessControl;
+import io.restante.consistency.ConsistencyCheck;
+import io.restante.database.JsonList;
+import io.restante.job.MaintenanceTask;
+import io.restante.node.NodeHealth;
+import io.restante.node.NodeRegistry;
+import io.restante.node.NodeState;
+import io.restante.node.NodeStatus;
+import io.restante.overview.Attention;
+import io.restante.overview.AttentionReason;
+import io.restante.overview.OverviewPart;
+import io.restante.overview.Survey;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Produces;
+import jakarta.inject.Inject;
+import jakarta.json.Json;
+import jakarta.json.JsonArray;
+import jakarta.json.JsonReader;
+import jakarta.json.JsonReaderFactory;
+import java.io.StringReader;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The readiness of all nodes. Each node stores its own every ten seconds, in its row. */
+@ApplicationScoped
+public class Nodes implements OverviewPart {
+  private static final JsonReaderFactory READERS = Json.createReaderFactory(Map.of());
+
+  @Inject private NodeRegistry registry;
+  @Inject private Readiness readiness;
+  @Inject private ConsistencyCheck consistency;
+  @Inject private AccessControl access;
+
+  @Produces
+  MaintenanceTask task(Nodes nodes) {
+    return MaintenanceTask.at("6/10", "report the readiness of this node", nodes::report)
+        .alsoInAPause();
+  }
+
+  void report() {
+    List<Check> checks = readiness.checks();
+    registry.report(
+        new NodeHealth(
+            NodeStatus.valueOf(Check.worst(checks).name()), write(checks), consistency.lastEnd()));
+  }
+
+  /** Returns the nodes that have run within the last day, by name. */
+  public List<NodeReport> list(Caller caller) {
+    access.requireAdministrator(caller, "node.list");
+    return registry.all().stream().map(Nodes::reportOf).toList();
+  }
+
+  @Override
+  public void addTo(Survey survey) {
+    if (access.isAdministrator(survey.caller())) {
+      for (NodeReport node : list(survey.caller())) {
+        trouble(node)
+            .ifPresent(
+                code ->
+                    survey.add(
+                        new Attention(
+                            AttentionReason.NODE, "nodes/" + node.name(), null, null, code)));
+      }
+    }
+  }
+
+  /** Returns SILENT, or the name of the worst check that has failed. */
+  private static Optional<String> trouble(NodeReport node) {
+    return node.status() == NodeStatus.SILENT
+        ? Optional.of(NodeStatus.SILENT.name())
+        : node.checks().stream()
+            .filter(check -> check.status() != Check.Status.UP)
+            .max(Comparator.comparing(Check::status))
+            .map(Check::name);
+  }
+
+  private static NodeReport reportOf(NodeState node) {
+    NodeHealth health = node.health();
+    return new NodeReport(
+        node.name(),
+        node.version(),
+        node.startedAt(),
+        health.status(),
+        read(health.checks()),
+        health.checkedAt(),
+        node.seenAt());
+  }
+
+  /** Returns an array with name, status and detail for each check. */
+  private static String write(List<Check> checks) {
+    return JsonList.of(
+        checks,
+        (check, json) ->
+            JsonList.write(
+                    json.writeStartArray().write(check.name()).write(check.status().name()),
+                    check.detail())
+                .writeEnd());
+  }
+
+  private static List<Check> read(String checks) {
+    if (checks == null) {
+      return List.of();
+    }
+    try (JsonReader json = READERS.createReader(new StringReader(checks))) {
+      return json.readArray().getValuesAs(JsonArray.class).stream()
+          .map(
+              check ->
+                  new Check(
+                      check.getString(0),
+                      Check.Status.valueOf(check.getString(1)),
+                      check.getString(2, null)))
+          .toList();
+    }
+  }
+}

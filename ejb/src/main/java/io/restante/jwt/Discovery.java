@@ -1,0 +1,81 @@
+package io.restante.jwt;
+
+import io.restante.http.HttpFailure;
+import io.restante.time.Ticker;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jboss.logging.Logger;
+
+/**
+ * The endpoints of the identity provider, from its discovery document. They are read again after
+ * five minutes, and after a failure at most every ten seconds. While one request reads them, others
+ * use the known ones.
+ */
+@ApplicationScoped
+class Discovery {
+  private static final Logger LOG = Logger.getLogger(Discovery.class);
+  private static final Duration MAX_AGE = Duration.ofMinutes(5);
+  private static final Duration PAUSE = Duration.ofSeconds(10);
+
+  private final ReentrantLock reading = new ReentrantLock();
+
+  @Inject private ProviderClient client;
+  @Inject private Ticker ticker;
+
+  private volatile Known known = new Known("", Optional.empty(), 0, false);
+
+  record Endpoints(String authorization, String token) {}
+
+  /** The last endpoints that were read, and the time of the next attempt. */
+  private record Known(String issuer, Optional<Endpoints> endpoints, long due, boolean failing) {}
+
+  /** Returns the endpoints, or nothing if they have never been read. */
+  Optional<Endpoints> endpoints(String issuer) {
+    if ((!known.issuer().equals(issuer) || ticker.nanos() - known.due() >= 0)
+        && reading.tryLock()) {
+      try {
+        known =
+            read(
+                issuer,
+                known.issuer().equals(issuer)
+                    ? known
+                    : new Known(issuer, Optional.empty(), 0, false));
+      } finally {
+        reading.unlock();
+      }
+    }
+    Known now = known;
+    return now.issuer().equals(issuer) ? now.endpoints() : Optional.empty();
+  }
+
+  private Known read(String issuer, Known last) {
+    String problem;
+    try {
+      ProviderClient.Answer answer =
+          client.get(issuer.replaceFirst("/$", "") + "/.well-known/openid-configuration");
+      Endpoints found =
+          new Endpoints(
+              answer.body().getString("authorization_endpoint", ""),
+              answer.body().getString("token_endpoint", ""));
+      if (issuer.equals(answer.body().getString("issuer", ""))
+          && ProviderClient.isAllowed(found.authorization())
+          && ProviderClient.isAllowed(found.token())) {
+        return new Known(issuer, Optional.of(found), ticker.nanos() + MAX_AGE.toNanos(), false);
+      }
+      problem =
+          "its answer has the status "
+              + answer.status()
+              + ", and lacks this issuer or https endpoints";
+    } catch (IOException e) {
+      problem = HttpFailure.of(e, false).name();
+    }
+    if (!last.failing()) {
+      LOG.warnf("The discovery document of restante.jwt.issuer cannot be read: %s.", problem);
+    }
+    return new Known(issuer, last.endpoints(), ticker.nanos() + PAUSE.toNanos(), true);
+  }
+}

@@ -1,0 +1,62 @@
+package io.restante.mailbox.administration;
+
+import io.restante.access.Caller;
+import io.restante.access.Capability;
+import io.restante.access.service.AccessControl;
+import io.restante.mailbox.MailboxAddress;
+import io.restante.mailbox.PullQuery;
+import io.restante.mailbox.service.EnvelopeReader;
+import io.restante.mailbox.store.EnvelopeDecryption;
+import io.restante.mailbox.store.EnvelopeHead;
+import io.restante.mailbox.store.MailboxStore;
+import io.restante.mailbox.store.PageBytes;
+import io.restante.mailbox.store.StoredEnvelope;
+import jakarta.ejb.Stateless;
+import jakarta.ejb.TransactionAttribute;
+import jakarta.ejb.TransactionAttributeType;
+import jakarta.inject.Inject;
+import java.util.List;
+
+/**
+ * Shows pending envelopes to those who manage a mailbox, without their content. Takes no lock. It
+ * decrypts each body to see whether it is damaged, so a page has the limits of a pull.
+ */
+@Stateless
+@TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
+public class EnvelopeInspection {
+  @Inject private MailboxStore store;
+  @Inject private EnvelopeReader reader;
+  @Inject private EnvelopeDecryption decryption;
+  @Inject private AccessControl access;
+
+  /** A pending envelope, and whether this node cannot decrypt its body. */
+  public record Inspected(EnvelopeHead head, boolean damaged) {}
+
+  /**
+   * A page of envelopes.
+   *
+   * @param position the sequence after which the next page begins
+   */
+  public record Page(List<Inspected> envelopes, long position, boolean hasMore) {}
+
+  /** Requires that the caller manages the mailbox, and that it exists. Returns its id. */
+  public long require(Caller caller, MailboxAddress address) {
+    access.require(caller, Capability.MAILBOX_MANAGE, address);
+    return store.requireId(address);
+  }
+
+  public Page page(Caller caller, PullQuery query) {
+    long id = require(caller, query.mailbox());
+    List<StoredEnvelope> found = reader.stored(id, query, reader.range(id));
+    List<StoredEnvelope> taken =
+        PageBytes.PULL.cut(found.subList(0, Math.min(found.size(), query.limit())));
+    return new Page(
+        taken.stream()
+            .map(
+                envelope ->
+                    new Inspected(envelope.head(), !decryption.canRead(query.mailbox(), envelope)))
+            .toList(),
+        taken.isEmpty() ? query.after() : taken.get(taken.size() - 1).head().sequence(),
+        found.size() > taken.size());
+  }
+}

@@ -1,0 +1,36 @@
+package io.restante.overview;
+
+/**
+ * When a resource needs attention. The texts are SQL, and never contain values of a request. {@code
+ * clock.now} is the present time.
+ */
+public record Condition(
+    AttentionReason reason, String holds, String count, String since, String code) {
+  private static final int NEARLY_FULL_PERCENT = 90;
+
+  public static Condition of(AttentionReason reason, String holds) {
+    return new Condition(reason, holds, "NULL", "NULL", "NULL");
+  }
+
+  /** Returns a condition that holds since the time in a column, unless that is NULL. */
+  public static Condition since(AttentionReason reason, String column) {
+    return of(reason, column + " IS NOT NULL").withSince(column);
+  }
+
+  public static Condition nearlyFull(String percent) {
+    return of(AttentionReason.NEARLY_FULL, percent + " >= " + NEARLY_FULL_PERCENT)
+        .withCount(percent);
+  }
+
+  public Condition withCount(String sql) {
+    return new Condition(reason, holds, sql, since, code);
+  }
+
+  public Condition withSince(String sql) {
+    return new Condition(reason, holds, count, sql, code);
+  }
+
+  public Condition withCode(String sql) {
+    return new Condition(reason, holds, count, since, sql);
+  }
+}

@@ -1,0 +1,76 @@
+package io.restante.queue.administration;
+
+import io.restante.access.Caller;
+import io.restante.queue.QueueAddress;
+import io.restante.sample.SampledKind;
+import io.restante.sample.Series;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.EnumSet;
+import java.util.Set;
+
+/** The samples of queues. */
+@ApplicationScoped
+public class QueueSamples implements SampledKind<QueueAddress> {
+  static final int CODE = 1;
+
+  /** Whether a queue with the counters {@code c} may have a ready message. */
+  static final String HAS_READY =
+      "(c.stored_messages > c.in_flight_messages + c.dead_letter_messages"
+          + " AND NOT (c.counted_stamp <=> c.stamp AND c.ready_messages = 0))";
+
+  /**
+   * The age is that of {@link QueueBacklogs#oldestSeconds}: of the first message in each order in
+   * which messages are leased. Both subqueries begin at the first unfinished message of a queue,
+   * because MariaDB uses no range with a bound from an outer query.
+   */
+  private static final String COUNTERS =
+      """
+      SELECT c.queue_id AS id, c.sent_messages AS sent, c.next_fence - 1 AS leased,
+          NULL AS finished, c.parked_messages AS parked, c.stored_messages AS stored,
+          c.dead_letter_messages AS dead,
+          IF(%s, NULLIF(GREATEST(
+            COALESCE((SELECT GREATEST(0, TIMESTAMPDIFF(SECOND, m.state_time, ?1))
+              FROM queue_place p FORCE INDEX (PRIMARY)
+                STRAIGHT_JOIN queue_message m FORCE INDEX (PRIMARY)
+                ON m.queue_id = p.queue_id AND m.sequence = p.sequence
+              WHERE p.queue_id = c.queue_id AND p.state = 1
+              ORDER BY p.queue_id, p.state, p.place LIMIT 1), -1),
+            COALESCE((SELECT GREATEST(0, TIMESTAMPDIFF(SECOND, m.state_time, ?1))
+              FROM queue_body b FORCE INDEX (PRIMARY)
+                STRAIGHT_JOIN queue_message m FORCE INDEX (PRIMARY)
+                ON m.queue_id = b.queue_id AND m.sequence = b.sequence
+              WHERE b.queue_id = c.queue_id AND m.state = 1
+                AND (m.place = m.sequence OR m.key_place IS NOT NULL)
+              ORDER BY b.queue_id, b.sequence LIMIT 1), -1)), -1), NULL) AS oldest_seconds
+        FROM queue_counter c FORCE INDEX (PRIMARY)
+      """
+          .formatted(HAS_READY);
+
+  @Inject private QueueAdministration queues;
+
+  @Override
+  public int code() {
+    return CODE;
+  }
+
+  @Override
+  public String table() {
+    return "queue";
+  }
+
+  @Override
+  public String counters() {
+    return COUNTERS;
+  }
+
+  @Override
+  public Set<Series> series() {
+    return EnumSet.allOf(Series.class);
+  }
+
+  @Override
+  public long require(Caller caller, QueueAddress address) {
+    return queues.requireReader(caller, address).id();
+  }
+}

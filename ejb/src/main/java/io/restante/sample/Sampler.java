@@ -1,0 +1,101 @@
+package io.restante.sample;
+
+import jakarta.ejb.Stateless;
+import jakarta.ejb.TransactionAttribute;
+import jakarta.ejb.TransactionAttributeType;
+import jakarta.enterprise.inject.Any;
+import jakarta.enterprise.inject.Instance;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * Stores and deletes samples.
+ *
+ * <p>A round locks the row of {@code sample_round}, and then the rows that it writes. It locks no
+ * counters, so it delays no request. If a node dies during a round, nothing of it is stored, and
+ * the next round includes its minute.
+ */
+@Stateless
+@TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
+public class Sampler {
+  /** The resources whose samples are in memory at one time. */
+  private static final int PAGE = 2_000;
+
+  @Inject @Any private Instance<SampledKind<?>> kinds;
+  @Inject private RoundStore rounds;
+  @Inject private LastSamples last;
+  @Inject private SampleStore samples;
+  @Inject private Clock clock;
+
+  /** Stores the samples of the minute that has ended, unless another node does it. */
+  public void storeRound() {
+    Instant minute = clock.instant().truncatedTo(ChronoUnit.MINUTES);
+    Round round = rounds.lockIfFree().filter(locked -> !locked.covers(minute)).orElse(null);
+    if (round == null) {
+      return;
+    }
+    for (SampledKind<?> kind :
+        kinds.stream().sorted(Comparator.comparingInt(SampledKind::code)).toList()) {
+      List<LastSamples.Changed> page = List.of();
+      do {
+        long after = page.isEmpty() ? 0 : page.get(page.size() - 1).subject();
+        page = last.changed(kind, clock.instant(), after, PAGE);
+        store(kind.code(), page, round, minute);
+      } while (page.size() == PAGE);
+    }
+    rounds.save(round.next(minute));
+  }
+
+  private void store(int kind, List<LastSamples.Changed> page, Round round, Instant minute) {
+    List<LastSamples.Last> rows = new ArrayList<>();
+    List<SampleStore.Step> steps = new ArrayList<>();
+    for (LastSamples.Changed counters : page) {
+      Sample now = counters.now();
+      Sample before = counters.before();
+      Sample step = round.comparable() ? now.since(before) : now.since(before).onlyParked();
+      rows.add(new LastSamples.Last(kind, counters, step, round.minutesUntil(minute), minute));
+      if (before.oldestSeconds() != null
+          || !step.equals(Sample.quiet(before.stored(), before.dead(), null))) {
+        for (Span span : Span.values()) {
+          steps.add(
+              new SampleStore.Step(
+                  span, span.endOf(minute), kind, counters.subject(), step, before));
+        }
+      }
+    }
+    last.save(rows);
+    samples.add(steps);
+  }
+
+  /**
+   * Makes the next round ignore the growth of counters, because this transaction raises them. So
+   * charts show no jump.
+   */
+  @TransactionAttribute(TransactionAttributeType.MANDATORY)
+  public void forgetGrowth() {
+    rounds.forgetGrowth();
+  }
+
+  /** Deletes up to {@code limit} old samples. Returns how many. */
+  public int deleteOld(int limit) {
+    int deleted = 0;
+    for (Span span : Span.values()) {
+      deleted += deleted < limit ? samples.deleteOld(span, clock.instant(), limit - deleted) : 0;
+    }
+    return deleted;
+  }
+
+  /** Deletes up to {@code limit} last samples of deleted resources. Returns how many. */
+  public int deleteOrphans(int limit) {
+    int deleted = 0;
+    for (SampledKind<?> kind : kinds) {
+      deleted += deleted < limit ? last.deleteOrphans(kind, limit - deleted) : 0;
+    }
+    return deleted;
+  }
+}

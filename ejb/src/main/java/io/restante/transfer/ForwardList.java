@@ -1,0 +1,60 @@
+package io.restante.transfer;
+
+import io.restante.access.Capability;
+import io.restante.database.Row;
+import io.restante.resource.ListedKind;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+
+/** The list of forwards, by the names of their queues. */
+public final class ForwardList implements ListedKind<ForwardList.Item> {
+  /**
+   * A forward in a list.
+   *
+   * @param source the name of its queue
+   * @param waitingMessages the messages of this queue without its dead letters
+   */
+  public record Item(String source, long waitingMessages, ForwardState state) {}
+
+  @Override
+  public String collection() {
+    return "queues";
+  }
+
+  @Override
+  public List<Capability> readers() {
+    return List.of(Capability.TRANSFER_OPERATE);
+  }
+
+  @Override
+  public String tables() {
+    return "queue r JOIN queue_forward f ON f.queue_id = r.id LEFT JOIN queue_counter c ON c.queue_id = r.id";
+  }
+
+  @Override
+  public String columns() {
+    return "c.stored_messages - c.dead_letter_messages, f.peer, f.domain, f.queue, f.prefix,"
+        + " f.runs_as, f.created_at, f.accepted_at, f.last_error, f.failing_since, f.next_at";
+  }
+
+  @Override
+  public Item read(String domain, String name, Row row) throws SQLException {
+    return new Item(
+        name,
+        row.number(),
+        new ForwardState(
+            row.text(),
+            row.text(),
+            row.text(),
+            row.text(),
+            row.text(),
+            row.instant(),
+            row.instant(),
+            failing(row.text(), row.instant(), row.instant())));
+  }
+
+  private static ForwardState.Failing failing(String code, Instant since, Instant nextAt) {
+    return since == null ? null : new ForwardState.Failing(code, since, nextAt);
+  }
+}

@@ -1,0 +1,40 @@
+package io.restante.web.admin;
+
+import io.restante.health.NodeReport;
+import io.restante.health.Nodes;
+import io.restante.ratelimit.RateLimit;
+import io.restante.web.request.Limited;
+import io.restante.web.request.RequestFacts;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MediaType;
+import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+
+/** The route that shows all nodes of the installation. */
+@Path("/v1/admin/nodes")
+@ApplicationScoped
+@Limited(RateLimit.ADMINISTRATION)
+@Produces(MediaType.APPLICATION_JSON)
+@Tag(name = "Administration")
+public class NodeResource {
+  @Inject private Nodes nodes;
+
+  /** The nodes, by name. */
+  public record NodeList(List<NodeReport> nodes) {}
+
+  @GET
+  @Operation(
+      operationId = "listNodes",
+      summary = "List the nodes that have run within the last day, with their readiness",
+      description = "Each node reports every ten seconds.")
+  public NodeList list(@Context HttpServletRequest http) {
+    return new NodeList(nodes.list(RequestFacts.of(http).caller()));
+  }
+}

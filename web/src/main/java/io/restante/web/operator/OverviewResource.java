@@ -1,0 +1,60 @@
+package io.restante.web.operator;
+
+import io.restante.overview.Attention;
+import io.restante.overview.Overview;
+import io.restante.overview.Overviews;
+import io.restante.overview.Total;
+import io.restante.web.call.Call;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.BeanParam;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.MediaType;
+import java.util.List;
+import java.util.Map;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+
+/** The route that shows what needs attention in a domain. */
+@Path("/v1/domains/{domain}/overview")
+@ApplicationScoped
+@Produces(MediaType.APPLICATION_JSON)
+@Tag(name = "Overview")
+public class OverviewResource {
+  @Inject private Overviews overviews;
+
+  /** The overview of a domain. */
+  @Schema(name = "Overview")
+  public record View(List<Attention> attention, Totals totals) {}
+
+  /** The sums over the caller's lists. */
+  @Schema(name = "OverviewTotals")
+  public record Totals(
+      long storedMessages,
+      long inFlightMessages,
+      long deadLetterMessages,
+      long pendingCount,
+      long groupLag) {}
+
+  @GET
+  @Operation(
+      operationId = "getOverview",
+      summary = "Show the totals of a domain, and the resources that need attention",
+      description =
+          "Includes only resources that the caller may read. `attention` has at most 100 entries.")
+  public View get(@BeanParam Call call) {
+    Overview overview = overviews.read(call.caller(), call.domain());
+    Map<Total, Long> totals = overview.totals();
+    return new View(
+        overview.attention(),
+        new Totals(
+            totals.get(Total.STORED_MESSAGES),
+            totals.get(Total.IN_FLIGHT_MESSAGES),
+            totals.get(Total.DEAD_LETTER_MESSAGES),
+            totals.get(Total.PENDING_ENVELOPES),
+            totals.get(Total.GROUP_LAG)));
+  }
+}

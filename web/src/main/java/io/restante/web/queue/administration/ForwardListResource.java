@@ -1,0 +1,90 @@
+package io.restante.web.queue.administration;
+
+import io.restante.resource.ResourceLists;
+import io.restante.resource.ResourcePage;
+import io.restante.resource.ResourceQuery;
+import io.restante.transfer.ForwardList;
+import io.restante.transfer.ForwardState;
+import io.restante.web.call.Call;
+import io.restante.web.request.QueryNumbers;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.BeanParam;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.MediaType;
+import java.time.Instant;
+import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+
+/** The route that lists the forwards of a domain. */
+@Path("/v1/domains/{domain}/forwards")
+@ApplicationScoped
+@Produces(MediaType.APPLICATION_JSON)
+@Tag(name = "Queues")
+public class ForwardListResource {
+  @Inject private ResourceLists lists;
+
+  /** A forward, and the name of its queue. */
+  public record ListedForward(
+      String source,
+      long waitingMessages,
+      String peer,
+      String domain,
+      String queue,
+      String prefix,
+      String runsAs,
+      Instant createdAt,
+      Instant lastAcceptedAt,
+      ForwardState.Failing failing) {
+    private static ListedForward of(ForwardList.Item item) {
+      ForwardState state = item.state();
+      return new ListedForward(
+          item.source(),
+          item.waitingMessages(),
+          state.peer(),
+          state.domain(),
+          state.queue(),
+          state.prefix(),
+          state.runsAs(),
+          state.createdAt(),
+          state.lastAcceptedAt(),
+          state.failing());
+    }
+  }
+
+  /** A page of forwards. */
+  public record ForwardPage(
+      List<ListedForward> forwards, long total, boolean hasMore, String nextCursor) {}
+
+  @GET
+  @Operation(
+      operationId = "listForwards",
+      summary = "List the forwards that the caller may operate")
+  public ForwardPage list(
+      @BeanParam Call call,
+      @Parameter(description = "Only forwards of queues whose names have this prefix")
+          @QueryParam("prefix")
+          @DefaultValue("")
+          String prefix,
+      @Parameter(description = "1 to 100. Default: 50") @QueryParam("limit") String limit,
+      @Parameter(description = "`nextCursor` of the previous page") @QueryParam("cursor")
+          String cursor) {
+    ResourceQuery query =
+        new ResourceQuery(
+            call.domain(),
+            prefix,
+            null,
+            ResourceQuery.BY_NAME,
+            (int) QueryNumbers.parse("limit", limit, 50, 1, 100),
+            cursor);
+    ResourcePage<ListedForward> page =
+        lists.page(call.caller(), new ForwardList(), query).map(ListedForward::of);
+    return new ForwardPage(page.items(), page.total(), page.hasMore(), page.nextCursor());
+  }
+}
