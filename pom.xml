@@ -21,6 +21,7 @@
     <module>db</module>
     <module>ejb</module>
     <module>web</module>
+    <module>operator</module>
     <module>ear</module>
     <module>driver</module>
     <module>jms-config</module>
@@ -101,7 +102,8 @@
     <version.wildfly.arquillian>5.0.1.Final</version.wildfly.arquillian>
     <version.errorprone>2.42.0</version.errorprone>
     <version.google-java-format>1.28.0</version.google-java-format>
-    <version.playwright>1.55.0</version.playwright>
+    <version.playwright>1.64.0</version.playwright>
+    <version.axe>4.11.3</version.axe>
 
     <!-- The profile "checks" gives a phase to the plugins for Javadoc, source jars and the list of libraries. Maven
          does not even download a plugin without a phase. -->
@@ -169,6 +171,12 @@
       <dependency>
         <groupId>io.restante</groupId>
         <artifactId>restante-web</artifactId>
+        <version>${project.version}</version>
+        <type>war</type>
+      </dependency>
+      <dependency>
+        <groupId>io.restante</groupId>
+        <artifactId>restante-operator</artifactId>
         <version>${project.version}</version>
         <type>war</type>
       </dependency>

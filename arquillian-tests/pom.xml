@@ -240,6 +240,13 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- Checks the accessibility of the Restante console. -->
+    <dependency>
+      <groupId>com.deque.html.axe-core</groupId>
+      <artifactId>playwright</artifactId>
+      <version>${version.axe}</version>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -23,6 +23,11 @@
       <artifactId>restante-web</artifactId>
       <type>war</type>
     </dependency>
+    <dependency>
+      <groupId>io.restante</groupId>
+      <artifactId>restante-operator</artifactId>
+      <type>war</type>
+    </dependency>
   </dependencies>
 
   <build>
@@ -48,6 +53,13 @@
               <artifactId>restante-web</artifactId>
               <bundleFileName>restante-web.war</bundleFileName>
               <contextRoot>/restante</contextRoot>
+            </webModule>
+            <!-- The longer context root has precedence, so JAX-RS does not get these paths. -->
+            <webModule>
+              <groupId>io.restante</groupId>
+              <artifactId>restante-operator</artifactId>
+              <bundleFileName>restante-operator.war</bundleFileName>
+              <contextRoot>/restante/operator</contextRoot>
             </webModule>
           </modules>
         </configuration>

@@ -14,6 +14,8 @@ import java.util.stream.Collectors;
  */
 final class RunFile {
 
+  static final String DEMO_DOMAIN = "shop";
+
   private final Path file;
   private final WildFlyServer server;
   private final EmbeddedMariaDb database;
@@ -38,6 +40,7 @@ final class RunFile {
   void write() {
     Map<String, String> facts = new LinkedHashMap<>();
     facts.put("baseUrl", quoted(baseUrl()));
+    facts.put("operatorUrl", quoted(operatorUrl()));
     facts.put("consoleUrl", quoted(server.consoleUri().toString()));
     facts.put("consoleUser", quoted(server.consoleUser()));
     facts.put("consolePassword", quoted(server.consolePassword()));
@@ -56,15 +59,16 @@ final class RunFile {
   }
 
   /** Returns the summary that a person needs for the first steps. */
-  String summary() {
+  String summary(boolean demo) {
     return """
 
         Restante is ready.
 
-          Base URL       %1$s
-          Console        %2$s (user %3$s, password in %4$s)
-          Admin token    %5$s
-          Facts          %4$s
+          Restante console  %6$s (sign in with the admin token)
+          Admin token       %5$s
+          Base URL          %1$s
+          WildFly console   %2$s (user %3$s, password in %4$s)
+          Facts             %4$s
 
         Create a queue, send a message and receive it:
 
@@ -79,7 +83,17 @@ final class RunFile {
         The message returns after 30 seconds unless you acknowledge it: see docs/guides/queues.md.
         Ctrl-C stops it.
         """
-        .formatted(baseUrl(), server.consoleUri(), server.consoleUser(), file, adminToken);
+        .formatted(
+            baseUrl(),
+            server.consoleUri(),
+            server.consoleUser(),
+            file,
+            adminToken,
+            operatorUrl() + (demo ? "#/" + DEMO_DOMAIN : ""));
+  }
+
+  private String operatorUrl() {
+    return server.rootUri().resolve("operator/").toString();
   }
 
   private String baseUrl() {

@@ -10,14 +10,16 @@ import java.nio.file.Path;
  * @param ear the EAR to deploy
  * @param data the directory with the data, which is kept between runs
  * @param httpPort the port that the user chose, or 0
+ * @param demo whether the shop of the demo runs
  */
-record RunOptions(Distribution distribution, Path ear, Path data, int httpPort) {
+record RunOptions(Distribution distribution, Path ear, Path data, int httpPort, boolean demo) {
 
   private static final int USUAL_PORT = 8080;
 
   /**
    * Reads the system properties {@code restante.distribution}, {@code restante.ear}, {@code
-   * restante.data.dir} (relative to {@code restante.root.dir}) and {@code restante.http.port}.
+   * restante.data.dir} (relative to {@code restante.root.dir}), {@code restante.http.port} and
+   * {@code restante.demo}.
    */
   static RunOptions fromSystemProperties() {
     Path ear = Path.of(System.getProperty("restante.ear", ""));
@@ -27,7 +29,13 @@ record RunOptions(Distribution distribution, Path ear, Path data, int httpPort) 
     }
     Path root = Path.of(System.getProperty("restante.root.dir", "")).toAbsolutePath();
     Path data = root.resolve(System.getProperty("restante.data.dir", ".restante")).normalize();
-    return new RunOptions(Distribution.current(), ear, data, wantedPort());
+    return new RunOptions(Distribution.current(), ear, data, wantedPort(), isDemo());
+  }
+
+  /** Maven gives a property without a value the value {@code true}, and Java an empty one. */
+  private static boolean isDemo() {
+    String demo = System.getProperty("restante.demo", "false");
+    return demo.isEmpty() || Boolean.parseBoolean(demo);
   }
 
   /** Returns the port that the user chose, or 0. */

@@ -1,9 +1,15 @@
 package io.restante.server;
 
+import io.restante.server.demo.Shop;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The main class of {@code ./mvnw -Prun}. It runs an embedded MariaDB and a WildFly with the EAR,
@@ -17,6 +23,7 @@ public final class RunRestante {
   private final RunOptions options;
   private EmbeddedMariaDb database;
   private WildFlyServer server;
+  private ScheduledExecutorService demo;
   private volatile boolean stopping;
 
   private RunRestante(RunOptions options) {
@@ -52,8 +59,11 @@ public final class RunRestante {
       server.awaitReady();
       createMailbox();
       RunFile facts = new RunFile(file("run.json"), server, database, adminToken());
+      if (options.demo()) {
+        startShop();
+      }
       facts.write();
-      System.out.println(facts.summary());
+      System.out.println(facts.summary(options.demo()));
       server.awaitEnd();
       requireStopping();
     } catch (IllegalStateException e) {
@@ -112,6 +122,28 @@ public final class RunRestante {
     }
   }
 
+  private synchronized void startShop() {
+    requireNotStopping();
+    Shop shop =
+        new Shop(
+            server.rootUri().resolve("v1"),
+            adminToken(),
+            RunFile.DEMO_DOMAIN,
+            InstantSource.system());
+    demo = Executors.newSingleThreadScheduledExecutor();
+    var unused = demo.scheduleWithFixedDelay(() -> step(shop), 0, 1, TimeUnit.SECONDS);
+  }
+
+  private void step(Shop shop) {
+    try {
+      shop.step();
+    } catch (UncheckedIOException e) {
+      if (!stopping) {
+        say("The shop got no answer, and tries again: " + e.getCause());
+      }
+    }
+  }
+
   /**
    * Stops the servers. This is called at the end of {@link #run()} and when the process is asked to
    * end. The second call does nothing.
@@ -122,6 +154,9 @@ public final class RunRestante {
     }
     stopping = true;
     RunFile.delete(file("run.json"));
+    if (demo != null) {
+      demo.shutdownNow();
+    }
     if (server != null) {
       say("Stopping WildFly");
       server.stop();

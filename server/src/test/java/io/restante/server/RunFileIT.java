@@ -35,7 +35,9 @@ class RunFileIT {
           DriverManager.getConnection(url, text(facts, "databaseUser"), password)) {
         assertThat(connection.isValid(5)).isTrue();
       }
-      assertThat(file.summary()).doesNotContain(password, text(facts, "consolePassword"));
+      assertThat(text(facts, "operatorUrl")).endsWith("/restante/operator/");
+      assertThat(file.summary(true)).contains(text(facts, "operatorUrl") + "#/shop");
+      assertThat(file.summary(false)).doesNotContain(password, text(facts, "consolePassword"));
       server.kill();
     }
   }

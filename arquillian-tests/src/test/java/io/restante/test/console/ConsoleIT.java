@@ -6,24 +6,17 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.microsoft.playwright.Browser;
-import com.microsoft.playwright.BrowserType;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.Playwright;
-import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.ScreenshotAnimations;
 import io.restante.server.WildFlyServer;
 import io.restante.test.harness.RestClient;
 import io.restante.test.harness.TestServer;
 import io.restante.test.outbox.DeadOutboxEvent;
-import java.io.File;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.Map;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -33,47 +26,30 @@ import org.junit.jupiter.api.Test;
  * The tasks of an administrator in WildFly's management console, in a real browser.
  *
  * <p>The system property {@code restante.pictures} names a directory for the pictures of
- * docs/operations/management-console.md. Without it, the test takes no pictures. {@code
- * restante.chromium} names a browser that is not on {@code PATH}.
+ * docs/operations/management-console.md. Without it, the test takes no pictures.
  */
 @Tag("system")
 class ConsoleIT {
 
-  private static final int PAGE_LOAD_MILLIS = 60_000;
-
-  private static Playwright playwright;
+  private static Chromium chromium;
   private static Page page;
 
   @BeforeAll
   static void openBrowser() {
     TestServer.start();
     WildFlyServer server = TestServer.process();
-    playwright =
-        Playwright.create(
-            new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
-    Browser browser =
-        playwright
-            .chromium()
-            .launch(
-                new BrowserType.LaunchOptions()
-                    .setExecutablePath(chromium())
-                    // Chromium refuses to run in its sandbox as root.
-                    .setChromiumSandbox(!System.getProperty("user.name").equals("root")));
+    chromium = new Chromium();
     page =
-        browser
-            .newContext(
-                new Browser.NewContextOptions()
-                    .setHttpCredentials(server.consoleUser(), server.consolePassword())
-                    .setViewportSize(1_100, 560))
-            .newPage();
-    page.setDefaultTimeout(PAGE_LOAD_MILLIS);
-    PlaywrightAssertions.setDefaultAssertionTimeout(PAGE_LOAD_MILLIS);
+        chromium.newPage(
+            new Browser.NewContextOptions()
+                .setHttpCredentials(server.consoleUser(), server.consolePassword())
+                .setViewportSize(1_100, 560));
   }
 
   @AfterAll
   static void closeBrowser() {
-    if (playwright != null) {
-      playwright.close();
+    if (chromium != null) {
+      chromium.close();
     }
   }
 
@@ -152,21 +128,5 @@ class ConsoleIT {
         new Page.ScreenshotOptions()
             .setAnimations(ScreenshotAnimations.DISABLED)
             .setPath(Path.of(directory, file)));
-  }
-
-  private static Path chromium() {
-    String given = System.getProperty("restante.chromium");
-    if (given != null) {
-      return Path.of(given);
-    }
-    return Stream.of(System.getenv("PATH").split(File.pathSeparator))
-        .map(directory -> Path.of(directory, "chromium"))
-        .filter(Files::isExecutable)
-        .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalStateException(
-                    "Chromium is not on PATH. Install Debian's package chromium, or name the"
-                        + " browser with -Drestante.chromium=…"));
   }
 }

@@ -1,0 +1,2 @@
+/** The Restante console, in a real browser. */
+package io.restante.test.operator;

@@ -1,0 +1,68 @@
+/** The actions for the whole installation. */
+
+import { Facts } from "../components/facts.js";
+import { numberText } from "../format.js";
+import { fill, html } from "../html.js";
+import { T } from "../text.js";
+import { numberField } from "./kinds.js";
+/** @import { Action, Item } from "../types.js" */
+
+/** @returns {Action} */
+export function pauseDispatch() {
+  return {
+    label: T.pauseInstallation,
+    title: T.pauseInstallation,
+    danger: true,
+    describe: () => T.pauseDispatchMeans,
+    call: () => ({ method: "POST", path: "/admin/dispatch/pause" }),
+  };
+}
+
+/**
+ * @param {Item} dispatch
+ * @returns {Action}
+ */
+export function resumeDispatch({ overdue, forwards }) {
+  return {
+    label: T.resumeInstallation,
+    title: T.resumeInstallation,
+    primary: true,
+    describe: () => html`
+      <p>${T.resumeDispatchMeans}</p>
+      <${Facts}
+        of=${[
+          [T.overdueSchedules, numberText(overdue.schedules)],
+          [T.overdueSagas, numberText(overdue.sagas)],
+          [T.forwards, numberText(forwards)],
+        ]}
+      />
+    `,
+    call: () => ({ method: "POST", path: "/admin/dispatch/resume" }),
+  };
+}
+
+/** @returns {Action} */
+export function confirmRestore() {
+  return {
+    label: T.confirmTheRestore,
+    title: T.confirmTheRestore,
+    primary: true,
+    fields: [{ ...numberField("skip", T.raiseSequencesBy), required: true, hint: T.skipHint }],
+    values: { skip: 1_000_000 },
+    describe: () => T.restoreMeans,
+    call: (body) => ({ method: "POST", path: "/admin/restored", body }),
+  };
+}
+
+/**
+ * @param {Item} event an event of the outbox that has failed too often
+ * @returns {Action}
+ */
+export function retryOutboxEvent({ id }) {
+  return {
+    label: T.retry,
+    title: fill(T.retryEvent, { id }),
+    describe: () => T.retryEventMeans,
+    call: () => ({ method: "POST", path: `/admin/outbox/${id}/retry` }),
+  };
+}

@@ -1,0 +1,171 @@
+/** The actions for queues and their messages. */
+
+import { pageLink } from "../address.js";
+import { messagePath } from "../components/links.js";
+import { counted, numberText, sumOf } from "../format.js";
+import { fill, html } from "../html.js";
+import { may } from "../session.js";
+import { T } from "../text.js";
+import { numberField } from "./kinds.js";
+import { callOf, pauseOrResume } from "./resources.js";
+/** @import { Action, Call, Item } from "../types.js" */
+
+export const MESSAGES = T.messageNoun;
+export const DEAD_LETTERS = T.deadLetterNoun;
+
+/** The greatest `max` of a redrive. */
+const ALL = 1_000_000;
+
+/**
+ * @param {string} resource
+ * @param {boolean} paused
+ */
+export function pauseQueue(resource, paused) {
+  return (
+    may("queue:manage", resource) &&
+    pauseOrResume(resource, paused, {
+      pause: T.pauseQueueMeans,
+      resume: T.resumeQueueMeans,
+    })
+  );
+}
+
+/**
+ * @param {Item} queue
+ * @returns {Action | false}
+ */
+export function purgeQueue(queue) {
+  const resource = `queues/${queue.queue}`;
+  const waiting = queue.storedMessages - queue.inFlightMessages - queue.deadLetterMessages;
+  const most = counted(waiting, MESSAGES);
+  const shown = new Date().toISOString();
+  return (
+    !queue.inconsistent &&
+    may("queue:manage", resource) && {
+      label: T.purge,
+      title: fill(T.purgeIt, { resource }),
+      danger: true,
+      fields: [{ name: "before", label: T.sentUntil, type: "time", required: true }],
+      values: { before: shown },
+      useless: () => waiting === 0,
+      describe: () => fill(T.purgeQueueMeans, { most }),
+      button: () => fill(T.purgeUpTo, { most }),
+      call: ({ before }) => callOf("POST", `${resource}/purge`, { before }),
+      again: (call, answers) => (answers.at(-1)?.hasMore ? call : undefined),
+      result: (answers) => fill(T.purged, { count: counted(sumOf(answers, "purged"), MESSAGES) }),
+    }
+  );
+}
+
+/**
+ * Returns the action that starts a redrive job.
+ *
+ * @param {string} resource
+ * @param {{reason?: string, firstSeenFrom?: string, reasons?: string[]}} [first] the first filter, and the known reasons
+ * @returns {Action | false}
+ */
+export function redriveQueue(resource, { reasons, ...filter } = {}) {
+  /** @type {(values: Item, more: Item) => Call} */
+  const redrive = ({ reason, orderingKey, firstSeenFrom, firstSeenBefore, max, to }, more) =>
+    callOf("POST", `${resource}/dead-letters/redrive`, {
+      filter: { reason, orderingKey, firstSeenFrom, firstSeenBefore },
+      max: max ?? ALL,
+      to,
+      ...more,
+    });
+  return (
+    may("deadletter:redrive", resource) && {
+      label: T.redrive,
+      title: fill(T.redriveOf, { resource }),
+      fields: [
+        { name: "reason", label: T.reason, suggestions: reasons, hint: T.emptyForAll },
+        { name: "orderingKey", label: T.orderingKey, hint: T.emptyForAll },
+        { name: "firstSeenFrom", label: T.sentFrom, type: "time" },
+        { name: "firstSeenBefore", label: T.sentBefore, type: "time" },
+        { ...numberField("max", T.atMost), hint: T.emptyForAll },
+        { ...numberField("ratePerSecond", T.perSecond), hint: T.emptyForNoLimit },
+        { name: "to", label: T.moveToTheQueue, hint: T.emptyForOwn },
+      ],
+      values: { ratePerSecond: 100, ...filter },
+      preview: (values) => redrive(values, { dryRun: true }),
+      useless: (_, count) => count.redriven === 0,
+      describe: ({ reason, to }, count) => html`
+        <p>
+          ${
+            to
+              ? fill(T.willMove, { count: counted(count.redriven, MESSAGES), to })
+              : fill(T.willRedrive, { count: counted(count.redriven, MESSAGES) })
+          }
+        </p>
+        ${count.skipped > 0 && html`<p>${fill(T.expiredStay, { count: numberText(count.skipped) })}</p>`}
+        ${(reason === "IN_DOUBT" || (!reason && reasons?.includes("IN_DOUBT"))) && html`<p><strong>${T.inDoubtWarning}</strong></p>`}
+      `,
+      button: (_, count) => fill(T.redriveCount, { count: counted(count.redriven, MESSAGES) }),
+      call: (values, count) =>
+        redrive(values, { max: Math.max(1, count.redriven), ratePerSecond: values.ratePerSecond }),
+      next: () => pageLink(resource, { show: "dead" }),
+    }
+  );
+}
+
+/**
+ * @param {string} resource
+ * @param {Item} job
+ * @returns {Action | false}
+ */
+export function stopRedrive(resource, job) {
+  return (
+    may("deadletter:redrive", resource) && {
+      label: T.stop,
+      title: T.stopTheRedrive,
+      describe: () => T.stopRedriveMeans,
+      button: () => T.stopTheRedrive,
+      call: () => callOf("DELETE", `${resource}/dead-letters/redrive/${job.jobId}`),
+    }
+  );
+}
+
+/**
+ * Returns the actions that the state of a message allows. Each is refused if the message has changed.
+ *
+ * @param {string} queue
+ * @param {Item} message
+ * @returns {(Action | false)[]}
+ */
+export function messageActions(queue, message) {
+  const { messageId: id, state } = message;
+  /** @type {(verb: string, capability: string, states: string[], action: Omit<Action, "call">) => Action | false} */
+  const allowed = (verb, capability, states, action) =>
+    states.includes(state) &&
+    may(capability, `queues/${queue}`) && {
+      ...action,
+      call: () =>
+        callOf("POST", `${messagePath(queue, id)}/${verb}`, {
+          expectedStateVersion: message.stateVersion,
+          expectedGeneration: message.generation,
+        }),
+    };
+  const parked = ["DEAD_LETTERED", "PENDING_DEAD_LETTER"];
+  return [
+    allowed("redrive", "deadletter:redrive", parked, {
+      label: T.redrive,
+      title: fill(T.redriveIt, { id }),
+      primary: true,
+      describe: () => html`
+        <p>${fill(T.willRedrive, { count: counted(1, MESSAGES) })}</p>
+        ${message.reason === "IN_DOUBT" && html`<p><strong>${T.inDoubtWarning}</strong></p>`}
+      `,
+    }),
+    allowed("park", "deadletter:redrive", ["PENDING_DEAD_LETTER"], {
+      label: T.park,
+      title: fill(T.parkIt, { id }),
+      describe: () => T.parkMeans,
+    }),
+    allowed("cancel", "queue:cancel", ["SCHEDULED", "READY", "LEASED", ...parked], {
+      label: T.cancelMessage,
+      title: fill(T.cancelIt, { id }),
+      danger: true,
+      describe: () => T.cancelMeans,
+    }),
+  ];
+}

@@ -1,0 +1,190 @@
+import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
+import { go } from "../address.js";
+import { Problem, send } from "../api.js";
+import { refreshAll } from "../data.js";
+import { fill, html } from "../html.js";
+import { Signal } from "../signal.js";
+import { T } from "../text.js";
+import { openAction } from "./actions.js";
+import { Curl } from "./curl.js";
+import { Input } from "./input.js";
+import { ProblemNotice } from "./loaded.js";
+import { useRun } from "./run.js";
+import { UserText } from "./user-text.js";
+/** @import { Action, Field, Item } from "../types.js" */
+
+const PREVIEW_DELAY_MILLIS = 150;
+const DONE_MILLIS = 6_000;
+
+/** The last action that has succeeded and closed its dialog. */
+const lastDone = new Signal(/** @type {Action | undefined} */ (undefined));
+
+/** Shows the dialog of the open action, and afterwards that it is done. */
+export function ActionHost() {
+  const action = openAction.use();
+  const done = lastDone.use();
+  useEffect(() => {
+    const timer = done && setTimeout(() => lastDone.set(undefined), DONE_MILLIS);
+    return () => clearTimeout(timer);
+  }, [done]);
+  return html`
+    <div class="done" role="status">
+      ${done && !action && html`<p><${UserText} text=${fill(T.doneAction, { title: done.title })} /></p>`}
+    </div>
+    ${action && html`<${ActionDialog} action=${action} />`}
+  `;
+}
+
+/**
+ * Says what an action will do, and does it.
+ *
+ * @param {{action: Action}} props
+ */
+function ActionDialog({ action }) {
+  const dialog = useRef(/** @type {HTMLDialogElement | null} */ (null));
+  const [values, setValues] = useState(action.values ?? {});
+  const [typedName, setTypedName] = useState(/** @type {string | undefined} */ (undefined));
+  const complete = (action.fields ?? []).every((field) => !field.required || values[field.name] !== undefined);
+  const preview = usePreview(action, values, complete);
+  const run = useRun(action);
+  useLayoutEffect(() => dialog.current?.showModal(), []);
+
+  const numbers = preview.answer;
+  const asksFirst = !numbers && action.previewOnClick;
+  const ready = complete && numbers && typedName === action.confirmName && !action.useless?.(values, numbers);
+  const problem = run.problem ?? preview.problem;
+
+  /** @param {Event} event */
+  async function submit(event) {
+    event.preventDefault();
+    if (asksFirst) return preview.load();
+    if (!ready || run.busy) return;
+    const answers = await run.start(action.call(values, numbers));
+    if (answers && !action.result) {
+      dialog.current?.close();
+      lastDone.set(action);
+    }
+    if (answers && action.next) go(action.next(values, answers[0]));
+    else refreshAll();
+  }
+
+  return html`
+    <dialog
+      ref=${dialog}
+      class=${(action.fields?.length ?? 0) > 6 || action.fields?.[0]?.editor ? "broad" : ""}
+      aria-labelledby="dialog-title"
+      onClose=${() => openAction.set(undefined)}
+    >
+      <form onSubmit=${submit}>
+        <h2 id="dialog-title"><${UserText} text=${action.title} /></h2>
+        ${
+          !run.ended &&
+          html`
+            <fieldset class="fields" disabled=${run.busy}>
+              ${action.fields?.map(
+                (field) =>
+                  html`<${Input}
+                    key=${field.name}
+                    field=${field}
+                    value=${values[field.name]}
+                    onChange=${(/** @type {unknown} */ value) => setValues((last) => ({ ...last, [field.name]: value }))}
+                  />`,
+              )}
+            </fieldset>
+            <div class="effect" aria-live="polite">
+              ${numbers ? action.describe(values, numbers) : complete && !asksFirst && !problem && T.counting}
+            </div>
+            ${
+              action.confirmName &&
+              html`<${Input}
+                field=${{ name: "confirm", label: fill(T.typeName, { name: action.confirmName }) }}
+                value=${typedName}
+                onChange=${setTypedName}
+              />`
+            }
+          `
+        }
+        <div role="status">
+          ${run.answers.length > 0 && action.result && html`<div class="effect">${action.result(run.answers)}</div>`}
+        </div>
+        ${problem && html`<${ProblemNotice} problem=${withLabel(problem, action.fields ?? [])} />`}
+        ${
+          !run.ended &&
+          complete &&
+          numbers &&
+          html`<details>
+            <summary>${T.showCurlCommand}</summary>
+            <${Curl} calls=${[action.call(values, numbers)]} />
+          </details>`
+        }
+        <div class="buttons">
+          ${run.busy && action.again && html`<button type="button" onClick=${run.stop}>${T.stop}</button>`}
+          <button
+            type="button"
+            autofocus=${!action.fields && !action.confirmName}
+            onClick=${() => dialog.current?.close()}
+          >
+            ${T.close}
+          </button>
+          ${
+            !run.ended &&
+            html`
+              <button
+                class=${action.danger && !asksFirst ? "danger" : "primary"}
+                aria-disabled=${run.busy || !(ready || asksFirst)}
+              >
+                ${asksFirst ? T.preview : ((numbers && action.button?.(values, numbers)) ?? action.label)}
+              </button>
+            `
+          }
+        </div>
+      </form>
+    </dialog>
+  `;
+}
+
+/**
+ * Returns the answer to the preview of the present values. Without a preview, the answer is empty.
+ *
+ * @param {Action} action
+ * @param {Item} values
+ * @param {boolean} complete
+ */
+function usePreview(action, values, complete) {
+  const [last, setLast] = useState(/** @type {{of?: string, answer?: Item, problem?: Problem}} */ ({}));
+  const call = complete ? action.preview?.(values) : undefined;
+  const of = JSON.stringify(call);
+  const wanted = useRef(of);
+  wanted.current = of;
+  async function load() {
+    if (!call) return;
+    const result = await send(call).then(
+      (answer) => ({ answer }),
+      (failure) => ({ problem: Problem.of(failure) }),
+    );
+    if (wanted.current === of) setLast({ of, ...result });
+  }
+  useEffect(() => {
+    if (action.previewOnClick) return;
+    const timer = setTimeout(load, last.of ? PREVIEW_DELAY_MILLIS : 0);
+    return () => clearTimeout(timer);
+  }, [of]);
+  const present = last.of === of ? last : {};
+  return { answer: action.preview ? present.answer : {}, problem: present.problem, load };
+}
+
+/**
+ * A refusal begins with the name of a field of the API. Returns it with the label of this field.
+ *
+ * @param {Problem} problem
+ * @param {Field[]} fields
+ */
+function withLabel(problem, fields) {
+  const [named, ...rest] = problem.message.split(" ");
+  // The preview of a new resource sends its name as a prefix.
+  const wanted = [named.replace(/^filter\./, ""), named === "prefix" && "name"];
+  const field = wanted.map((name) => fields.find((each) => each.name === name)).find(Boolean);
+  return field && problem.code === "VALIDATION_FAILED"
+    ? new Problem({ ...problem, detail: [field.label, ...rest].join(" ") })
+    : problem;
+}

@@ -1,0 +1,71 @@
+import { html } from "../html.js";
+import { T } from "../text.js";
+/** @import { Item, View } from "../types.js" */
+
+/** @type {Record<string, string[]>} the states of each tone. All others are neutral */
+const TONES = {
+  good: ["RUNNING", "ACTIVE", "UP", "OK", "DONE", "SENT", "ACKED", "COMPLETED", "CAUGHT_UP"],
+  info: ["READY", "LEASED", "SCHEDULED", "APPLYING", "OPEN"],
+  warn: [
+    "PAUSED",
+    "DEGRADED",
+    "TIMED_OUT",
+    "LATE",
+    "OVERLAP",
+    "EXPIRED",
+    "PENDING_DEAD_LETTER",
+    "RESTORED",
+    "NO_CONSUMER",
+    "WINDOW_FULL",
+    "TOPIC_PAUSED",
+  ],
+  bad: [
+    "INCONSISTENT",
+    "FAILING",
+    "REFUSED",
+    "DEAD_LETTERED",
+    "DEAD",
+    "DOWN",
+    "SILENT",
+    "FORBIDDEN",
+    "NOT_FOUND",
+    "UNAUTHENTICATED",
+    "DISABLED",
+    "DAMAGED",
+    "HISTORY_LOST",
+    "ATTEMPTS_EXHAUSTED",
+    "MISSING",
+  ],
+};
+
+/** @type {Record<string, string>} the states whose names in the API are not the words of the page */
+const WORDS = { ACKED: T.acknowledged, REFUSED: T.failing, DEAD_LETTER: T.deadLetterReference };
+
+/** @param {{tone?: string, children?: View}} props */
+export function Badge({ tone = "", children }) {
+  return html`<span class="badge ${tone}">${children}</span>`;
+}
+
+/**
+ * A state of the API, in words.
+ *
+ * @param {{of: string}} props
+ */
+export function State({ of }) {
+  return html`<${Badge} tone=${Object.keys(TONES).find((tone) => TONES[tone].includes(of))}>${stateText(of)}<//>`;
+}
+
+/** @param {string} state */
+export function stateText(state) {
+  return WORDS[state] ?? state[0] + state.slice(1).toLowerCase().replaceAll("_", " ");
+}
+
+/**
+ * Returns the state of a queue, a topic or a group.
+ *
+ * @param {Item} resource
+ */
+export function stateOf(resource) {
+  if (resource.inconsistent) return "INCONSISTENT";
+  return resource.paused ? "PAUSED" : "RUNNING";
+}

@@ -1,0 +1,20 @@
+import { confirmRestore, resumeDispatch } from "../actions/installation.js";
+import { useData } from "../data.js";
+import { html, rich } from "../html.js";
+import { T } from "../text.js";
+import { Notice } from "./notice.js";
+import { Time } from "./time.js";
+
+/** Says on every page that the installation is paused or restored. */
+export function DispatchBanner() {
+  const dispatch = useData("/admin/dispatch", { ofPage: false }).data;
+  if (!dispatch || dispatch.state === "RUNNING") return null;
+  const since = html`<${Time} of=${dispatch.since} />`;
+  return dispatch.state === "PAUSED"
+    ? html`<${Notice} title=${rich(T.dispatchPaused, { since })} actions=${[resumeDispatch(dispatch)]}>
+        ${T.dispatchPausedMeans}
+      <//>`
+    : html`<${Notice} tone="bad" title=${rich(T.dispatchRestored, { since })} actions=${[confirmRestore()]}>
+        ${T.dispatchRestoredMeans}
+      <//>`;
+}

@@ -1,0 +1,134 @@
+import { useEffect, useRef } from "preact/hooks";
+import { address, go, pageLink } from "../address.js";
+import { SLOWLY, useData } from "../data.js";
+import { counted } from "../format.js";
+import { fill, html } from "../html.js";
+import { takeReturning } from "../provider.js";
+import { OF_DOMAIN, OF_INSTALLATION, pageOf } from "../routes.js";
+import { isAdministrator, operator, ownGrants } from "../session.js";
+import { T } from "../text.js";
+import { switchTheme, theme } from "../theme.js";
+import { ActionHost } from "./action-dialog.js";
+import { openAction } from "./actions.js";
+import { Badge } from "./badge.js";
+import { DispatchBanner } from "./dispatch.js";
+/** @import { Section } from "../routes.js" */
+/** @import { Item } from "../types.js" */
+
+/** The header, the navigation and the present page. */
+export function Frame() {
+  const { domain, parts } = address.use();
+  const self = useData("/whoami", { every: SLOWLY, ofPage: false }).data;
+  const main = useRef(/** @type {HTMLElement | null} */ (null));
+  const place = [domain, ...parts].join("/");
+  useEffect(() => self && operator.set(self), [self]);
+  useEffect(() => {
+    if (parts.length === 0) go(pageLink("overview", {}, domain || firstDomain()), true);
+    openAction.set(undefined);
+    window.scrollTo(0, 0);
+    // A screen reader continues at the new page, and the next Tab too.
+    main.current?.focus({ preventScroll: true });
+  }, [place]);
+  if (parts.length === 0) return null;
+  return html`
+    <div class="frame">
+      <header class="top">
+        <button class="skip" onClick=${() => main.current?.focus()}>${T.skipToTheContent}</button>
+        <a class="brand" href=${pageLink("overview")}><img src="logo.svg" alt="" />${T.product}</a>
+        <${DomainChoice} domain=${domain} section=${parts[0]} />
+        <span class="spacer"></span>
+        ${isAdministrator() && html`<${NodeSummary} />`}
+        <span class="operator" title=${operator.value?.name}>${operator.value?.name}</span>
+        <button class="quiet" onClick=${switchTheme}>${theme.use() === "dark" ? T.lightTheme : T.darkTheme}</button>
+        <button class="quiet" onClick=${signOut}>${T.signOut}</button>
+      </header>
+      <nav class="side" aria-label=${T.pages}>
+        <${Sections}
+          title=${T.domain}
+          sections=${OF_DOMAIN}
+          present=${parts[0] === "inbox" ? "dead-letters" : parts[0]}
+        />
+        <${Sections} title=${T.installation} sections=${OF_INSTALLATION} present=${parts[0]} />
+      </nav>
+      <main ref=${main} tabindex="-1">
+        ${isAdministrator() && html`<${DispatchBanner} />`}
+        <div key=${place}>${pageOf(parts)}</div>
+      </main>
+      <${ActionHost} />
+    </div>
+  `;
+}
+
+/** @param {{title: string, sections: Section[], present: string}} props */
+function Sections({ title, sections, present }) {
+  const shown = sections.filter((section) => section.shown());
+  return (
+    shown.length > 0 &&
+    html`
+      <p>${title}</p>
+      <ul aria-label=${title}>
+        ${shown.map(
+          ({ path, label }) =>
+            html`<li><a href=${pageLink(path)} aria-current=${path === present ? "page" : undefined}>${label}</a></li>`,
+        )}
+      </ul>
+    `
+  );
+}
+
+/** @param {{domain: string, section: string}} props */
+function DomainChoice({ domain, section }) {
+  const all = useData(isAdministrator() && "/domains", { every: SLOWLY, ofPage: false }).data;
+  const names = [
+    ...new Set([domain, ...(all?.domains.map((/** @type {Item} */ each) => each.domain) ?? grantedDomains())]),
+  ];
+  /** @param {string} name */
+  const choose = (name) => name && go(pageLink(section === "inbox" ? "dead-letters" : section, {}, name));
+  // Only administrators can list domains, so others with a grant in all domains type the name.
+  if (!isAdministrator() && ownGrants().some((grant) => grant.domain === "*")) {
+    return html`<label class="domain"
+      >${T.domain}<input value=${domain} onChange=${(/** @type {Item} */ event) => choose(event.target.value.trim())}
+    /></label>`;
+  }
+  return html`
+    <label class="domain">
+      ${T.domain}
+      <select value=${domain} onChange=${(/** @type {Item} */ event) => choose(event.target.value)}>
+        ${names.sort().map((name) => html`<option key=${name} value=${name}>${name}</option>`)}
+      </select>
+    </label>
+  `;
+}
+
+function NodeSummary() {
+  /** @type {Item[] | undefined} */
+  const nodes = useData("/admin/nodes", { ofPage: false }).data?.nodes;
+  if (!nodes) return null;
+  const running = nodes.filter((node) => node.status !== "STOPPED");
+  const troubled = running.filter((node) => !["UP", "UNKNOWN"].includes(node.status)).length;
+  const all = counted(running.length, T.nodeNoun);
+  return html`
+    <a class="nodes" href=${pageLink("health")}>
+      <${Badge} tone=${troubled > 0 ? "warn" : "good"}>
+        ${troubled > 0 ? fill(T.nodesTroubled, { all, troubled }) : fill(T.nodesReady, { all })}
+      <//>
+    </a>
+  `;
+}
+
+/** @returns {string[]} */
+function grantedDomains() {
+  return ownGrants()
+    .map((grant) => grant.domain)
+    .filter((name) => name !== "*");
+}
+
+function firstDomain() {
+  const names = grantedDomains();
+  return isAdministrator() || names.includes("main") || names.length === 0 ? "main" : names.sort()[0];
+}
+
+function signOut() {
+  takeReturning();
+  location.reload();
+}

@@ -1,0 +1,25 @@
+import { html, rich } from "../html.js";
+import { T } from "../text.js";
+import { Time } from "./time.js";
+/** @import { Item } from "../types.js" */
+
+/**
+ * Since when a sender fails, and with which error.
+ *
+ * @param {{of: Item}} props
+ */
+export function Refusal({ of }) {
+  const cause = /** @type {Record<string, string>} */ (CAUSES)[of.code];
+  return html`<span
+    >${rich(T.refusedSince, { code: of.code, since: html`<${Time} of=${of.since} />` })}${cause && `. ${cause}`}</span
+  >`;
+}
+
+const CAUSES = {
+  RESOURCE_EXHAUSTED: T.targetIsFull,
+  MAILBOX_FULL: T.targetIsFull,
+  NOT_FOUND: T.targetIsGone,
+  FORBIDDEN: T.senderLostGrant,
+  DISPATCH_PAUSED: T.targetIsPaused,
+  RECOVERY_REQUIRED: T.targetNeedsRepair,
+};

@@ -1,0 +1,36 @@
+import { durationText, numberText, sizeText } from "../format.js";
+import { html } from "../html.js";
+import { T } from "../text.js";
+import { stateText } from "./badge.js";
+import { ProtectedParts } from "./content.js";
+import { Facts } from "./facts.js";
+import { Panel } from "./panel.js";
+/** @import { Field, Item, View } from "../types.js" */
+
+/**
+ * The settings of a resource.
+ *
+ * @param {{of: Item, fields: Field[], more?: [string, View][]}} props
+ */
+export function Settings({ of, fields, more = [] }) {
+  const facts = fields.map((field) => [field.label.replace(/ \(.*\)$/, ""), settingText(field.name, of[field.name])]);
+  const parts = of.protected && html`<${ProtectedParts} of=${of.protected} />`;
+  return html`<${Panel} title=${T.settings}><${Facts} of=${[...more, ...facts, [T.protected, parts]]} /><//>`;
+}
+
+/**
+ * The name of a setting ends with its unit.
+ *
+ * @param {string} name
+ * @param {unknown} value
+ */
+function settingText(name, value) {
+  if (typeof value === "boolean") return value ? T.yes : T.no;
+  if (typeof value === "string") return /^[A-Z_]{4,}$/.test(value) ? stateText(value) : value;
+  if (typeof value !== "number") return undefined;
+  if (name.endsWith("Bytes")) return sizeText(value);
+  if (name.endsWith("Millis")) return value < 1_000 ? `${value} ms` : durationText(value / 1_000);
+  if (value === 0 && ["retainSeconds", "pinSeconds", "ttlSeconds"].includes(name)) return T.noLimit;
+  if (name.endsWith("Seconds")) return durationText(value);
+  return numberText(value);
+}

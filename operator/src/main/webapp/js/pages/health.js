@@ -1,0 +1,132 @@
+import { pauseDispatch } from "../actions/installation.js";
+import { State, stateText } from "../components/badge.js";
+import { DeadOutboxEvents } from "../components/dead-outbox-events.js";
+import { Loaded } from "../components/loaded.js";
+import { Page } from "../components/page.js";
+import { Panel } from "../components/panel.js";
+import { numberColumn, Table, textColumn, timeColumn } from "../components/table.js";
+import { SLOWLY, useData } from "../data.js";
+import { NONE } from "../format.js";
+import { fill, html } from "../html.js";
+import { consoleSettings } from "../session.js";
+import { T } from "../text.js";
+/** @import { Column } from "../components/table.js" */
+/** @import { Item } from "../types.js" */
+
+/** @type {[string, string][]} the pages of WildFly's management console */
+const SERVER_PAGES = [
+  [T.deadLetters, "jms-queue;msg-server=default;name=restante.dlq.ack"],
+  [
+    T.timers,
+    "ejb3-runtime;deployment=restante.ear;subdeployment=restante-ejb.jar;type=singleton;name=MaintenanceTimers",
+  ],
+  [
+    T.databaseConnections,
+    "runtime;path=standalone-server-column~standalone-host-localhost!rss~datasources!ds-runtime~non-xa-dsr-restanteds",
+  ],
+  [T.settings, "micro-profile-config"],
+];
+
+/** @type {Column[]} */
+const NODE_COLUMNS = [
+  textColumn(T.node, "name"),
+  { label: T.state, cell: (node) => html`<${State} of=${node.status} />` },
+  { label: T.checks, style: "wide", cell: checksOf },
+  textColumn(T.version, "version"),
+  {
+    label: T.schema,
+    cell: (node) =>
+      node.checks.find((/** @type {Item} */ check) => check.name === "schema" && check.status === "UP")?.detail ?? NONE,
+  },
+  timeColumn(T.started, "startedAt"),
+  timeColumn(T.lastReport, "seenAt"),
+  timeColumn(T.countersChecked, "checkedAt"),
+];
+
+/** @type {Column[]} */
+const OUTBOX_COLUMNS = [
+  { label: T.type, cell: (count) => stateText(count.type) },
+  { label: T.state, style: "wide", cell: (count) => html`<${State} of=${count.state} />` },
+  numberColumn(T.events, "count"),
+  timeColumn(T.oldest, "oldestCreatedAt"),
+];
+
+/** @type {Column[]} */
+const KEY_COLUMNS = [
+  textColumn(T.key, "key"),
+  { label: T.role, cell: (key) => html`<${State} of=${key.role} />` },
+  { label: T.reEncryption, style: "wide", cell: reEncryptionOf },
+  numberColumn(T.rowsEncryptedAgain, "encryptedAgain"),
+];
+
+export function HealthPage() {
+  const dispatch = useData("/admin/dispatch").data;
+  const server = consoleSettings.value.console ?? `http://${location.hostname}:9990/console`;
+  return html`
+    <${Page}
+      title=${T.health}
+      badges=${dispatch && html`<${State} of=${dispatch.state} />`}
+      actions=${[dispatch?.state === "RUNNING" && pauseDispatch()]}
+    >
+      <${Panel} title=${T.nodes}>
+        <${Loaded} state=${useData("/admin/nodes")}>
+          ${(/** @type {Item} */ { nodes }) =>
+            html`<${Table}
+              label=${T.nodes}
+              rows=${nodes}
+              keyOf=${(/** @type {Item} */ node) => node.name}
+              columns=${NODE_COLUMNS}
+              empty=${T.none}
+            />`}
+        <//>
+      <//>
+      <${Panel} title=${T.outbox} note=${T.outboxIs}>
+        <${Loaded} state=${useData("/admin/outbox", { every: SLOWLY / 2 })}>
+          ${(/** @type {Item} */ { counts, dead }) => html`
+            <${Table}
+              label=${T.outbox}
+              rows=${counts.filter((/** @type {Item} */ count) => count.state !== "DONE")}
+              keyOf=${(/** @type {Item} */ count) => count.type + count.state}
+              columns=${OUTBOX_COLUMNS}
+              empty=${T.outboxIsEmpty}
+            />
+            ${dead.length > 0 && html`<${DeadOutboxEvents} events=${dead} />`}
+          `}
+        <//>
+      <//>
+      <${Panel} title=${T.encryptionKeys}>
+        <${Loaded} state=${useData("/admin/encryption", { every: SLOWLY / 2 })}>
+          ${(/** @type {Item} */ { keys }) =>
+            html`<${Table}
+              label=${T.encryptionKeys}
+              rows=${keys}
+              keyOf=${(/** @type {Item} */ key) => key.key}
+              columns=${KEY_COLUMNS}
+            />`}
+        <//>
+      <//>
+      <${Panel} title=${T.inWildFly}>
+        <ul class="links">
+          ${SERVER_PAGES.map(([label, page]) => html`<li><a href=${`${server.replace(/\/$/, "")}/index.html#${page}`} target="_blank" rel="noreferrer">${label}</a></li>`)}
+        </ul>
+      <//>
+    <//>
+  `;
+}
+
+/** @param {Item} node */
+function checksOf({ checks }) {
+  /** @type {Item[]} */
+  const failed = checks.filter((/** @type {Item} */ check) => check.status !== "UP");
+  if (checks.length === 0) return NONE;
+  return failed.length === 0
+    ? T.allPass
+    : failed.map(({ name, detail }) => html`<div><b>${name}</b>${detail && `: ${detail}`}</div>`);
+}
+
+/** @param {Item} key */
+function reEncryptionOf({ role, mayBeRetired, tables }) {
+  if (role === "PRIMARY") return T.keyIsPrimary;
+  if (mayBeRetired) return T.keyIsUnused;
+  return tables.length > 0 ? fill(T.keyIsUsed, { tables: tables.join(", ") }) : NONE;
+}

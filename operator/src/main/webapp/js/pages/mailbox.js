@@ -1,0 +1,168 @@
+import { MAILBOX_FIELDS } from "../actions/kinds.js";
+import { ENVELOPES, quarantineActions, quarantineEnvelope, shortenRetention } from "../actions/mailboxes.js";
+import { deleteResource, editResource } from "../actions/resources.js";
+import { inDomain } from "../address.js";
+import { ResourceAccess } from "../components/access.js";
+import { ResourceAudit } from "../components/audit-table.js";
+import { Badge } from "../components/badge.js";
+import { Charts } from "../components/charts.js";
+import { Facts } from "../components/facts.js";
+import { Fullness } from "../components/fullness.js";
+import { Inconsistent } from "../components/inconsistent.js";
+import { Who } from "../components/links.js";
+import { Loaded } from "../components/loaded.js";
+import { Notice } from "../components/notice.js";
+import { Page } from "../components/page.js";
+import { PagedTable } from "../components/paged-table.js";
+import { Panel } from "../components/panel.js";
+import { Refusal } from "../components/refusal.js";
+import { Settings } from "../components/settings.js";
+import { actionColumn, numberColumn, textColumn, timeColumn } from "../components/table.js";
+import { SLOWLY, useData } from "../data.js";
+import { counted, numberText, sizeText } from "../format.js";
+import { html } from "../html.js";
+import { may } from "../session.js";
+import { T } from "../text.js";
+/** @import { Column } from "../components/table.js" */
+/** @import { Item } from "../types.js" */
+
+const CHARTS = [
+  {
+    title: T.envelopesPerMinute,
+    lines: [
+      { field: "sent", label: T.accepted, color: 1, rate: true },
+      { field: "finished", label: T.finalized, color: 2, rate: true },
+    ],
+  },
+  { title: T.backlog, lines: [{ field: "stored", label: T.envelopes, color: 1 }] },
+];
+
+/** @type {Column[]} */
+const ENVELOPE_COLUMNS = [
+  numberColumn(T.sequence, "sequence"),
+  { ...textColumn(T.message, "messageId"), style: "wide" },
+  { label: T.sender, cell: (envelope) => html`<${Who} id=${envelope.sender} />` },
+  timeColumn(T.accepted, "acceptedAt"),
+  timeColumn(T.expires, "expiresAt"),
+  numberColumn(T.size, "bodyBytes", { format: sizeText }),
+];
+
+/** @param {{name: string}} props */
+export function MailboxPage({ name }) {
+  const resource = `mailboxes/${name}`;
+  const state = useData(inDomain(`mailboxes/${encodeURIComponent(name)}`));
+  return html`
+    <${Page}
+      title=${name}
+      above=${[[T.mailboxes, "mailboxes"]]}
+      actions=${state.data && actionsOf(resource, state.data)}
+    >
+      <${Loaded} state=${state}>
+        ${(/** @type {Item} */ mailbox) => html`
+          <${Trouble} name=${name} />
+          <${Facts}
+            large
+            of=${[
+              [T.envelopes, numberText(mailbox.pendingCount)],
+              [T.size, sizeText(mailbox.pendingBytes)],
+              [T.quarantined, numberText(mailbox.quarantinedCount)],
+              [
+                T.quotaUsedText,
+                html`<${Fullness}
+                  percent=${Math.floor(100 * Math.max(mailbox.pendingCount / mailbox.maxPendingCount, mailbox.pendingBytes / mailbox.maxPendingBytes))}
+                />`,
+              ],
+            ]}
+          />
+          <${Charts} path=${inDomain(`${resource}/samples`)} charts=${CHARTS} />
+          <${Pending} resource=${resource} />
+          ${mailbox.quarantinedCount > 0 && may("admin", resource) && html`<${Quarantined} resource=${resource} />`}
+          <${ResourceAccess} resource=${resource} />
+          <${Settings} of=${mailbox} fields=${MAILBOX_FIELDS} />
+        `}
+      <//>
+      ${(state.data || state.problem) && html`<${ResourceAudit} resource=${resource} />`}
+    <//>
+  `;
+}
+
+/**
+ * @param {string} resource
+ * @param {Item} mailbox
+ */
+function actionsOf(resource, mailbox) {
+  const envelopes = mailbox.pendingCount + mailbox.quarantinedCount;
+  return [
+    editResource(resource, mailbox, MAILBOX_FIELDS),
+    shortenRetention(mailbox),
+    deleteResource(resource, "mailbox:manage", envelopes > 0 && counted(envelopes, ENVELOPES)),
+  ];
+}
+
+/**
+ * Says that the counters are inconsistent, or that the webhook fails. Only the list shows both to a manager.
+ *
+ * @param {{name: string}} props
+ */
+function Trouble({ name }) {
+  const resource = `mailboxes/${name}`;
+  const listed = useData(inDomain("mailboxes", { prefix: name, limit: 1 })).data?.mailboxes[0];
+  const marked = useData(inDomain("mailboxes", { prefix: name, limit: 1, state: "INCONSISTENT" })).data?.mailboxes[0];
+  const fails = listed?.mailbox === name && listed.webhook === "FAILING";
+  const webhook = useData(fails && may("mailbox:receive", resource) && inDomain(`${resource}/webhook`), {
+    every: SLOWLY,
+  }).data;
+  return html`
+    ${marked?.mailbox === name && html`<${Inconsistent} resource=${resource} />`}
+    ${
+      fails &&
+      html`<${Notice} tone="bad" title=${T.theWebhookFails}>
+        ${webhook && html`<${Refusal} of=${{ code: webhook.lastError, since: webhook.failingSince }} />`}
+      <//>`
+    }
+  `;
+}
+
+/** @param {{resource: string}} props */
+function Pending({ resource }) {
+  const columns = [
+    ...ENVELOPE_COLUMNS,
+    {
+      label: T.body,
+      cell: (/** @type {Item} */ { damaged }) =>
+        damaged ? html`<${Badge} tone="bad">${T.cannotBeDecrypted}<//>` : T.intact,
+    },
+    actionColumn((envelope) => [quarantineEnvelope(resource, envelope)]),
+  ];
+  return html`
+    <${Panel} title=${T.pendingEnvelopes} note=${T.withoutTheirContent}>
+      <${PagedTable}
+        label=${T.pendingEnvelopes}
+        path=${inDomain(`${resource}/envelopes`, { content: false })}
+        field="envelopes"
+        limit=${20}
+        keyOf=${(/** @type {Item} */ envelope) => envelope.sequence}
+        columns=${columns}
+        empty=${T.mailboxIsEmpty}
+      />
+    <//>
+  `;
+}
+
+/** @param {{resource: string}} props */
+function Quarantined({ resource }) {
+  return html`
+    <${Panel} title=${T.quarantined}>
+      <${PagedTable}
+        label=${T.quarantined}
+        path=${inDomain(`${resource}/quarantine`)}
+        field="envelopes"
+        cursor="quarantineCursor"
+        limit=${20}
+        keyOf=${(/** @type {Item} */ envelope) => envelope.sequence}
+        empty=${T.none}
+        columns=${[...ENVELOPE_COLUMNS, actionColumn((envelope) => quarantineActions(resource, envelope))]}
+      />
+    <//>
+  `;
+}

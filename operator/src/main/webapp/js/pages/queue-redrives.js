@@ -1,0 +1,48 @@
+import { stopRedrive } from "../actions/queues.js";
+import { inDomain } from "../address.js";
+import { Notice } from "../components/notice.js";
+import { useData } from "../data.js";
+import { numberText } from "../format.js";
+import { fill, html } from "../html.js";
+import { T } from "../text.js";
+/** @import { Item } from "../types.js" */
+
+/** An ended redrive stays on the page for this time. */
+const SHOWN_MILLIS = 10 * 60_000;
+
+/**
+ * The running redrives of a queue, and the last one that has ended.
+ *
+ * @param {{resource: string}} props
+ */
+export function Redrives({ resource }) {
+  /** @type {Item[]} */
+  const jobs = useData(inDomain(`${resource}/dead-letters/redrive`)).data?.jobs ?? [];
+  const shown = jobs.filter(
+    (job, i) => job.state === "RUNNING" || (i === 0 && Date.parse(job.finishedAt) > Date.now() - SHOWN_MILLIS),
+  );
+  return shown.map((job) => html`<${RedriveProgress} key=${job.jobId} resource=${resource} job=${job} />`);
+}
+
+/** @param {{resource: string, job: Item}} props */
+function RedriveProgress({ resource, job }) {
+  const runs = job.state === "RUNNING";
+  const ended = job.stopped ? T.redriveWasStopped : T.redriveIsDone;
+  const facts = [
+    job.filter.reason,
+    fill(T.progressOf, { done: numberText(job.redriven), most: numberText(job.max) }),
+    job.skipped > 0 && fill(T.skippedCount, { count: numberText(job.skipped) }),
+    runs && job.ratePerSecond && fill(T.ratePerSecond, { rate: numberText(job.ratePerSecond) }),
+    job.to && fill(T.toQueue, { queue: job.to }),
+  ];
+  return html`
+    <${Notice}
+      tone=${runs ? "info" : "good"}
+      title=${runs ? T.redriveIsRunning : ended}
+      actions=${[runs && stopRedrive(resource, job)]}
+    >
+      <p>${facts.filter(Boolean).join(", ")}</p>
+      ${runs && html`<progress max=${job.max} value=${job.redriven} aria-label=${T.progress}></progress>`}
+    <//>
+  `;
+}

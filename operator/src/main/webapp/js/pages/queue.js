@@ -1,0 +1,150 @@
+import { forwardActions } from "../actions/forwards.js";
+import { QUEUE_FIELDS, SEE_QUEUE } from "../actions/kinds.js";
+import { MESSAGES, pauseQueue, purgeQueue } from "../actions/queues.js";
+import { deleteResource, editResource } from "../actions/resources.js";
+import { inDomain } from "../address.js";
+import { ResourceAccess } from "../components/access.js";
+import { ResourceAudit } from "../components/audit-table.js";
+import { State, stateOf } from "../components/badge.js";
+import { Charts } from "../components/charts.js";
+import { Facts } from "../components/facts.js";
+import { Fullness } from "../components/fullness.js";
+import { Inconsistent } from "../components/inconsistent.js";
+import { Loaded } from "../components/loaded.js";
+import { Notice } from "../components/notice.js";
+import { Obstacle } from "../components/obstacle.js";
+import { Page } from "../components/page.js";
+import { Panel } from "../components/panel.js";
+import { Refusal } from "../components/refusal.js";
+import { Settings } from "../components/settings.js";
+import { SLOWLY, useData } from "../data.js";
+import { counted, durationText, numberText } from "../format.js";
+import { fill, html } from "../html.js";
+import { may } from "../session.js";
+import { T } from "../text.js";
+import { forwardTarget } from "./forwards.js";
+import { QUEUE_CHARTS } from "./overview.js";
+import { QueueDeadLetters } from "./queue-dead-letters.js";
+import { QueueMessages } from "./queue-messages.js";
+import { Redrives } from "./queue-redrives.js";
+/** @import { Item } from "../types.js" */
+
+/** After this time without a receive, a queue stands still. */
+export const STILL_SECONDS = 300;
+
+/** If the oldest message has waited for this time, the page says why. */
+const EXPLAINED_SECONDS = 60;
+
+/** @param {{name: string}} props */
+export function QueuePage({ name }) {
+  const resource = `queues/${encodeURIComponent(name)}`;
+  const onlyDeadLetters = !may(SEE_QUEUE, `queues/${name}`) && may("deadletter:read", `queues/${name}`);
+  const state = useData(!onlyDeadLetters && inDomain(resource));
+  const queue = state.data;
+  return html`
+    <${Page}
+      title=${name}
+      above=${[[T.queues, "queues"]]}
+      badges=${queue && html`<${State} of=${stateOf(queue)} />`}
+      actions=${queue && actionsOf(queue)}
+    >
+      ${may(["deadletter:read", "deadletter:redrive"], `queues/${name}`) && state.problem?.code !== "NOT_FOUND" && html`<${Redrives} resource=${resource} />`}
+      ${
+        onlyDeadLetters
+          ? html`<${Panel} title=${T.deadLetters}><${QueueDeadLetters} name=${name} /><//>`
+          : html`<${Loaded} state=${state}
+              >${(/** @type {Item} */ loaded) => html`<${QueueBody} queue=${loaded} />`}<//
+            >`
+      }
+    <//>
+  `;
+}
+
+/** @param {Item} queue */
+function actionsOf(queue) {
+  const resource = `queues/${queue.queue}`;
+  return [
+    pauseQueue(resource, queue.paused),
+    may("queue:manage", resource) && editResource(resource, queue, QUEUE_FIELDS),
+    purgeQueue(queue),
+    deleteResource(resource, "queue:manage", queue.storedMessages > 0 && counted(queue.storedMessages, MESSAGES)),
+  ];
+}
+
+/** @param {{queue: Item}} props */
+function QueueBody({ queue }) {
+  const resource = `queues/${queue.queue}`;
+  const percent = Math.floor(
+    100 * Math.max(queue.storedMessages / queue.maxStoredMessages, queue.storedBytes / queue.maxStoredBytes),
+  );
+  return html`
+    <${Standstill} queue=${queue} />
+    ${may("transfer:operate", resource) && html`<${ForwardNotice} name=${queue.queue} />`}
+    <${Facts}
+      large
+      of=${[
+        [T.ready, numberText(queue.readyMessages)],
+        [T.oldestReady, durationText(queue.oldestSeconds)],
+        [T.inFlight, numberText(queue.inFlightMessages)],
+        [T.scheduled, numberText(queue.scheduledMessages)],
+        [T.deadLetters, numberText(queue.deadLetterMessages)],
+        [T.quotaUsedText, html`<${Fullness} percent=${percent} />`],
+      ]}
+    />
+    <${Charts} path=${inDomain(`${resource}/samples`)} charts=${QUEUE_CHARTS} />
+    <${QueueMessages} queue=${queue} />
+    <${ResourceAccess} resource=${resource} />
+    <${Settings} of=${queue} fields=${QUEUE_FIELDS} />
+    <${ResourceAudit} resource=${resource} />
+  `;
+}
+
+/**
+ * Says why a queue delivers nothing.
+ *
+ * @param {{queue: Item}} props
+ */
+function Standstill({ queue }) {
+  const resource = `queues/${queue.queue}`;
+  const waits = queue.oldestSeconds >= EXPLAINED_SECONDS && !queue.paused && !queue.inconsistent;
+  const query = { state: "READY", explain: true, limit: 1 };
+  const first = useData(waits && may("queue:inspect", resource) && inDomain(`${resource}/messages`, query)).data
+    ?.messages[0];
+  const samples = useData(waits && inDomain(`${resource}/samples`), { every: SLOWLY / 2 }).data;
+  const age = durationText(queue.oldestSeconds);
+  if (queue.inconsistent) return html`<${Inconsistent} resource=${resource} />`;
+  if (queue.paused) {
+    return html`<${Notice} title=${T.queueIsPaused}>${T.queuePausedMeans}<//>`;
+  }
+  if (first?.notDeliverable) {
+    return html`
+      <${Notice} title=${fill(T.oldestWaits, { age })}>
+        <${Obstacle} queue=${queue.queue} message=${first} looksAtHead />
+      <//>
+    `;
+  }
+  const received = samples?.leased.slice(-STILL_SECONDS / 60).some(Boolean) ?? true;
+  return (
+    waits &&
+    !received &&
+    queue.inFlightMessages === 0 &&
+    html` <${Notice} title=${T.noConsumer}> ${fill(T.noConsumerMeans, { age })} <//> `
+  );
+}
+
+/** @param {{name: string}} props */
+function ForwardNotice({ name }) {
+  const forward = useData(inDomain("forwards", { prefix: name, limit: 1 })).data?.forwards[0];
+  return (
+    forward?.source === name &&
+    html`
+      <${Notice}
+        tone=${forward.failing ? "bad" : "info"}
+        title=${fill(T.forwardedTo, { target: forwardTarget(forward) })}
+        actions=${forwardActions(forward).slice(0, 1)}
+      >
+        ${forward.failing && html`<${Refusal} of=${forward.failing} />`}
+      <//>
+    `
+  );
+}

@@ -1,0 +1,59 @@
+import { QUEUE_FIELDS } from "../actions/kinds.js";
+import { createResource } from "../actions/resources.js";
+import { Badge, State, stateOf } from "../components/badge.js";
+import { ResourceList } from "../components/resource-list.js";
+import { numberColumn } from "../components/table.js";
+import { durationText } from "../format.js";
+import { html } from "../html.js";
+import { maySome } from "../session.js";
+import { T } from "../text.js";
+import { STILL_SECONDS } from "./queue.js";
+/** @import { Column } from "../components/table.js" */
+/** @import { Item } from "../types.js" */
+
+/** @type {Column[]} */
+const COLUMNS = [
+  {
+    label: T.state,
+    cell: (queue) => html`
+      <span class="row">
+        <${QueueState} queue=${queue} />
+        ${queue.forward && html`<${Badge} tone=${queue.forward === "OK" ? "info" : "bad"}>${queue.forward === "OK" ? T.forwarded : T.forwardFails}<//>`}
+      </span>
+    `,
+  },
+  numberColumn(T.messages, "storedMessages", { sorts: true }),
+  numberColumn(T.inFlight, "inFlightMessages", { sorts: true }),
+  numberColumn(T.deadLetters, "deadLetterMessages", { sorts: true }),
+  numberColumn(T.oldestReady, "oldestSeconds", { sorts: true, format: durationText }),
+  numberColumn(T.sentPerMinute, "sentPerMinute", { sorts: true }),
+  numberColumn(T.finishedPerMinute, "finishedPerMinute", { sorts: true }),
+];
+
+export function QueuesPage() {
+  return html`
+    <${ResourceList}
+      title=${T.queues}
+      kind="queues"
+      nameOf=${(/** @type {Item} */ queue) => queue.queue}
+      noun=${T.queueNoun}
+      states=${["RUNNING", "PAUSED", "INCONSISTENT"]}
+      columns=${COLUMNS}
+      create=${maySome("queue:manage", "queues/") && createResource(T.createQueue, "queues", QUEUE_FIELDS)}
+      empty=${T.noQueues}
+      note=${T.sampledNote}
+    />
+  `;
+}
+
+/**
+ * The state of a queue. One that runs shows if its messages wait for long.
+ *
+ * @param {{queue: Item}} props
+ */
+function QueueState({ queue }) {
+  const state = stateOf(queue);
+  if (state !== "RUNNING" || (queue.oldestSeconds ?? 0) < STILL_SECONDS) return html`<${State} of=${state} />`;
+  const still = queue.finishedPerMinute + queue.inFlightMessages === 0;
+  return html`<${Badge} tone=${still ? "bad" : "warn"}>${still ? T.standsStill : T.fallsBehind}<//>`;
+}

@@ -1,0 +1,125 @@
+import { GROUP_FIELDS, TOPIC_FIELDS } from "../actions/kinds.js";
+import { createResource, deleteResource, editResource, pauseOrResume } from "../actions/resources.js";
+import { EVENTS, groupActions, purgeTopic } from "../actions/topics.js";
+import { inDomain } from "../address.js";
+import { ResourceAccess } from "../components/access.js";
+import { Actions } from "../components/actions.js";
+import { ResourceAudit } from "../components/audit-table.js";
+import { Badge, State, stateOf } from "../components/badge.js";
+import { Charts } from "../components/charts.js";
+import { Facts } from "../components/facts.js";
+import { Fullness } from "../components/fullness.js";
+import { idleText } from "../components/idle.js";
+import { Inconsistent } from "../components/inconsistent.js";
+import { Link } from "../components/links.js";
+import { Loaded } from "../components/loaded.js";
+import { Page } from "../components/page.js";
+import { PagedTable } from "../components/paged-table.js";
+import { Panel } from "../components/panel.js";
+import { Settings } from "../components/settings.js";
+import { actionColumn, numberColumn } from "../components/table.js";
+import { useData } from "../data.js";
+import { counted, NONE, numberText, sizeText } from "../format.js";
+import { fill, html } from "../html.js";
+import { may, maySome } from "../session.js";
+import { T } from "../text.js";
+/** @import { Column } from "../components/table.js" */
+/** @import { Item } from "../types.js" */
+
+const GROUPS = T.groupNoun;
+
+const CHARTS = [
+  {
+    title: T.eventsPerMinute,
+    lines: [
+      { field: "sent", label: T.published, color: 1, rate: true },
+      { field: "finished", label: T.removed, color: 2, rate: true },
+    ],
+  },
+  { title: T.retained, lines: [{ field: "stored", label: T.events, color: 1 }] },
+];
+
+/** @param {{name: string}} props */
+export function TopicPage({ name }) {
+  const resource = `topics/${name}`;
+  const state = useData(inDomain(`topics/${encodeURIComponent(name)}`));
+  return html`
+    <${Page}
+      title=${name}
+      above=${[[T.topics, "topics"]]}
+      badges=${state.data && html`<${State} of=${stateOf(state.data)} />`}
+      actions=${state.data && actionsOf(resource, state.data)}
+    >
+      <${Loaded} state=${state}>
+        ${(/** @type {Item} */ topic) => html`
+          ${topic.inconsistent && html`<${Inconsistent} resource=${resource} />`}
+          <${Facts}
+            large
+            of=${[
+              [T.events, numberText(topic.storedEvents)],
+              [T.size, sizeText(topic.storedBytes)],
+              [T.firstPosition, topic.storedEvents > 0 ? numberText(topic.firstPosition) : NONE],
+              [T.lastPosition, numberText(topic.lastPosition)],
+              [T.quotaUsedText, html`<${Fullness} percent=${topic.fullPercent} />`],
+            ]}
+          />
+          ${may("topic:read", resource) && maySome("group:manage", `${resource}/groups/`) && html`<${Groups} resource=${resource} />`}
+          <${Charts} path=${inDomain(`${resource}/samples`)} charts=${CHARTS} />
+          <${ResourceAccess} resource=${resource} />
+          <${Settings} of=${topic} fields=${TOPIC_FIELDS} />
+          <${ResourceAudit} resource=${resource} />
+        `}
+      <//>
+    <//>
+  `;
+}
+
+/**
+ * @param {string} resource
+ * @param {Item} topic
+ */
+function actionsOf(resource, topic) {
+  const manages = may("topic:manage", resource);
+  const events = topic.storedEvents + topic.latestEvents;
+  const content = fill(T.eventsAndGroups, { events: counted(events, EVENTS), groups: counted(topic.groups, GROUPS) });
+  return [
+    manages &&
+      pauseOrResume(resource, topic.paused, {
+        pause: T.pauseTopicMeans,
+        resume: T.resumeTopicMeans,
+      }),
+    manages && editResource(resource, topic, TOPIC_FIELDS),
+    purgeTopic(topic),
+    deleteResource(resource, "topic:manage", events + topic.groups > 0 && content),
+  ];
+}
+
+/** @param {{resource: string}} props */
+function Groups({ resource }) {
+  /** @type {Column[]} */
+  const columns = [
+    { label: T.group, cell: ({ group }) => html`<${Link} to=${`${resource}/groups/${group}`} text=${group} />` },
+    numberColumn(T.lag, "lag", { format: (lag) => numberText(lag.events) }),
+    numberColumn(T.unfinished, "unfinished"),
+    numberColumn(T.deadLetters, "deadLetters"),
+    {
+      label: T.whyItReceivesNothing,
+      style: "wide",
+      cell: ({ idle }) => (idle ? idleText(idle) : html`<${Badge} tone="good">${T.delivers}<//>`),
+    },
+    actionColumn(groupActions),
+  ];
+  const create = { ...createResource(T.createGroup, `${resource}/groups`, GROUP_FIELDS), primary: false };
+  return html`
+    <${Panel} title=${T.consumerGroups} tools=${html`<${Actions} of=${[create]} />`}>
+      <${PagedTable}
+        label=${T.consumerGroups}
+        path=${inDomain(`${resource}/groups`)}
+        field="groups"
+        columns=${columns}
+        keyOf=${(/** @type {Item} */ group) => group.group}
+        empty=${T.noGroups}
+      />
+    <//>
+  `;
+}

@@ -1,0 +1,58 @@
+/** The types that many files share. */
+
+/**
+ * A JSON object of the REST API. The OpenAPI document has its fields.
+ *
+ * @typedef {Record<string, any>} Item
+ */
+
+/** @typedef {import("preact").ComponentChildren} View */
+
+/**
+ * A request of the REST API.
+ *
+ * @typedef {object} Call
+ * @property {string} method
+ * @property {string} path below /v1, with its query
+ * @property {unknown} [body]
+ * @property {Record<string, string>} [headers]
+ */
+
+/**
+ * An input of a form. Its value is undefined while it is empty.
+ *
+ * @typedef {object} Field
+ * @property {string} name
+ * @property {string} label
+ * @property {"text" | "number" | "time" | "flag" | "json"} [type]
+ * @property {[string, string][]} [choices] the value and the label of each
+ * @property {string[]} [suggestions]
+ * @property {string} [hint]
+ * @property {boolean} [required]
+ * @property {(value: any, change: (value: any) => void) => View} [editor] replaces the usual input
+ */
+
+/**
+ * A change that an operator confirms in a dialog. The functions get the values of the fields, and the answer to the
+ * preview.
+ *
+ * @typedef {object} Action
+ * @property {string} label the text of the button that opens the dialog
+ * @property {string} title
+ * @property {Field[]} [fields]
+ * @property {Item} [values] the first values of the fields
+ * @property {(values: Item) => Call} [preview] changes nothing, and returns the numbers for the description
+ * @property {boolean} [previewOnClick] true if each preview is stored, so it must not run after each key
+ * @property {(values: Item, preview: Item) => View} describe says what will happen
+ * @property {(values: Item, preview: Item) => Call} call
+ * @property {(values: Item, preview: Item) => string} [button]
+ * @property {(values: Item, preview: Item) => boolean} [useless] true if the action would change nothing
+ * @property {(call: Call, answers: Item[]) => Call | undefined} [again] returns the next call of a bulk action
+ * @property {(answers: Item[]) => View} [result] keeps the dialog open with this result
+ * @property {(values: Item, answer: Item) => string} [next] returns the page to show afterwards
+ * @property {string} [confirmName] the operator must type this name
+ * @property {boolean} [danger]
+ * @property {boolean} [primary]
+ */
+
+export {};
