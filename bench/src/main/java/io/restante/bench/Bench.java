@@ -63,6 +63,8 @@ public final class Bench {
         new ScheduleBench(form, servers, figures).run();
       } else if (form.isForTransfers()) {
         new TransferBench(form, servers, figures).run();
+      } else if (form.isForConsole()) {
+        new ConsoleBench(form, servers, figures).run();
       } else if (form.isForClient()) {
         new ClientBench(form, servers, figures).run();
       } else if (form.isForTopicGrowth()) {

@@ -73,6 +73,11 @@ public record BenchForm(
     return name.equals("transfers");
   }
 
+  /** Returns true if the Restante console is measured. */
+  boolean isForConsole() {
+    return name.equals("console");
+  }
+
   /** Returns true if the Java client is measured. */
   boolean isForClient() {
     return name.equals("client");
@@ -233,6 +238,9 @@ public record BenchForm(
               "webhooks", 1, Duration.ofSeconds(20), Duration.ofSeconds(60), 64, 1_000, 0);
       case "client" ->
           new BenchForm("client", 10, Duration.ofSeconds(1), Duration.ofSeconds(300), 64, 0, 5_000);
+      case "console" ->
+          new BenchForm(
+              "console", 10, Duration.ofSeconds(5), Duration.ofSeconds(150), 64, 0, 1_000_000);
       case "builds" ->
           new BenchForm("builds", 10, Duration.ofSeconds(5), Duration.ofSeconds(90), 64, 64);
       case "growth" ->
@@ -249,7 +257,7 @@ public record BenchForm(
       default ->
           throw new IllegalArgumentException(
               "bench.form is quick, full, builds, growth, webhooks, queues, topics, topic-growth,"
-                  + " commands, schedules, transfers, client, profile, profile-batch,"
+                  + " commands, schedules, transfers, client, console, profile, profile-batch,"
                   + " profile-queues-enqueue or profile-queues-receive");
     };
   }
