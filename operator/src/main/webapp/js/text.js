@@ -398,6 +398,7 @@ export const T = {
 
   // components/dispatch.js
   dispatchPaused: "The installation is paused since {since}",
+  installationIsPaused: "The installation is paused",
   dispatchPausedMeans: "It accepts messages. It delivers nothing, and schedules, sagas and forwards wait.",
   dispatchRestored: "The database was restored, as noticed at {since}",
   dispatchRestoredMeans: "Only administrators are served. Confirm the restore, and then resume the installation.",
@@ -450,7 +451,7 @@ export const T = {
   hasExpired: "It has expired, and is removed soon.",
   isDeadLetter: "It is a dead letter ({reason}), until you redrive or cancel it.",
   leasedBy: "{holder} has leased it until {time}.",
-  nothingBlocks: "Nothing blocks it. It waits for a consumer.",
+  nothingBlocks: "Nothing in the queue blocks it. It waits to be received.",
   overLimit: "The queue has leased as much as its setting {limit} allows.",
   retriedAt: "Its next attempt is at {time}.",
   waitsForRepair: "The queue waits for a repair.",
@@ -682,6 +683,7 @@ export const T = {
   // pages/queue-messages.js
   attemptsOf: "{attempts} of {most}",
   consumer: "Consumer",
+  consumerId: "Principal id of the consumer",
   messageId: "Message id",
   noSuchMessages: "The queue has no such messages.",
   openMessage: "Open the message {id}",
@@ -689,6 +691,8 @@ export const T = {
   statesOfMessages: "States of messages",
 
   // pages/queue.js
+  forwardNeedsGrant:
+    "A forward receives the messages of this queue. To see its target and its state, you need the grant transfer:operate.",
   forwardedTo: "Forwarded to {target}",
   noConsumer: "No consumer receives from this queue",
   noConsumerMeans:

@@ -84,7 +84,7 @@ export function redriveQueue(resource, { reasons, ...filter } = {}) {
         { name: "firstSeenBefore", label: T.sentBefore, type: "time" },
         { ...numberField("max", T.atMost), hint: T.emptyForAll },
         { ...numberField("ratePerSecond", T.perSecond), hint: T.emptyForNoLimit },
-        { name: "to", label: T.moveToTheQueue, hint: T.emptyForOwn },
+        ...(may("queue:consume", resource) ? [{ name: "to", label: T.moveToTheQueue, hint: T.emptyForOwn }] : []),
       ],
       values: { ratePerSecond: 100, ...filter },
       preview: (values) => redrive(values, { dryRun: true }),

@@ -18,3 +18,9 @@ export function DispatchBanner() {
         ${T.dispatchRestoredMeans}
       <//>`;
 }
+
+/** Says the same to an operator who cannot resume. After a restore, all requests of this operator are refused. */
+export function PauseBanner() {
+  const paused = useData("/whoami", { ofPage: false }).data?.dispatch === "PAUSED";
+  return paused && html`<${Notice} title=${T.installationIsPaused}>${T.dispatchPausedMeans}<//>`;
+}

@@ -11,7 +11,7 @@ import { switchTheme, theme } from "../theme.js";
 import { ActionHost } from "./action-dialog.js";
 import { openAction } from "./actions.js";
 import { Badge } from "./badge.js";
-import { DispatchBanner } from "./dispatch.js";
+import { DispatchBanner, PauseBanner } from "./dispatch.js";
 /** @import { Section } from "../routes.js" */
 /** @import { Item } from "../types.js" */
 
@@ -51,7 +51,7 @@ export function Frame() {
         <${Sections} title=${T.installation} sections=${OF_INSTALLATION} present=${parts[0]} />
       </nav>
       <main ref=${main} tabindex="-1">
-        ${isAdministrator() && html`<${DispatchBanner} />`}
+        <${isAdministrator() ? DispatchBanner : PauseBanner} />
         <div key=${place}>${pageOf(parts)}</div>
       </main>
       <${ActionHost} />

@@ -10,17 +10,17 @@ import { Panel } from "../components/panel.js";
 import { numberColumn, timeColumn } from "../components/table.js";
 import { numberText, sizeText } from "../format.js";
 import { fill, html } from "../html.js";
-import { may } from "../session.js";
+import { isAdministrator, may } from "../session.js";
 import { T } from "../text.js";
 import { QueueDeadLetters } from "./queue-dead-letters.js";
 /** @import { Column } from "../components/table.js" */
 /** @import { Field, Item } from "../types.js" */
 
-/** @type {Field[]} */
-const FILTERS = [
+/** @type {() => Field[]} Only administrators can look up the name of a principal. */
+const filters = () => [
   { name: "id", label: T.messageId },
   { name: "key", label: T.orderingKey },
-  { name: "holder", label: T.consumer },
+  { name: "holder", label: isAdministrator() ? T.consumer : T.consumerId },
   { name: "reason", label: T.reason },
 ];
 
@@ -78,7 +78,7 @@ function Search({ queue }) {
     "CANCELLED",
     "EXPIRED",
   ];
-  const fields = [...FILTERS, { name: "state", label: T.state, choices: anyOf(states) }];
+  const fields = [...filters(), { name: "state", label: T.state, choices: anyOf(states) }];
   const { id, holder, ...query } = filterValues(fields);
   const holderId = usePrincipalId(holder);
   return html`

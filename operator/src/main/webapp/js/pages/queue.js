@@ -79,7 +79,7 @@ function QueueBody({ queue }) {
   );
   return html`
     <${Standstill} queue=${queue} />
-    ${may("transfer:operate", resource) && html`<${ForwardNotice} name=${queue.queue} />`}
+    <${may("transfer:operate", resource) ? ForwardNotice : ListedForwardNotice} name=${queue.queue} />
     <${Facts}
       large
       of=${[
@@ -146,5 +146,22 @@ function ForwardNotice({ name }) {
         ${forward.failing && html`<${Refusal} of=${forward.failing} />`}
       <//>
     `
+  );
+}
+
+/**
+ * Says as much of a forward as the list of queues shows, to an operator who may not read the forward.
+ *
+ * @param {{name: string}} props
+ */
+function ListedForwardNotice({ name }) {
+  const listed = useData(inDomain("queues", { prefix: name, limit: 1 })).data?.queues[0];
+  const fails = listed?.forward === "FAILING";
+  return (
+    listed?.queue === name &&
+    listed.forward &&
+    html`<${Notice} tone=${fails ? "bad" : "info"} title=${fails ? T.forwardFails : T.forwarded}>
+      ${T.forwardNeedsGrant}
+    <//>`
   );
 }

@@ -52,6 +52,8 @@ class PauseIT {
 
     Dispatch.pause(admin);
 
+    assertThat(domain.sender().client().get("/whoami").text("dispatch")).isEqualTo("PAUSED");
+
     queue.enqueue("m3").expect(201);
     group.publish("e1");
     mailbox.as(domain.sender()).submit("mail").expect(201);

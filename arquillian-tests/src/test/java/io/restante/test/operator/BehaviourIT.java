@@ -9,6 +9,7 @@ import com.microsoft.playwright.options.AriaRole;
 import io.restante.test.access.SignInProvider;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.fixture.TestPrincipal;
+import io.restante.test.harness.Dispatch;
 import io.restante.test.queue.RestQueue;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -49,6 +50,26 @@ class BehaviourIT extends BrowserCase {
     tab.shows("You need the grant queue:read").show(at("audit"), "You have no grant for this page");
     assertThat(domain.admin().get("/admin/audit?principal=" + operator.id()).json().path("records"))
         .isEmpty();
+  }
+
+  @Test
+  void operatorWithFewGrantsLearnsOfAForwardAndOfAPause() {
+    RestQueue source = queue("export", Map.of());
+    queue("archive", Map.of());
+    domain
+        .admin()
+        .put(source.path() + "/forward", Map.of("domain", domain.domain(), "queue", "archive"))
+        .expect(201);
+    TestPrincipal operator = domain.principal(domain.grant("queue:inspect", "queues/*"));
+    try {
+      tab.signIn(operator.token(), at("queues/export"))
+          .shows("A forward receives the messages of this queue");
+      Dispatch.pause(domain.admin());
+      tab.shows("The installation is paused");
+    } finally {
+      Dispatch.resume(domain.admin());
+      domain.admin().delete(source.path() + "/forward");
+    }
   }
 
   @Test

@@ -139,7 +139,7 @@ class QueueActionsIT extends BrowserCase {
     tab.press("Cancel message")
         .says("Changed since you looked")
         .confirm("Close")
-        .shows("Nothing blocks it");
+        .shows("Nothing in the queue blocks it");
     assertThat(queue.counter("storedMessages")).isEqualTo(2);
 
     tab.begin(tab.head(), "Cancel message").confirm("Cancel message").shows("message.cancel");
@@ -175,7 +175,7 @@ class QueueActionsIT extends BrowserCase {
     assertThat(run(Tab.field(tab.main(), "curl command").innerText()))
         .contains("\"queue\":\"orders\"");
 
-    tab.show(at("queues/orders/messages/it's"), "Nothing blocks it")
+    tab.show(at("queues/orders/messages/it's"), "Nothing in the queue blocks it")
         .begin(tab.head(), "Cancel message");
     String command = tab.dialog().locator("pre").textContent();
 

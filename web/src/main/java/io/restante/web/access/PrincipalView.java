@@ -5,6 +5,7 @@ import io.restante.access.service.Policy;
 import io.restante.access.service.PrincipalKind;
 import io.restante.access.service.PrincipalState;
 import io.restante.access.service.TokenState;
+import io.restante.dispatch.DispatchState;
 import java.time.Instant;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -48,6 +49,7 @@ public record PrincipalView(
    * The principal of the caller.
    *
    * @param version the version of Restante
+   * @param dispatch the dispatch state of the installation
    */
   @Schema(name = "Caller")
   public record Self(
@@ -56,8 +58,9 @@ public record PrincipalView(
       PrincipalKind kind,
       long policyEpoch,
       List<GrantsRequest.Item> grants,
-      String version) {
-    static Self of(Policy policy, String version) {
+      String version,
+      DispatchState dispatch) {
+    static Self of(Policy policy, String version, DispatchState dispatch) {
       PrincipalState principal = policy.principal();
       return new Self(
           principal.principalId(),
@@ -65,7 +68,8 @@ public record PrincipalView(
           principal.kind(),
           principal.policyEpoch(),
           policy.grants().stream().map(GrantsRequest.Item::of).toList(),
-          version);
+          version,
+          dispatch);
     }
   }
 

@@ -2,6 +2,7 @@ package io.restante.web.access;
 
 import io.restante.access.Caller;
 import io.restante.access.service.PrincipalService;
+import io.restante.dispatch.DispatchGate;
 import io.restante.node.ThisNode;
 import io.restante.web.request.RequestFacts;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -23,11 +24,13 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 public class WhoAmIResource {
   @Inject private PrincipalService principals;
   @Inject private ThisNode node;
+  @Inject private DispatchGate dispatch;
 
   @GET
   @Operation(operationId = "whoAmI", summary = "Show the principal and the grants of the caller")
   public PrincipalView.Self get(@Context HttpServletRequest http) {
     Caller caller = RequestFacts.of(http).caller();
-    return PrincipalView.Self.of(principals.policy(caller, caller.principalId()), node.version());
+    return PrincipalView.Self.of(
+        principals.policy(caller, caller.principalId()), node.version(), dispatch.state());
   }
 }
