@@ -30,7 +30,7 @@ record CollectionSettingsIT(TestDomain domain, RestCollection stock) {
         """
         {"collection": "new", "createdAt": "%s", "domain": "%s", "inconsistent": false,
          "maxBytes": 268435456, "maxRecordBytes": 65536, "maxRecords": 100000,
-         "recordBytes": 0, "recordCount": 0}
+         "recordBytes": 0, "recordCount": 0, "fullPercent": 0}
         """
             .formatted(created.text("createdAt"), domain.domain());
     assertThat(created.json())

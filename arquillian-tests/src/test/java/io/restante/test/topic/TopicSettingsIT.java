@@ -55,6 +55,7 @@ record TopicSettingsIT(TestDomain domain) {
             "lastPosition=0",
             "storedEvents=0",
             "storedBytes=0",
+            "fullPercent=0",
             "groups=0");
     assertThat(topic.get().expect(200).json()).isEqualTo(made);
   }
