@@ -166,7 +166,10 @@ class AcknowledgementEnvelopeIT {
         .atMost(LIMIT)
         .untilAsserted(
             () ->
-                assertThat(Rows.texts("SELECT state FROM outbox WHERE subject_id = ?", deleted))
+                assertThat(
+                        Rows.texts(
+                            "SELECT state FROM outbox WHERE subject_type = 'mailbox' AND subject_id = ?",
+                            deleted))
                     .containsExactly("DONE"));
     assertThat(held.pendingIds()).isEmpty();
   }
@@ -343,7 +346,7 @@ class AcknowledgementEnvelopeIT {
     return Rows.texts(
         "SELECT o."
             + column
-            + " FROM outbox o JOIN mailbox m ON m.id = o.subject_id WHERE m.name = ?",
+            + " FROM outbox o JOIN mailbox m ON m.id = o.subject_id AND o.subject_type = 'mailbox' WHERE m.name = ?",
         home.name());
   }
 
@@ -355,7 +358,7 @@ class AcknowledgementEnvelopeIT {
                 "UPDATE outbox SET "
                     + assignment
                     + " WHERE state = 'PENDING' AND lease_until IS NULL"
-                    + " AND subject_id IN (SELECT id FROM mailbox WHERE name = ?)")) {
+                    + " AND subject_type = 'mailbox' AND subject_id IN (SELECT id FROM mailbox WHERE name = ?)")) {
       statement.setString(1, home.name());
       await().atMost(LIMIT).until(() -> statement.executeUpdate() == 1);
     }

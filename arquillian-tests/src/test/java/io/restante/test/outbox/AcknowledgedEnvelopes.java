@@ -104,7 +104,7 @@ final class AcknowledgedEnvelopes {
   long count(String state) throws SQLException {
     return number(
         """
-        SELECT COUNT(*) FROM outbox o JOIN mailbox m ON m.id = o.subject_id
+        SELECT COUNT(*) FROM outbox o JOIN mailbox m ON m.id = o.subject_id AND o.subject_type = 'mailbox'
           WHERE m.name = '%s' AND o.state = '%s'
         """
             .formatted(home.name(), state));
@@ -113,7 +113,7 @@ final class AcknowledgedEnvelopes {
   /** Returns the greatest number of attempts of an event. */
   long attempts() throws SQLException {
     return number(
-        "SELECT MAX(o.attempts) FROM outbox o JOIN mailbox m ON m.id = o.subject_id"
+        "SELECT MAX(o.attempts) FROM outbox o JOIN mailbox m ON m.id = o.subject_id AND o.subject_type = 'mailbox'"
             + " WHERE m.name = '"
             + home.name()
             + "'");

@@ -67,7 +67,7 @@ public final class DeadOutboxEvent {
             database.prepareStatement(
                 "SELECT COALESCE(o."
                     + column
-                    + ", '') FROM outbox o JOIN mailbox m ON m.id = o.subject_id"
+                    + ", '') FROM outbox o JOIN mailbox m ON m.id = o.subject_id AND o.subject_type = 'mailbox'"
                     + " WHERE m.name = ? AND o.event_type = 'ACKNOWLEDGEMENT'")) {
       statement.setString(1, home.name());
       try (ResultSet row = statement.executeQuery()) {

@@ -293,7 +293,9 @@ class TopicModelIT {
     private void change() {
       Settings old = model.settings();
       int maxEvents = Math.max(1, old.maxEvents() + random.nextInt(7) - 3);
-      int maxBytes = Math.max(LARGEST, old.maxBytes() + random.nextInt(201) - 100);
+      // The model has no quota for the latest events of keys, so they must always fit.
+      int fewestBytes = old.latestPerKey() ? KEYS.size() * LARGEST : LARGEST;
+      int maxBytes = Math.max(fewestBytes, old.maxBytes() + random.nextInt(201) - 100);
       Settings changed =
           new Settings(
               maxEvents,

@@ -227,7 +227,7 @@ class WebhookDeliveryIT {
    */
   private boolean isFailed(int attempts) {
     return column(
-                "SELECT o.id FROM outbox o JOIN mailbox m ON m.id = o.subject_id WHERE m.name = ?"
+                "SELECT o.id FROM outbox o JOIN mailbox m ON m.id = o.subject_id AND o.subject_type = 'mailbox' WHERE m.name = ?"
                     + " AND o.event_type = 'WEBHOOK' AND o.last_error = 'HTTP_500'"
                     + " AND o.lease_until IS NULL AND o.state IN ('PENDING', 'DEAD')"
                     + " AND o.attempts >= "
@@ -238,13 +238,13 @@ class WebhookDeliveryIT {
 
   private List<String> states() {
     return column(
-        "SELECT o.state FROM outbox o JOIN mailbox m ON m.id = o.subject_id"
+        "SELECT o.state FROM outbox o JOIN mailbox m ON m.id = o.subject_id AND o.subject_type = 'mailbox'"
             + " WHERE m.name = ? AND o.event_type = 'WEBHOOK'");
   }
 
   private List<String> ids() {
     return column(
-        "SELECT o.id FROM outbox o JOIN mailbox m ON m.id = o.subject_id"
+        "SELECT o.id FROM outbox o JOIN mailbox m ON m.id = o.subject_id AND o.subject_type = 'mailbox'"
             + " WHERE m.name = ? AND o.event_type = 'WEBHOOK'");
   }
 
