@@ -31,6 +31,7 @@
     <module>client</module>
     <module>client/messaging</module>
     <module>client/spring</module>
+    <module>ctl</module>
     <module>bench</module>
     <module>arquillian-tests</module>
   </modules>
