@@ -32,6 +32,7 @@
     <module>client/messaging</module>
     <module>client/spring</module>
     <module>ctl</module>
+    <module>release</module>
     <module>bench</module>
     <module>arquillian-tests</module>
   </modules>
@@ -897,6 +898,17 @@
         <restante.test.excluded>system</restante.test.excluded>
         <restante.test.jvms>1</restante.test.jvms>
       </properties>
+    </profile>
+    <profile>
+      <!-- ./mvnw -Prelease builds all files of a release into release/target/restante-<version>, without tests. -->
+      <id>release</id>
+      <properties>
+        <skipTests>true</skipTests>
+        <phase.checks>package</phase.checks>
+      </properties>
+      <build>
+        <defaultGoal>package</defaultGoal>
+      </build>
     </profile>
     <profile>
       <!-- ./mvnw -Pbench runs the benchmark in the module bench. In all modules, it skips tests and checks. -->

@@ -10,7 +10,7 @@
 
   <artifactId>restante-server</artifactId>
   <name>Restante: the server</name>
-  <description>Starts WildFly and an embedded MariaDB, for the tests, the benchmark and ./mvnw -Prun.</description>
+  <description>Starts WildFly and an embedded MariaDB, for bin/restante, ./mvnw -Prun, the tests and the benchmark.</description>
 
   <properties>
     <!-- The directory into which Maven unpacks WildFly and MariaDB for the tests and the profile "run". -->
@@ -65,6 +65,18 @@
 
   <build>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <configuration>
+          <archive>
+            <!-- bin/restante shows this version. -->
+            <manifest>
+              <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
+            </manifest>
+          </archive>
+        </configuration>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>

@@ -10,7 +10,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The scripts of {@code src/main/cli}, in the order in which they are applied. Administrators run
@@ -39,8 +41,15 @@ final class CliScripts {
           "70-messaging",
           "80-logging");
 
+  /** The variable that switches on each optional script, as in {@code configure.sh}. */
+  static final Map<String, String> SWITCHES = Map.of("90-tls", "RESTANTE_TLS_KEYSTORE");
+
   /** The scripts that administrators apply only if they want to. */
-  static final List<String> OPTIONAL = List.of("90-tls");
+  static final List<String> OPTIONAL = SWITCHES.keySet().stream().sorted().toList();
+
+  /** The scripts that have been applied to the WildFly of the server zip. */
+  static final List<String> PACKED =
+      Stream.concat(CONFIGURATION.stream(), Stream.of("server-zip")).toList();
 
   /** The response while Restante is not deployed. The script {@code 40-http} refers to it. */
   private static final String PROBLEM = "restante-unavailable.problem";

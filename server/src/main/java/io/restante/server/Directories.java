@@ -37,6 +37,10 @@ public final class Directories {
         } else {
           Files.copy(
               path, copy, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.COPY_ATTRIBUTES);
+          // The source may be a read-only installation.
+          if (!copy.toFile().setWritable(true)) {
+            throw new IOException("Cannot make " + copy + " writable");
+          }
         }
       }
     } catch (IOException e) {

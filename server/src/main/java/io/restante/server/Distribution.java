@@ -4,8 +4,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * The directory into which Maven unpacked WildFly and MariaDB. All servers share it. It contains
- * programs and initial configurations, but never data.
+ * The directory with WildFly and MariaDB, unpacked by Maven or from the server zip. All servers
+ * share it. It contains programs and initial configurations, but never data.
  *
  * @param directory contains {@code wildfly/}, {@code mariadb/} and {@code undertow-core.jar}
  */
@@ -29,6 +29,11 @@ public record Distribution(Path directory) {
     return new Distribution(Path.of(directory));
   }
 
+  /** Returns true for the server zip. It needs no preparation, and may be read-only. */
+  boolean isPacked() {
+    return Files.exists(directory.resolve("bin/restante"));
+  }
+
   Path wildFly() {
     return existing("wildfly");
   }
@@ -45,8 +50,9 @@ public record Distribution(Path directory) {
   private Path existing(String name) {
     Path path = directory.resolve(name);
     if (!Files.isDirectory(path)) {
-      throw new IllegalStateException(
-          path + " is missing. Build the module server, which unpacks it");
+      String step =
+          isPacked() ? "Unpack the zip again" : "Build the module server, which unpacks it";
+      throw new IllegalStateException(path + " is missing. " + step);
     }
     return path;
   }

@@ -14,14 +14,15 @@ import java.util.HexFormat;
  */
 record ManagementUser(String name, String password) {
 
+  static final String PASSWORD_FILE = "console-password";
+
   private static final String REALM = "ManagementRealm";
 
   /**
    * Returns the account of the server with this base directory. The directory keeps the password.
    */
   static ManagementUser of(Path base) {
-    return new ManagementUser(
-        "admin", SecretFile.readOrCreate(base.resolve("console-password"), ""));
+    return new ManagementUser("admin", SecretFile.readOrCreate(base.resolve(PASSWORD_FILE), ""));
   }
 
   /** Writes the same file as WildFly's {@code add-user.sh}. */

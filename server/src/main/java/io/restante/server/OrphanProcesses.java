@@ -53,7 +53,8 @@ final class OrphanProcesses {
     }
     try {
       // ProcessHandle reads at most a memory page of the command line. Servers have longer ones.
-      return List.of(Files.readString(commandLine, StandardCharsets.ISO_8859_1).split("\0", -1));
+      String text = new String(Files.readAllBytes(commandLine), StandardCharsets.UTF_8);
+      return List.of(text.split("\0", -1));
     } catch (IOException e) {
       return List.of();
     }

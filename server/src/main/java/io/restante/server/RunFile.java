@@ -59,7 +59,7 @@ final class RunFile {
   }
 
   /** Returns the summary that a person needs for the first steps. */
-  String summary(boolean demo) {
+  String summary(boolean demo, Distribution distribution) {
     return """
 
         Restante is ready.
@@ -72,15 +72,7 @@ final class RunFile {
 
         Create a queue, send a message and receive it:
 
-          QUEUE=%1$s/domains/main/queues/hello
-          ADMIN='Authorization: Bearer %5$s'
-          JSON='Content-Type: application/json'
-          curl -X PUT $QUEUE -H "$ADMIN" -H "$JSON" -d '{}'; echo
-          curl -X POST $QUEUE/messages -H "$ADMIN" -H "$JSON" \\
-               -d '{"messageId":"first","payload":"Hello"}'; echo
-          curl -X POST $QUEUE/receive -H "$ADMIN" -H "$JSON" -d '{}'; echo
-
-        The message returns after 30 seconds unless you acknowledge it: see docs/guides/queues.md.
+        %7$s
         Ctrl-C stops it.
         """
         .formatted(
@@ -89,7 +81,38 @@ final class RunFile {
             server.consoleUser(),
             file,
             adminToken,
-            operatorUrl() + (demo ? "#/" + DEMO_DOMAIN : ""));
+            operatorUrl() + (demo ? "#/" + DEMO_DOMAIN : ""),
+            distribution.isPacked() ? stepsWithCtl(distribution) : stepsWithCurl());
+  }
+
+  private String stepsWithCtl(Distribution distribution) {
+    return """
+          export RESTANTE_DATA_DIR=%s
+          export PATH=%s:"$PATH"
+          restantectl create queue hello
+          restantectl send hello '{"item":"lamp"}'
+          restantectl receive hello
+        """
+        .formatted(forShell(file.getParent()), forShell(distribution.directory().resolve("bin")));
+  }
+
+  private String stepsWithCurl() {
+    return """
+          QUEUE=%s/domains/main/queues/hello
+          ADMIN='Authorization: Bearer %s'
+          JSON='Content-Type: application/json'
+          curl -X PUT $QUEUE -H "$ADMIN" -H "$JSON" -d '{}'; echo
+          curl -X POST $QUEUE/messages -H "$ADMIN" -H "$JSON" \\
+               -d '{"messageId":"first","payload":"Hello"}'; echo
+          curl -X POST $QUEUE/receive -H "$ADMIN" -H "$JSON" -d '{}'; echo
+
+        The message returns after 30 seconds unless you acknowledge it: see docs/guides/queues.md.\
+        """
+        .formatted(baseUrl(), adminToken);
+  }
+
+  private static String forShell(Path path) {
+    return "'" + path.toString().replace("'", "'\\''") + "'";
   }
 
   private String operatorUrl() {

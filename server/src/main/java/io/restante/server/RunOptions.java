@@ -40,17 +40,8 @@ record RunOptions(Distribution distribution, Path ear, Path data, int httpPort, 
 
   /** Returns the port that the user chose, or 0. */
   private static int wantedPort() {
-    String port = System.getProperty("restante.http.port", "");
-    try {
-      int number = port.isBlank() ? 0 : Integer.parseInt(port.strip());
-      if (number >= 0 && number <= 65_535) {
-        return number;
-      }
-    } catch (NumberFormatException e) {
-      // Fails below.
-    }
-    throw new IllegalArgumentException(
-        "restante.http.port is '" + port + "', but must be 1 to 65535");
+    String port = System.getProperty("restante.http.port", "").strip();
+    return port.isEmpty() || port.equals("0") ? 0 : ServerPorts.parse("restante.http.port", port);
   }
 
   /**
@@ -63,8 +54,9 @@ record RunOptions(Distribution distribution, Path ear, Path data, int httpPort, 
       return Ports.isFree(USUAL_PORT) ? USUAL_PORT : Ports.free();
     }
     if (!Ports.isFree(httpPort)) {
+      String option = distribution.isPacked() ? "--port" : "-Drestante.http.port=…";
       throw new IllegalStateException(
-          "Port " + httpPort + " is in use. Choose another one with -Drestante.http.port=…");
+          "Port " + httpPort + " is in use or needs root. Choose another one with " + option);
     }
     return httpPort;
   }

@@ -7,13 +7,15 @@ import java.net.URI;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The main class of {@code ./mvnw -Prun}. It runs an embedded MariaDB and a WildFly with the EAR,
- * on data that is kept between runs.
+ * The main class of {@code ./mvnw -Prun}, and the command {@code bin/restante dev}. It runs an
+ * embedded MariaDB and a WildFly with the EAR, on data that is kept between runs.
  *
  * <p>The data directory is locked while this process runs. If the lock is free, but servers still
  * use the directory, their launcher was killed. They are stopped, and new ones start on their data.
@@ -35,7 +37,10 @@ public final class RunRestante {
    * options are system properties: see {@link RunOptions}.
    */
   public static void main(String... arguments) {
-    RunOptions options = RunOptions.fromSystemProperties();
+    run(RunOptions.fromSystemProperties());
+  }
+
+  static void run(RunOptions options) {
     DirectoryLock lock =
         DirectoryLock.take(options.data())
             .orElseThrow(
@@ -43,19 +48,22 @@ public final class RunRestante {
                     new IllegalStateException(
                         "Restante is already running on "
                             + options.data()
-                            + ". Its addresses are in run.json there"));
+                            + ". Its addresses are in run.json there. Stop it, or choose another"
+                            + " data directory"));
     try (lock) {
-      new RunRestante(options).run();
+      new RunRestante(options).runUntilStopped();
     }
   }
 
-  private void run() {
+  private void runUntilStopped() {
     Runtime.getRuntime().addShutdownHook(new Thread(this::stop, "stop-restante"));
     try {
       say("Data in " + options.data());
       RunFile.delete(file("run.json"));
-      startDatabase();
+      prepareDatabase();
+      // WildFly needs its database only after some seconds, so both start at the same time.
       startServer();
+      startDatabase();
       server.awaitReady();
       createMailbox();
       RunFile facts = new RunFile(file("run.json"), server, database, adminToken());
@@ -63,7 +71,7 @@ public final class RunRestante {
         startShop();
       }
       facts.write();
-      System.out.println(facts.summary(options.demo()));
+      System.out.println(facts.summary(options.demo(), options.distribution()));
       server.awaitEnd();
       requireStopping();
     } catch (IllegalStateException e) {
@@ -75,20 +83,28 @@ public final class RunRestante {
     }
   }
 
-  private synchronized void startDatabase() {
+  private synchronized void prepareDatabase() {
     requireNotStopping();
     // Before its database, which stops with the next statements, so that it can end cleanly.
     if (WildFlyServer.stopLeftover(file("wildfly"))) {
       say("Stopped the WildFly of an earlier run");
     }
-    say("Starting MariaDB");
+    // The user may have chosen a data directory that others can read.
+    Directories.createPrivate(file("mariadb"));
+    Directories.createPrivate(file("wildfly"));
     database =
         EmbeddedMariaDb.in(file("mariadb"))
             .distribution(options.distribution())
             .redoLog("96M")
             // Other applications on the server can create their own schemas.
             .statement("GRANT ALL ON `%`.* TO restante@127.0.0.1")
-            .start();
+            .build();
+  }
+
+  private synchronized void startDatabase() {
+    requireNotStopping();
+    say("Starting MariaDB");
+    database.start();
   }
 
   private synchronized void startServer() {
@@ -100,12 +116,21 @@ public final class RunRestante {
             .shortLived()
             .database(database)
             .httpPort(options.freeHttpPort())
+            .environment(switchesOfScripts())
             .environment("RESTANTE_ADMIN_TOKEN", adminToken())
             .environment("RESTANTE_KEYS_FILE", file("keys.json").toString())
             .environment("RESTANTE_KEYS_CREATE", "true")
             .environment(Unlimited.forValidCallers())
             .build()
             .start();
+  }
+
+  /** Returns the variables that switch on optional scripts. This server has no certificate. */
+  private static Map<String, String> switchesOfScripts() {
+    Map<String, String> variables = new HashMap<>(System.getenv());
+    variables.keySet().retainAll(CliScripts.SWITCHES.values());
+    variables.remove(TlsKeyStore.FILE);
+    return variables;
   }
 
   /** Creates the mailbox {@code hello}, which first programs can use without a set-up. */
@@ -145,8 +170,8 @@ public final class RunRestante {
   }
 
   /**
-   * Stops the servers. This is called at the end of {@link #run()} and when the process is asked to
-   * end. The second call does nothing.
+   * Stops the servers. This is called at the end of a run and when the process is asked to end. The
+   * second call does nothing.
    */
   private synchronized void stop() {
     if (stopping) {
@@ -161,7 +186,7 @@ public final class RunRestante {
       say("Stopping WildFly");
       server.stop();
     }
-    if (database != null) {
+    if (database != null && database.isRunning()) {
       say("Stopping MariaDB");
       database.stop();
     }
@@ -189,7 +214,7 @@ public final class RunRestante {
     return options.data().resolve(name);
   }
 
-  private static void say(String what) {
+  static void say(String what) {
     System.out.println("[restante] " + what);
   }
 }

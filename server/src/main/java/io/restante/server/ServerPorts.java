@@ -17,6 +17,15 @@ record ServerPorts(int offset, int http, int management) {
   private static final int MANAGEMENT = 9990;
   private static final int[] OTHERS = {HTTPS, MANAGEMENT, 8009, 3528, 3529, 4712, 4713};
 
+  /** Returns the port that an option or a variable with the name has as its value. */
+  static int parse(String name, String value) {
+    int port = value.strip().matches("[0-9]{1,5}") ? Integer.parseInt(value.strip()) : 0;
+    if (port < 1 || port > 65_535) {
+      throw new IllegalArgumentException(name + " is '" + value + "', but must be 1 to 65535");
+    }
+    return port;
+  }
+
   /** Returns ports that are all free. */
   static ServerPorts free() {
     int offset = Ports.offset(IntStream.concat(IntStream.of(OTHERS), IntStream.of(HTTP)).toArray());

@@ -38,9 +38,29 @@ final class ServerProcess {
       List<String> command,
       Path directory,
       Map<String, String> environment) {
+    ProcessBuilder builder = builder(command, directory, environment);
+    return start(name, output, builder.redirectOutput(output.toFile()));
+  }
+
+  /** Starts a process that prints to the output of this one, and writes the log itself. */
+  static ServerProcess startInForeground(
+      String name,
+      Path log,
+      List<String> command,
+      Path directory,
+      Map<String, String> environment) {
+    ProcessBuilder builder = builder(command, directory, environment);
+    return start(name, log, builder.redirectOutput(ProcessBuilder.Redirect.INHERIT));
+  }
+
+  private static ProcessBuilder builder(
+      List<String> command, Path directory, Map<String, String> environment) {
     ProcessBuilder builder = new ProcessBuilder(ownSession(command)).directory(directory.toFile());
     builder.environment().putAll(environment);
-    builder.redirectErrorStream(true).redirectOutput(output.toFile());
+    return builder.redirectErrorStream(true);
+  }
+
+  private static ServerProcess start(String name, Path output, ProcessBuilder builder) {
     try {
       return new ServerProcess(name, output, builder.start());
     } catch (IOException e) {
@@ -65,6 +85,10 @@ final class ServerProcess {
 
   boolean isAlive() {
     return process.isAlive();
+  }
+
+  int exitCode() {
+    return process.exitValue();
   }
 
   /** Asks the process to end, and kills it if it has not ended after the grace period. */

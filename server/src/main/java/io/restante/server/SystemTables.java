@@ -16,6 +16,9 @@ import java.util.Objects;
  */
 final class SystemTables {
 
+  /** The name of the directory in the server zip, below that of MariaDB. */
+  static final String PACKED = "system-tables";
+
   private static final Duration LIMIT = Duration.ofMinutes(5);
 
   /** The program that removes debug symbols. It is not installed everywhere. */
@@ -40,6 +43,9 @@ final class SystemTables {
 
   /** Returns the directory. Servers share it, so copy it before you change it. */
   static Path of(Distribution distribution) {
+    if (distribution.isPacked()) {
+      return distribution.mariaDb().resolve(PACKED);
+    }
     Path work = distribution.directory().resolve("installed");
     SystemTables tables = new SystemTables(distribution.mariaDb(), work);
     tables.makeExecutable();
@@ -58,7 +64,7 @@ final class SystemTables {
   private Path data() {
     try {
       long released = Files.getLastModifiedTime(home.resolve("bin/mariadbd")).toMillis();
-      return work.resolve("data-" + released);
+      return work.resolve("tables-" + released);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -110,6 +116,8 @@ final class SystemTables {
     List<String> command = new ArrayList<>();
     command.add(home.resolve(INSTALLER).toString());
     command.addAll(List.of("--no-defaults", "--force", "--skip-name-resolve", "--skip-test-db"));
+    // The tables are part of the server zip, so they name neither this machine nor its user.
+    command.addAll(List.of("--cross-bootstrap", "--auth-root-socket-user=root"));
     command.add("--basedir=" + home);
     command.add("--datadir=" + draft);
     command.add(EmbeddedMariaDb.redoLogArgument(EmbeddedMariaDb.SMALL_REDO_LOG));

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -39,16 +40,20 @@ public final class WildFlyHome {
 
   private final Path home;
   private final Path work;
+  private final boolean packed;
 
-  private WildFlyHome(Path home, Path work) {
-    this.home = home;
-    this.work = work;
+  private WildFlyHome(Distribution distribution) {
+    this.home = distribution.wildFly();
+    this.work = distribution.directory().resolve("configured");
+    this.packed = distribution.isPacked();
   }
 
   /** Returns the WildFly of the distribution, with its {@link ServerModules}. */
   public static WildFlyHome of(Distribution distribution) {
-    WildFlyHome wildFly =
-        new WildFlyHome(distribution.wildFly(), distribution.directory().resolve("configured"));
+    WildFlyHome wildFly = new WildFlyHome(distribution);
+    if (wildFly.packed) {
+      return wildFly;
+    }
     DirectoryMutex.in(
         wildFly.work,
         () -> {
@@ -61,6 +66,10 @@ public final class WildFlyHome {
 
   Path path() {
     return home;
+  }
+
+  boolean isPacked() {
+    return packed;
   }
 
   /** Returns a hash that changes when the scripts or WildFly's own configuration change. */
@@ -121,9 +130,14 @@ public final class WildFlyHome {
    * its own script file, because other processes may run commands at the same time.
    */
   void runCli(Path base, List<String> commands) {
+    runCli(base, commands, work, Map.of());
+  }
+
+  /** Runs commands with more variables. The directory gets the script file and {@code cli.log}. */
+  void runCli(Path base, List<String> commands, Path directory, Map<String, String> variables) {
     Path script;
     try {
-      script = Files.createTempFile(work, "run", ".cli");
+      script = Files.createTempFile(directory, "run", ".cli");
       Files.writeString(script, String.join("\n", commands) + "\n");
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -134,13 +148,14 @@ public final class WildFlyHome {
             .addJavaOption("-Djboss.server.base.dir=" + base)
             .setScriptFile(script)
             .build();
-    ServerProcess.start(
-            "WildFly's CLI",
-            work.resolve("cli.log"),
-            command,
-            work,
-            Map.of("JBOSS_HOME", home.toString()))
-        .awaitSuccess(CLI_LIMIT);
-    Directories.delete(script);
+    Map<String, String> environment = new HashMap<>(variables);
+    environment.put("JBOSS_HOME", home.toString());
+    try {
+      ServerProcess.start(
+              "WildFly's CLI", directory.resolve("cli.log"), command, directory, environment)
+          .awaitSuccess(CLI_LIMIT);
+    } finally {
+      Directories.delete(script);
+    }
   }
 }

@@ -105,6 +105,9 @@ public final class WildFlyServer implements AutoCloseable {
     if (!isRunning()) {
       throw process.failure("ended while it started");
     }
+    if (deploymentFailed() && home.isPacked()) {
+      throw new BaseDirectory(home, base).deploymentFailure();
+    }
     if (deploymentFailed()) {
       throw process.failure("did not deploy the EAR");
     }
@@ -229,6 +232,11 @@ public final class WildFlyServer implements AutoCloseable {
    * so that changes made in the console are kept.
    */
   private void provision() {
+    if (home.isPacked()) {
+      new BaseDirectory(home, base).prepare(environment);
+      console().writeTo(base.resolve("configuration"));
+      return;
+    }
     try {
       Path stamp = base.resolve("restante.stamp");
       if (!Files.exists(stamp) || !Files.readString(stamp).equals(home.stamp(scripts))) {

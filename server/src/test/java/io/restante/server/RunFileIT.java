@@ -36,8 +36,10 @@ class RunFileIT {
         assertThat(connection.isValid(5)).isTrue();
       }
       assertThat(text(facts, "operatorUrl")).endsWith("/restante/operator/");
-      assertThat(file.summary(true)).contains(text(facts, "operatorUrl") + "#/shop");
-      assertThat(file.summary(false)).doesNotContain(password, text(facts, "consolePassword"));
+      assertThat(file.summary(true, Distribution.current()))
+          .contains(text(facts, "operatorUrl") + "#/shop");
+      assertThat(file.summary(false, Distribution.current()))
+          .doesNotContain(password, text(facts, "consolePassword"));
       server.kill();
     }
   }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
@@ -28,7 +29,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Installs Restante on a stock WildFly, by the steps of docs/operations/install.md. */
+/**
+ * Configures a stock WildFly, by the steps of docs/operations/own-wildfly.md. InstallPageIT has the
+ * first start on a database, with the same scripts.
+ */
 @Tag("system")
 class StockServerIT {
 
@@ -64,41 +68,31 @@ class StockServerIT {
    */
   @Test
   void scriptsConfigureAndRestoreAStoppedAndARunningServer() throws Exception {
-    try (EmbeddedMariaDb database =
-        EmbeddedMariaDb.in(directory.resolve("db")).bufferPool("32M").start()) {
-      installation(database);
-      SSLContext trust = certificate();
-      configure("apply");
+    SSLContext trust = certificate();
+    configure("apply");
 
-      Path ear = home.resolve("standalone/deployments/restante.ear");
-      Files.copy(Path.of(System.getProperty("restante.ear")), ear);
-      ServerPorts ports = ServerPorts.free();
-      start(ports);
-      awaitFile(ear + ".deployed");
-      URI root = URI.create("http://localhost:" + ports.http() + "/restante/");
-      assertThat(Waiting.until(LIMIT, () -> Http.answers(root.resolve("health/ready")))).isTrue();
-      URI secure = URI.create("https://localhost:" + (8443 + ports.offset()) + "/restante/v1/");
-      assertThat(administratorIsKnownAt(secure, trust)).isTrue();
-      assertThat(answerTo("GET / HTTP/1.1\r\nHost: a\r\r\r", ports)).startsWith("HTTP/1.1 400");
-      assertRunningServerIsNotChanged();
+    ServerPorts ports = ServerPorts.free();
+    start(ports);
+    assertThat(Waiting.until(LIMIT, () -> log().contains("WFLYSRV0025"))).as("started").isTrue();
+    URI secure = URI.create("https://localhost:" + (8443 + ports.offset()) + "/restante/v1/");
+    assertThat(statusAt(secure, trust)).as("without the EAR").isEqualTo(503);
+    assertThat(answerTo("GET / HTTP/1.1\r\nHost: a\r\r\r", ports)).startsWith("HTTP/1.1 400");
+    assertRunningServerIsNotChanged();
 
-      Files.delete(ear);
-      awaitFile(ear + ".undeployed");
-      String controller = "--controller=127.0.0.1:" + ports.management();
-      configure("undo", "--connect", controller);
-      assertThat(configuration()).as("undone while it runs").isEqualTo(original);
-      assertThat(home.resolve("modules/io/undertow/core/main")).doesNotExist();
+    String controller = "--controller=127.0.0.1:" + ports.management();
+    configure("undo", "--connect", controller);
+    assertThat(configuration()).as("undone while it runs").isEqualTo(original);
+    assertThat(home.resolve("modules/io/undertow/core/main")).doesNotExist();
 
-      environment.remove("RESTANTE_TLS_KEYSTORE");
-      configure("apply", "--connect", controller);
-      assertThat(configuration())
-          .as("applied while it runs: the same configuration as in all other tests")
-          .isEqualTo(
-              Files.readString(
-                  WildFlyHome.of(Distribution.current())
-                      .configuration()
-                      .resolve(WildFlyHome.CONFIG)));
-    }
+    environment.remove("RESTANTE_TLS_KEYSTORE");
+    configure("apply", "--connect", controller);
+    assertThat(configuration())
+        .as("applied while it runs: the same configuration as in all other tests")
+        .isEqualTo(
+            Files.readString(
+                WildFlyHome.of(Distribution.current())
+                    .configuration()
+                    .resolve(WildFlyHome.CONFIG)));
   }
 
   /** A running server would overwrite the changes, so the script must refuse. */
@@ -132,8 +126,7 @@ class StockServerIT {
     URI live = URI.create("http://localhost:" + ports.http() + "/restante/health/live");
     assertThat(Waiting.until(LIMIT, () -> Http.answers(live))).isTrue();
     assertThat(Ports.isFree(8443 + ports.offset())).as("port 8443 is not served").isTrue();
-    assertThat(Files.readString(directory.resolve("server.log")))
-        .contains("RESTANTE_TLS_KEYSTORE-is-not-set' does not exist");
+    assertThat(log()).contains("RESTANTE_TLS_KEYSTORE-is-not-set' does not exist");
 
     List<ProcessHandle> server = OrphanProcesses.find(homeArgument());
     server.forEach(ProcessHandle::destroyForcibly);
@@ -143,26 +136,18 @@ class StockServerIT {
     assertThat(configuration()).isEqualTo(original);
   }
 
-  private static void awaitFile(String file) {
-    assertThat(Waiting.until(LIMIT, () -> Files.exists(Path.of(file)))).as(file).isTrue();
+  private String log() {
+    try {
+      return Files.readString(directory.resolve("server.log"), StandardCharsets.ISO_8859_1);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
-  private boolean administratorIsKnownAt(URI api, SSLContext trust) throws Exception {
-    HttpRequest whoAmI =
-        HttpRequest.newBuilder(api.resolve("whoami"))
-            .header("Authorization", "Bearer " + environment.get("RESTANTE_ADMIN_TOKEN"))
-            .build();
+  private static int statusAt(URI uri, SSLContext trust) throws Exception {
+    HttpRequest request = HttpRequest.newBuilder(uri).timeout(LIMIT).build();
     HttpClient client = HttpClient.newBuilder().sslContext(trust).build();
-    return client.send(whoAmI, HttpResponse.BodyHandlers.discarding()).statusCode() == 200;
-  }
-
-  /** Sets the environment that the server needs for its very first start. */
-  private void installation(EmbeddedMariaDb database) {
-    environment.putAll(database.serverEnvironment());
-    environment.put("RESTANTE_NODE", "node1");
-    environment.put("RESTANTE_KEYS_FILE", directory.resolve("keys.json").toString());
-    environment.put("RESTANTE_KEYS_CREATE", "true");
-    environment.put("RESTANTE_ADMIN_TOKEN", "rst_" + SecretFile.random());
+    return client.send(request, HttpResponse.BodyHandlers.discarding()).statusCode();
   }
 
   /** Creates a key and a certificate for the server. Returns a context that trusts them. */

@@ -1,0 +1,46 @@
+# Restante with MariaDB. This file has not been run, because the build of Restante has no container engine.
+# The first start needs three variables, for example in the file .env beside this one:
+#   RESTANTE_DB_PASSWORD=<random>
+#   RESTANTE_ADMIN_TOKEN=rst_<at least 20 random characters>
+#   RESTANTE_KEYS_CREATE=true
+# Afterwards, remove the last two, and back up keys.json in the volume "restante".
+name: restante
+services:
+  restante:
+    build:
+      context: .
+      dockerfile: Containerfile
+    depends_on:
+      mariadb:
+        condition: service_healthy
+    environment:
+      RESTANTE_DB_URL: jdbc:mariadb://mariadb:3306/restante
+      RESTANTE_DB_USER: restante
+      RESTANTE_DB_PASSWORD: ${RESTANTE_DB_PASSWORD:?Set RESTANTE_DB_PASSWORD}
+      RESTANTE_NODE: node1
+      RESTANTE_ADMIN_TOKEN:
+      RESTANTE_KEYS_CREATE:
+    ports:
+      - "127.0.0.1:8080:8080"
+    volumes:
+      - restante:/var/lib/restante
+    stop_grace_period: 70s
+    restart: unless-stopped
+  mariadb:
+    image: mariadb:11.4
+    command: --character-set-server=utf8mb4 --max-connections=300
+    environment:
+      MARIADB_DATABASE: restante
+      MARIADB_USER: restante
+      MARIADB_PASSWORD: ${RESTANTE_DB_PASSWORD:?Set RESTANTE_DB_PASSWORD}
+      MARIADB_RANDOM_ROOT_PASSWORD: "yes"
+    healthcheck:
+      test: [CMD, healthcheck.sh, --connect, --innodb_initialized]
+      interval: 5s
+      retries: 24
+    volumes:
+      - mariadb:/var/lib/mysql
+    restart: unless-stopped
+volumes:
+  mariadb:
+  restante:

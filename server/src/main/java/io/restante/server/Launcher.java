@@ -1,0 +1,118 @@
+package io.restante.server;
+
+import java.io.UncheckedIOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The main class of {@code bin/restante} in the server zip.
+ *
+ * <p>An {@link IllegalArgumentException} ends it with code 2: only a change of the options or the
+ * environment helps, so systemd does not start it again. Other failures end it with code 1.
+ */
+public final class Launcher {
+
+  static final String DATA_DIRECTORY = "RESTANTE_DATA_DIR";
+
+  private static final String HELP =
+      """
+      Usage: restante dev [--port PORT] [--data-dir DIRECTORY] [--demo]
+             restante run [--environment FILE]
+             restante version
+
+      dev  Starts Restante with an embedded MariaDB, for development. Ctrl-C stops both.
+        --port PORT           the HTTP port. Default: 8080, or a free port if 8080 is in use
+        --data-dir DIRECTORY  keeps data, logs and run.json. Default: RESTANTE_DATA_DIR, or ./.restante
+        --demo                lets a small shop send messages, which the console shows
+
+      run  Runs a node on your MariaDB, in the foreground.
+        --environment FILE    reads variables from the file. They take precedence over the environment
+        Required: RESTANTE_DB_URL, RESTANTE_DB_PASSWORD, RESTANTE_NODE, RESTANTE_KEYS_FILE and
+        RESTANTE_DATA_DIR. The file deploy/environment.example explains these and other variables.
+
+      Exit codes: 1 after a failure, 2 if an option or a variable must be corrected.""";
+
+  private Launcher() {}
+
+  /** Runs a command. The system property {@value Distribution#PROPERTY} names the unpacked zip. */
+  public static void main(String... arguments) {
+    try {
+      execute(List.of(arguments));
+    } catch (IllegalArgumentException e) {
+      fail(e.getMessage(), 2);
+    } catch (IllegalStateException e) {
+      fail(e.getMessage(), 1);
+    } catch (UncheckedIOException e) {
+      fail(describe(e), 1);
+    }
+  }
+
+  private static void execute(List<String> arguments) {
+    if (arguments.isEmpty()) {
+      throw new IllegalArgumentException("A command is missing.\n\n" + HELP);
+    }
+    List<String> options = arguments.subList(1, arguments.size());
+    boolean help = options.contains("--help") || options.contains("-h");
+    switch (help ? "help" : arguments.get(0)) {
+      case "dev" -> dev(Options.parse(options, Set.of("--port", "--data-dir"), Set.of("--demo")));
+      case "run" -> run(Options.parse(options, Set.of("--environment"), Set.of()));
+      case "version", "--version", "-V" ->
+          System.out.println("Restante " + Launcher.class.getPackage().getImplementationVersion());
+      case "help", "--help", "-h" -> System.out.println(HELP);
+      default ->
+          throw new IllegalArgumentException(
+              "There is no command '" + arguments.get(0) + "'. See: restante --help");
+    }
+  }
+
+  private static void dev(Map<String, String> options) {
+    String port = options.get("--port");
+    int httpPort = port == null ? 0 : ServerPorts.parse("--port", port);
+    String platform = System.getProperty("os.name") + " " + System.getProperty("os.arch");
+    if (!platform.equals("Linux amd64")) {
+      throw new IllegalStateException(
+          "The embedded MariaDB needs Linux on x86-64, but this is "
+              + platform
+              + ". Use 'restante run' with a MariaDB of your own");
+    }
+    String named = options.getOrDefault("--data-dir", System.getenv(DATA_DIRECTORY));
+    Path data = Path.of(named == null || named.isBlank() ? ".restante" : named);
+    Distribution distribution = Distribution.current();
+    RunRestante.run(
+        new RunOptions(
+            distribution,
+            distribution.wildFly().resolve(BaseDirectory.PACKED_EAR),
+            data.toAbsolutePath().normalize(),
+            httpPort,
+            options.containsKey("--demo")));
+  }
+
+  private static void run(Map<String, String> options) {
+    Map<String, String> variables = new HashMap<>(System.getenv());
+    if (options.containsKey("--environment")) {
+      variables.putAll(EnvironmentFile.read(Path.of(options.get("--environment"))));
+    }
+    RunNode.run(Distribution.current(), new NodeSettings(variables));
+  }
+
+  private static String describe(UncheckedIOException e) {
+    if (e.getCause() instanceof AccessDeniedException denied) {
+      return "The user %s may not use %s. Correct its owner, or choose another data directory"
+          .formatted(System.getProperty("user.name"), denied.getFile());
+    }
+    if (e.getCause() instanceof FileAlreadyExistsException exists) {
+      return exists.getFile() + " is not a directory. Choose another data directory";
+    }
+    return "Cannot use a file: " + e.getCause().getMessage();
+  }
+
+  private static void fail(String message, int code) {
+    System.err.println("restante: " + message);
+    System.exit(code);
+  }
+}
