@@ -69,7 +69,7 @@
         <include>modules/io/restante/driver/**</include>
         <include>modules/io/undertow/core/**</include>
         <include>modules/org/mariadb/jdbc/**</include>
-        <include>standalone/configuration/*.properties</include>
+        <include>standalone/configuration/*-*.properties</include>
         <include>welcome-content/**</include>
       </includes>
       <excludes>

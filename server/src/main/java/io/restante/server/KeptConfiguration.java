@@ -19,16 +19,20 @@ import java.util.stream.Stream;
  */
 record KeptConfiguration(WildFlyHome home, Path base) {
 
+  private static final String LOGGING = "logging.properties";
+
   /** Applies the scripts of another zip, and the optional scripts whose variables have changed. */
   void update(Map<String, String> variables) throws IOException {
     String hash =
         home.stamp(
             Stream.concat(CliScripts.PACKED.stream(), CliScripts.OPTIONAL.stream()).toList());
     if (!Files.isDirectory(configuration())) {
-      Path copy = draftOf(home.path().resolve("standalone/configuration"));
+      Path copy = draftOf(packed());
       writeStamp(List.of(hash));
       Files.move(copy, configuration());
     }
+    // WildFly writes the absolute path of its log into this file, but the directory may have moved.
+    Files.write(configuration().resolve(LOGGING), Files.readAllBytes(packed().resolve(LOGGING)));
     List<String> applied = Files.exists(stamp()) ? Files.readAllLines(stamp()) : List.of();
     List<String> wanted = new ArrayList<>(List.of(hash));
     List<String> scripts = new ArrayList<>();
@@ -78,6 +82,10 @@ record KeptConfiguration(WildFlyHome home, Path base) {
 
   private void writeStamp(List<String> lines) {
     SecretFile.write(stamp(), String.join("\n", lines) + "\n");
+  }
+
+  private Path packed() {
+    return home.path().resolve("standalone/configuration");
   }
 
   private Path configuration() {

@@ -17,7 +17,6 @@ public final class PackedFiles {
     Path configured = WildFlyHome.of(distribution).configuration(CliScripts.PACKED);
     Path configuration = target.resolve("wildfly/standalone/configuration");
     Files.createDirectories(configuration);
-    // Only this file: the CLI writes paths of this machine into logging.properties.
     Files.copy(configured.resolve(WildFlyHome.CONFIG), configuration.resolve(WildFlyHome.CONFIG));
     Directories.copy(
         SystemTables.of(distribution), target.resolve("mariadb").resolve(SystemTables.PACKED));

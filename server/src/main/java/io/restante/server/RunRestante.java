@@ -8,6 +8,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -21,6 +22,17 @@ import java.util.concurrent.TimeUnit;
  * use the directory, their launcher was killed. They are stopped, and new ones start on their data.
  */
 public final class RunRestante {
+
+  /**
+   * JVM options that save a fifth of the start (ADR 47). The JVM does not verify bytecode, which is
+   * acceptable only for a developer's own server. A JVM without these options ignores them.
+   */
+  private static final List<String> QUICK_START =
+      List.of(
+          "-XX:+IgnoreUnrecognizedVMOptions",
+          "-XX:+UnlockDiagnosticVMOptions",
+          "-XX:-BytecodeVerificationRemote",
+          "-XX:+UseTransparentHugePages");
 
   private final RunOptions options;
   private EmbeddedMariaDb database;
@@ -114,6 +126,7 @@ public final class RunRestante {
         WildFlyServer.in(WildFlyHome.of(options.distribution()), file("wildfly"))
             .ear(options.ear())
             .shortLived()
+            .jvmOptions(QUICK_START)
             .database(database)
             .httpPort(options.freeHttpPort())
             .environment(switchesOfScripts())
