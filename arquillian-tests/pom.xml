@@ -60,6 +60,12 @@
       <artifactId>restante-testkit</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.restante</groupId>
+      <artifactId>restante-ctl</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
     <!-- Test applications pack this library with themselves, as real ones do. -->
     <dependency>
       <groupId>io.restante</groupId>
@@ -291,6 +297,7 @@
             <jdk.httpclient.keepalive.timeout>20</jdk.httpclient.keepalive.timeout>
             <restante.test.dir>${project.build.directory}/servers-${surefire.forkNumber}</restante.test.dir>
             <restante.test.soak>${restante.test.soak}</restante.test.soak>
+            <restante.ctl>${maven.multiModuleProjectDirectory}/ctl/target/restantectl.jar</restante.ctl>
             <restante.schema>${maven.multiModuleProjectDirectory}/db/schema.sql</restante.schema>
           </systemPropertyVariables>
         </configuration>

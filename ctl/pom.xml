@@ -14,6 +14,7 @@
 
   <properties>
     <version.picocli>4.7.7</version.picocli>
+    <version.snakeyaml-engine>2.10</version.snakeyaml-engine>
   </properties>
 
   <dependencies>
@@ -25,6 +26,20 @@
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
       <version>${version.picocli}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.snakeyaml</groupId>
+      <artifactId>snakeyaml-engine</artifactId>
+      <version>${version.snakeyaml-engine}</version>
+    </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-core</artifactId>
+    </dependency>
+    <!-- Only preflight connects to the database. -->
+    <dependency>
+      <groupId>org.mariadb.jdbc</groupId>
+      <artifactId>mariadb-java-client</artifactId>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
@@ -62,7 +77,11 @@
           <transformers>
             <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
               <mainClass>io.restante.ctl.Restantectl</mainClass>
+              <manifestEntries>
+                <Multi-Release>true</Multi-Release>
+              </manifestEntries>
             </transformer>
+            <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
           </transformers>
           <filters>
             <filter>

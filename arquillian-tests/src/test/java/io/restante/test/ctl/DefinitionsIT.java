@@ -1,0 +1,186 @@
+package io.restante.test.ctl;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.restante.test.fixture.TestDomain;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The commands export, diff and apply on one domain of the shared server. */
+class DefinitionsIT {
+  private final TestDomain domain = TestDomain.newDomain();
+  @TempDir Path directory;
+  private Ctl ctl;
+
+  @BeforeEach
+  void connect() {
+    ctl = Ctl.of(domain, directory);
+  }
+
+  @Test
+  void exportOfADomainCanBeAppliedByAnotherPrincipalWithoutAnyChange() {
+    String sections =
+        """
+        queues:
+          in:
+          out: {forward: {queue: in}}
+        schedules:
+          nightly: {cron: 30 2 * * *, send: {queue: in, payload: 1}}
+        """;
+    file(sections).ok("apply -");
+    String owner = ctl.json("show schedule nightly").path("runsAs").asText();
+    String exported = ctl.ok("export --domain " + domain.domain());
+    Ctl other = ctl.with("RESTANTE_TOKEN", domain.principalWith("admin").token());
+
+    assertThat(other.reading(exported).ok("diff - --prune")).isEqualTo("No differences.\n");
+    assertThat(other.reading(exported).ok("apply - --prune")).isEqualTo("Made 0 changes.\n");
+    other.reading(exported.replace("maxAttempts: 5", "maxAttempts: 6")).ok("apply -");
+
+    assertThat(ctl.json("show queue out").path("maxAttempts").asInt()).isEqualTo(6);
+    assertThat(ctl.json("show schedule nightly").path("runsAs").asText()).isEqualTo(owner);
+    assertThat(ctl.json("show forward out").path("runsAs").asText()).isEqualTo(owner);
+  }
+
+  @Test
+  void changedScheduleKeepsTheItemThatTheFileLacks() {
+    file("queues: {in: }\nschedules: {s: {every: P1D, send: {queue: in, payload: {a: 1.10, b: no}}}}")
+        .ok("apply -");
+
+    String changes = file("schedules: {s: {cron: '@daily', send: {queue: in}}}").ok("apply -");
+
+    assertThat(changes).contains("+ cron: \"@daily\"", "- every: P1D");
+    domain.admin().post("/domains/" + domain.domain() + "/schedules/s/run", "{}").expect(201);
+    assertThat(ctl.ok("receive in")).isEqualTo("{\"a\":1.10,\"b\":\"no\"}\n");
+  }
+
+  @Test
+  void diffShowsEachFieldAndChangesNothing() {
+    ctl.ok("create queue orders");
+    Ctl changed = file("queues: {orders: {maxAttempts: 3}, new: }");
+
+    assertThat(changed.run("diff -").expect(1).out().lines())
+        .containsExactly(
+            "create queue " + domain.domain() + "/new",
+            "change queue " + domain.domain() + "/orders",
+            "  ~ maxAttempts: 5 -> 3");
+    assertThat(changed.run("diff - --json").expect(1).json().at("/changes/1/fields/0/from").asInt())
+        .isEqualTo(5);
+  }
+
+  @Test
+  void scheduleThatTheServerRefusesStopsTheWholeFileWithItsLine() {
+    Ctl.Result refused =
+        file("""
+            queues: {in: }
+            schedules:
+              s:
+                send: {queue: in, payload: 1}
+                cron: 61 * * * *
+            """)
+            .run("apply -")
+            .expect(2);
+
+    assertThat(refused.err()).contains("standard input:7: schedule", "Nothing was changed.");
+    assertThat(ctl.json("list queues").path("queues")).isEmpty();
+  }
+
+  @Test
+  void refusedChangeIsReportedWithItsLineAndPreventsDeletions() {
+    ctl.ok("create queue old");
+
+    Ctl.Result partly =
+        file("""
+            queues:
+              out:
+                forward:
+                  queue: in
+                  peer: unknown
+            """)
+            .run("apply - --prune")
+            .expect(5);
+
+    assertThat(partly.err()).contains("standard input:7: Cannot create forward");
+    assertThat(ctl.json("list queues").findValuesAsText("queue")).containsExactly("old", "out");
+  }
+
+  @Test
+  void changeThatNeedsAnEmptyQueueOrAPausedGroupWaitsForThem() {
+    file("queues: {orders: }\ntopics: {prices: {groups: {billing: }}}").ok("apply -");
+    ctl.ok("send orders 1");
+    Ctl changed =
+        file(
+            """
+            queues: {orders: {ordering: STRICT_PER_KEY}}
+            topics: {prices: {maxEvents: 7, groups: {billing: {filter: {types: price.*}}}}}
+            """);
+
+    Ctl.Result partly = changed.run("apply -").expect(5);
+
+    assertThat(partly.err())
+        .contains("need an empty queue. It has 1 message.", "need a paused group");
+    assertThat(partly.out()).contains("Made 1 of 3 changes.");
+    assertThat(ctl.ok("receive orders")).isEqualTo("1\n");
+    assertThat(ctl.json("show group prices/billing").path("paused").asBoolean()).isFalse();
+    ctl.ok("pause group prices/billing");
+    assertThat(changed.ok("apply -")).contains("Made 2 changes.");
+    ctl.ok("resume group prices/billing");
+    changed.ok("diff -");
+  }
+
+  @Test
+  void filterHeaderAndTheFilterThatUsesItAreRemovedInOneRun() {
+    file("topics: {t: {filterHeaders: [region], groups: {g: {filter: {headers: {region: eu}}}}}}")
+        .ok("apply -");
+    ctl.ok("pause group t/g");
+    Ctl without = file("topics: {t: {filterHeaders: [], groups: {g: {filter: {}}}}}");
+
+    assertThat(without.ok("apply -")).contains("Made 2 changes.");
+    without.ok("diff -");
+  }
+
+  @Test
+  void pruneDeletesOnlyWhatIsEmpty() {
+    file("""
+        queues: {empty: , full: }
+        mailboxes: {bob: }
+        topics: {kept: {groups: {behind: }}, gone: {groups: {idle: }}}
+        """)
+        .ok("apply -");
+    ctl.ok("send full 1");
+    ctl.ok("send topics/kept --type t 1");
+    Ctl smaller = file("queues:\ntopics: {kept: {groups: }}");
+
+    assertThat(smaller.run("apply -").expect(0).err())
+        .contains("5 definitions that the file lacks");
+    JsonNode result = smaller.run("apply - --prune --json").expect(5).json();
+
+    assertThat(result.findValuesAsText("obstacle"))
+        .containsExactly("It has 1 unfinished or dead event.", "It has 1 message.");
+    assertThat(ctl.json("list queues").findValuesAsText("queue")).containsExactly("full");
+    assertThat(ctl.json("list groups").findValuesAsText("group")).containsExactly("behind");
+    assertThat(ctl.json("list topics").findValuesAsText("topic")).containsExactly("kept");
+    assertThat(ctl.ok("list mailboxes")).contains("bob");
+  }
+
+  @Test
+  void exportReplacesAFileOnlyWithTheOption() throws IOException {
+    Path file = Files.writeString(directory.resolve("shop.yaml"), "# mine");
+    String export = "export -o shop.yaml --domain " + domain.domain();
+
+    ctl.run(export).expect(2);
+    assertThat(file).hasContent("# mine");
+    ctl.ok(export + " --overwrite --json");
+
+    assertThat(ctl.ok("diff shop.yaml --prune")).isEqualTo("No differences.\n");
+  }
+
+  /** Returns the command line with these sections of the domain as input. They begin in line 3. */
+  private Ctl file(String sections) {
+    return ctl.reading("domains:\n  " + domain.domain() + ":\n" + sections.indent(4));
+  }
+}

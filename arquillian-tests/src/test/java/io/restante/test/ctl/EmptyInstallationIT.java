@@ -1,0 +1,144 @@
+package io.restante.test.ctl;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.restante.test.harness.FaultServer;
+import io.restante.test.harness.OnFaultServer;
+import io.restante.test.harness.OwnServer;
+import io.restante.test.start.Redeployment;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The commands that concern a whole installation. The test empties the database of its server. */
+@OnFaultServer
+class EmptyInstallationIT {
+  private static final String ALL_KINDS =
+      """
+      domains:
+        main:
+          queues:
+            2024: {ordering: STRICT_PER_KEY, parkedHead: BLOCK, retryFactor: 1.5}
+        shop:
+          queues:
+            no: {maxDeadLetterMessages: 9, protected: {fields: [/größe, /card], headers: [Pin]}}
+            1.10: {ordering: STRICT_PER_KEY, forward: {domain: main, queue: 2024, prefix: shop.}}
+          mailboxes:
+            bob@example.org: {retention: UNTIL_FINALIZED, encrypted: false}
+            ann: {defaultTtlSeconds: 3600, acknowledgements: FINALIZED}
+          topics:
+            prices:
+              filterHeaders: [region]
+              latestPerKey: true
+              protected: {fields: [/cost]}
+              groups:
+                billing: {filter: {types: ["*", price.*], headers: {region: ["a: b", eu]}}}
+                all: {start: END, parkedHead: PAUSE}
+          collections:
+            stock: {ttlSeconds: 60, protected: {fields: [/cost]}}
+          schedules:
+            nightly:
+              cron: "*/5 2 * * MON#1"
+              timeZone: Europe/Berlin
+              until: 2099-01-01 01:00:00+01
+              send: {queue: 1.10, payload: 1}
+            once: {at: 2099-01-01T00:00:00Z, send: {mailbox: ann, body: aGk=}}
+            weekly: {every: P1W, catchUp: 3, send: {topic: prices, type: tick, payload: {}}}
+      principals:
+        till:
+          kind: DEVICE
+          subject: "idp|Jürgen \\"J\\""
+          grants:
+            - {domain: shop, capability: "queue:enqueue", resource: queues/*}
+            - {domain: "*", capability: "topic:read", resource: "*"}
+        operator:
+          kind: OPERATOR
+          grants: [{domain: "*", capability: admin, resource: "*"}]
+      """;
+
+  private final OwnServer own = FaultServer.running();
+  @TempDir Path directory;
+
+  @Test
+  void exportAppliedToAnEmptyInstallationGivesTheSameExport() throws SQLException {
+    Ctl ctl = Ctl.at(own.baseUri(0), own.adminToken(), directory);
+    empty();
+    ctl.reading(ALL_KINDS).ok("apply -");
+    String first = ctl.ok("export");
+    assertThat(first)
+        .contains(
+            "\"2024\":", "\"no\":", "forward:", "ann:", "billing:", "/größe", "/cost", "stock:")
+        .contains("nightly:", "till:", "Jürgen", "capability: topic:read", "- \"a: b\"")
+        .doesNotContain("payload:", "administrator-");
+    empty();
+
+    assertThat(ctl.reading(first).run("apply -").expect(2).err()).contains("has 3 errors");
+    assertThat(ctl.json("list domains").findValuesAsText("domain")).containsExactly("main");
+    ctl.reading(withItems(first)).ok("apply -");
+
+    assertThat(ctl.ok("export")).isEqualTo(first);
+    assertThat(ctl.reading(first).ok("apply - --prune")).isEqualTo("Made 0 changes.\n");
+    assertThat(ctl.reading(withItems(first)).ok("apply - --prune")).endsWith("Made 3 changes.\n");
+    assertThat(ctl.ok("export")).isEqualTo(first);
+    pruneKeepsTheCallerAndTheFirstAdministrator(ctl);
+    restoredRaisesAllResourcesAndKeepsAPause(ctl);
+  }
+
+  private static void pruneKeepsTheCallerAndTheFirstAdministrator(Ctl administrator) {
+    Ctl operator = administrator.with("RESTANTE_TOKEN", administrator.ok("token issue operator"));
+
+    assertThat(
+            operator
+                .reading("principals: {operator: {grants: }, till: {grants: }}")
+                .ok("apply - --prune"))
+        .contains("- subject:", "- grants:", "Made 1 change.");
+    assertThat(operator.reading("principals:").ok("apply - --prune").lines())
+        .containsExactly("disable principal till", "Made 1 change.");
+
+    operator.ok("keys");
+    administrator.ok("keys");
+  }
+
+  private static void restoredRaisesAllResourcesAndKeepsAPause(Ctl ctl) {
+    ctl.ok("pause installation");
+    assertThat(ctl.run("restored").expect(2).err()).contains("--yes");
+
+    JsonNode restored = ctl.json("restored --yes --skip 500");
+
+    assertThat(restored.path("queues").asInt()).isEqualTo(3);
+    assertThat(restored.at("/dispatch/state").asText()).isEqualTo("PAUSED");
+    assertThat(ctl.ok("check")).contains("Checked 9 resources. Inconsistent: 0.");
+    ctl.ok("resume installation");
+    assertThat(ctl.ok("restored --yes")).contains("RUNNING");
+  }
+
+  private static String withItems(String export) {
+    return export
+        .replaceAll("send:\n( +)queue:", "send:\n$1payload: 1\n$1queue:")
+        .replaceAll("send:\n( +)mailbox:", "send:\n$1body: aGk=\n$1mailbox:")
+        .replaceAll("send:\n( +)topic:", "send:\n$1payload: {}\n$1type: tick\n$1topic:");
+  }
+
+  private void empty() throws SQLException {
+    Redeployment ear = Redeployment.on(own);
+    try (ear;
+        Connection connection = own.openDatabase();
+        Statement statement = connection.createStatement()) {
+      List<String> tables = new ArrayList<>();
+      try (ResultSet rows = statement.executeQuery("SHOW TABLES")) {
+        while (rows.next()) {
+          tables.add('`' + rows.getString(1) + '`');
+        }
+      }
+      statement.execute("SET foreign_key_checks = 0");
+      statement.execute("DROP TABLE " + String.join(", ", tables));
+    }
+  }
+}

@@ -1,0 +1,67 @@
+package io.restante.test.ctl;
+
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.harness.TestServer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import static org.assertj.core.api.Assertions.assertThat;
+/** The jar as a process of its own, in the locale of containers. The tests need bash. */
+@Tag("system")
+class ExecutableJarIT {
+  @TempDir Path directory;
+
+  @Test
+  void firstStepsOfANewUserNeedOnlyTheRunFileAndKeepTheirText() throws Exception {
+    String domain = TestDomain.newDomain().domain();
+    Files.writeString(
+        Files.createDirectory(directory.resolve(".restante")).resolve("run.json"),
+        "{\"baseUrl\": \"%s\", \"adminToken\": \"%s\"}".formatted(TestServer.baseUri(), TestServer.adminToken()));
+
+    assertThat(
+            bash(
+                "export RESTANTE_DOMAIN=" + domain,
+                "restantectl create queue hello",
+                "restantectl send hello '{\"item\":\"Lämpchen 灯\"}' > sent",
+                "restantectl receive hello > /dev/full; echo \"exit $?\"",
+                "restantectl receive hello"))
+        .containsExactly("Created queue " + domain + "/hello.", "exit 6", "{\"item\":\"Lämpchen 灯\"}");
+  }
+
+  @Test
+  void completionOffersTheCommands() throws Exception {
+    assertThat(
+            bash(
+                "source <(restantectl completion)",
+                "COMP_WORDS=(restantectl dead) COMP_CWORD=1 COMP_LINE='restantectl dead'",
+                "_complete_restantectl; echo \"${COMPREPLY[@]}\""))
+        .containsExactly("dead-letters");
+  }
+
+  /** Returns the standard output of a script. */
+  private List<String> bash(String... lines) throws IOException, InterruptedException {
+    Files.writeString(
+        directory.resolve("steps.sh"),
+        "restantectl() { \"$JAVA\" -XX:TieredStopAtLevel=1 -jar \"$JAR\" \"$@\"; }\n" + String.join("\n", lines));
+    Path output = directory.resolve("output");
+    ProcessBuilder shell = new ProcessBuilder("bash", "steps.sh").directory(directory.toFile());
+    shell.environment().clear();
+    shell.environment().put("LANG", "C");
+    shell.environment().put("JAVA", System.getProperty("java.home") + "/bin/java");
+    shell.environment().put("JAR", System.getProperty("restante.ctl"));
+    Path errors = directory.resolve("errors");
+    Process steps = shell.redirectError(errors.toFile()).redirectOutput(output.toFile()).start();
+    try {
+      assertThat(steps.waitFor(2, TimeUnit.MINUTES)).isTrue();
+      assertThat(steps.exitValue()).as(Files.readString(errors)).isZero();
+    } finally {
+      steps.destroyForcibly();
+    }
+    return Files.readAllLines(output);
+  }
+}

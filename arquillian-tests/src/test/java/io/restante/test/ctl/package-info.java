@@ -1,0 +1,2 @@
+/** Runs restantectl against real servers. */
+package io.restante.test.ctl;

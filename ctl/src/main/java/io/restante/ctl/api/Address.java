@@ -1,0 +1,127 @@
+package io.restante.ctl.api;
+
+import io.restante.client.http.Request;
+import io.restante.client.json.JsonObject;
+import io.restante.ctl.terminal.Failure;
+import io.restante.identifier.Identifiers;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Names one thing on the server. A forward has the name of its queue.
+ *
+ * @param names the domain, for a group the topic, and the name. A principal has only its name
+ */
+public record Address(Kind kind, List<String> names) implements Comparable<Address> {
+  public static Address of(Kind kind, String... names) {
+    return new Address(kind, List.of(names));
+  }
+
+  /** Returns the address for a name on the command line. That of a group is {@code topic/group}. */
+  public static Address named(Kind kind, String domain, String name) {
+    if (kind == Kind.DOMAIN || kind == Kind.PRINCIPAL) {
+      return of(kind, name).valid();
+    }
+    if (kind != Kind.GROUP) {
+      return of(kind, domain, name).valid();
+    }
+    Matcher parts = Pattern.compile("(?:topics/)?([^/]+)/(?:groups/)?([^/]+)").matcher(name);
+    if (!parts.matches()) {
+      throw Failure.invalid("Name a group with its topic, such as prices/billing.");
+    }
+    Identifiers.require("topic", parts.group(1), Kind.TOPIC.longestName());
+    return of(kind, domain, parts.group(1), parts.group(2)).valid();
+  }
+
+  /**
+   * Returns the address for a resource as a grant names it, such as {@code topics/prices}.
+   *
+   * @param kinds the kinds that the command supports. A plain name has the first one
+   */
+  public static Address parse(String domain, String resource, Kind... kinds) {
+    int slash = resource.indexOf('/');
+    if (slash < 0) {
+      return named(kinds[0], domain, resource);
+    }
+    String word =
+        resource.matches("topics/[^/]+/groups/.*") ? "group" : resource.substring(0, slash);
+    Optional<Kind> kind = Kind.named(word).filter(List.of(kinds)::contains);
+    if (kind.isEmpty()) {
+      throw Failure.invalid(
+          "This command does not take %s. Use one of these: %s."
+              .formatted(
+                  resource,
+                  Stream.of(kinds)
+                      .map(k -> k == Kind.GROUP ? "topics/NAME/groups/NAME" : k.plural() + "/NAME")
+                      .collect(Collectors.joining(", "))));
+    }
+    return named(kind.get(), domain, resource.substring(slash + 1));
+  }
+
+  /**
+   * Returns this address.
+   *
+   * @throws ValidationFailedException if nothing can have its name
+   */
+  public Address valid() {
+    String field = "The name of a " + kind.word();
+    Identifiers.require(field, name(), kind.longestName());
+    Identifiers.requireNewName(field, name());
+    return this;
+  }
+
+  public String domain() {
+    return names.get(0);
+  }
+
+  public String name() {
+    return names.get(names.size() - 1);
+  }
+
+  /** Returns the topic of a group, the queue of a forward, or the domain of another resource. */
+  public Address parent() {
+    return switch (kind) {
+      case GROUP -> new Address(Kind.TOPIC, names.subList(0, 2));
+      case FORWARD -> new Address(Kind.QUEUE, names);
+      default -> of(Kind.DOMAIN, domain());
+    };
+  }
+
+  /** Returns a read of this path, or of one below it, such as {@code /events}. */
+  public Request get(String below, Object... more) {
+    return Request.get(
+        kind.template() + below, Stream.concat(names.stream(), Stream.of(more)).toArray());
+  }
+
+  public Request post(String below, Object... more) {
+    return Request.post(
+        kind.template() + below, Stream.concat(names.stream(), Stream.of(more)).toArray());
+  }
+
+  public Request put(JsonObject body) {
+    return Request.put(kind.template(), names.toArray()).body(body);
+  }
+
+  public Request delete() {
+    return Request.delete(kind.template(), names.toArray());
+  }
+
+  /** Returns the names with slashes: {@code main/orders}. */
+  public String path() {
+    return String.join("/", names);
+  }
+
+  @Override
+  public int compareTo(Address other) {
+    return kind == other.kind ? path().compareTo(other.path()) : kind.compareTo(other.kind);
+  }
+
+  @Override
+  public String toString() {
+    return kind.word() + ' ' + path();
+  }
+}

@@ -1,0 +1,203 @@
+package io.restante.ctl.api;
+
+import io.restante.client.RestanteClient;
+import io.restante.client.error.RequestRejectedException;
+import io.restante.client.error.RestanteClientException;
+import io.restante.client.error.UnknownOutcomeException;
+import io.restante.client.http.Request;
+import io.restante.client.json.JsonObject;
+import io.restante.ctl.terminal.ExitCode;
+import io.restante.ctl.terminal.Failure;
+import io.restante.ctl.terminal.Terminal;
+import io.restante.error.ErrorCode;
+import io.restante.identifier.Identifiers;
+import java.net.http.HttpClient;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
+
+/** Calls the routes of one server. */
+public final class Api implements AutoCloseable {
+  private static final int PAGE = 100;
+
+  /**
+   * These failures pass by themselves. The client would also repeat a request for a full queue or a
+   * closed port, but a person wants to learn that at once.
+   */
+  private static final Set<String> PASSING =
+      Set.of(
+          "RATE_LIMITED",
+          "OVERLOADED",
+          "UNAVAILABLE",
+          "UNKNOWN_OUTCOME",
+          "IDEMPOTENCY_IN_PROGRESS",
+          "CONNECTION_FAILED",
+          "HTTP_502",
+          "HTTP_503",
+          "HTTP_504");
+
+  private final Endpoint endpoint;
+  private final RestanteClient client;
+  private final Terminal terminal;
+
+  /**
+   * @param trust null for the certificates of Java
+   */
+  public Api(Endpoint endpoint, SSLContext trust, Duration timeout, Terminal terminal) {
+    HttpClient.Builder http =
+        HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(timeout);
+    if (trust != null) {
+      http.sslContext(trust);
+    }
+    this.endpoint = endpoint;
+    this.terminal = terminal;
+    this.client =
+        RestanteClient.builder()
+            .endpoint(endpoint.url())
+            .token(endpoint::token)
+            .timeout(timeout)
+            .http(http)
+            .build();
+  }
+
+  public Endpoint endpoint() {
+    return endpoint;
+  }
+
+  /** Sends a request. All its attempts have the same key, so a write happens once. */
+  public JsonObject call(Request request) {
+    String key = UUID.randomUUID().toString();
+    try {
+      return client.transport().withoutRetries().withKey(key).send(request).body();
+    } catch (RestanteClientException first) {
+      if (!PASSING.contains(first.codeName())) {
+        throw first;
+      }
+      if (first.code() != ErrorCode.RATE_LIMITED) {
+terminal.note(first.codeName() + ": " + first.detail() + " Trying again.");
+}
+      try {
+        return client.transport().withKey(key).send(request).body();
+      } catch (RestanteClientException last) {
+        boolean stillUnknown =
+            first instanceof UnknownOutcomeException && !(last instanceof RequestRejectedException);
+        throw stillUnknown ? first : last;
+      }
+    }
+  }
+
+  /** Sends a read. Returns nothing if the resource does not exist or is hidden. */
+  public Optional<JsonObject> find(Request request) {
+    try {
+      return Optional.of(call(request));
+    } catch (RequestRejectedException rejected) {
+      if (rejected.code() == ErrorCode.NOT_FOUND) {
+        return Optional.empty();
+      }
+      throw rejected;
+    }
+  }
+
+  /** Returns the items of all pages, up to a limit. */
+  public List<JsonObject> pages(Supplier<Request> list, String field, int limit) {
+    List<JsonObject> items = new ArrayList<>();
+    String cursor = null;
+    do {
+      JsonObject page = call(list.get().query("limit", PAGE).query("cursor", cursor));
+      items.addAll(page.objects(field));
+      cursor = page.flag("hasMore") ? page.text("nextCursor") : null;
+      if (cursor != null) {
+        terminal.progress("Read " + items.size() + " " + field + ".");
+      }
+    } while (cursor != null && items.size() < limit);
+    return items.subList(0, Math.min(limit, items.size()));
+  }
+
+  public List<JsonObject> pages(Supplier<Request> list, String field) {
+    return pages(list, field, Integer.MAX_VALUE);
+  }
+
+  public JsonObject whoami() {
+    return call(Request.get("/whoami"));
+  }
+
+  /** Returns true if the answer of {@link #whoami} is that of an administrator of the instance. */
+  public static boolean isAdministrator(JsonObject caller) {
+    return caller.objects("grants").stream()
+        .anyMatch(
+            grant ->
+                grant.text("capability").equals("admin")
+                    && grant.text("domain").equals("*")
+                    && grant.text("resource").equals("*"));
+  }
+
+  public List<JsonObject> domains() {
+    return call(Request.get("/domains")).objects("domains");
+  }
+
+  /** Returns the principal with this name, or else with this id. */
+  public Optional<JsonObject> findPrincipal(String name) {
+    // The list is sorted by name, so the name itself comes before all longer ones.
+    return pages(() -> Request.get("/principals").query("prefix", name), "principals", 1).stream()
+        .filter(principal -> principal.text("name").equals(name))
+        .findFirst()
+        .or(
+            () ->
+                name.length() < 32 ? Optional.empty() : find(Request.get("/principals/{}", name)));
+  }
+
+  public String principalId(String name) {
+    return findPrincipal(Identifiers.require("principal", name))
+        .orElseThrow(
+            () ->
+                new Failure(
+                    ExitCode.REFUSED,
+                    "There is no principal " + name + ". See: restantectl list principals"))
+        .text("principalId");
+  }
+
+  /** Returns the address that the routes take. That of a principal has its id. */
+  public Address resolve(Address address) {
+    return address.kind() == Kind.PRINCIPAL
+        ? Address.of(Kind.PRINCIPAL, principalId(address.name()))
+        : address;
+  }
+
+  /** Says what a failed call means for the user. */
+  public Failure explain(RestanteClientException failure) {
+    String code = failure.codeName();
+    String advice =
+        switch (code) {
+          case "CONNECT_FAILED" ->
+              " Check that the server runs, and the URL of " + endpoint.origin() + ".";
+          case "TLS_FAILED" ->
+              " The cause is: %s. For a CA of your own, use --ca-file."
+                  .formatted(failure.getCause().getMessage());
+          case "UNAUTHENTICATED" -> " Check RESTANTE_TOKEN or --token-file.";
+          case "TIMEOUT" -> " To wait longer, use --timeout.";
+          default -> "";
+        };
+    if (failure instanceof UnknownOutcomeException) {
+      advice += " The request may have been done.";
+    }
+    if (failure.code() == ErrorCode.INTERNAL) {
+      advice += " The request id is " + failure.requestId() + ".";
+    }
+    boolean answered = failure.problem().has("status") || code.equals("HTTP_413");
+    boolean unavailable =
+        Set.of("UNAVAILABLE", "OVERLOADED", "UNKNOWN_OUTCOME", "INTERNAL").contains(code);
+    return new Failure(
+        answered && !unavailable ? ExitCode.REFUSED : ExitCode.UNREACHABLE,
+        code + ": " + failure.detail() + advice);
+  }
+
+  @Override
+  public void close() {
+    client.close();
+  }
+}

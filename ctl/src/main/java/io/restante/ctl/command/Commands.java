@@ -1,0 +1,133 @@
+package io.restante.ctl.command;
+
+import io.restante.ctl.terminal.ExitCode;
+import io.restante.ctl.terminal.Failure;
+import io.restante.ctl.terminal.Terminal;
+import io.restante.ctl.terminal.Texts;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.UnmatchedArgumentException;
+
+/** Parses the command line, and runs its command. */
+public final class Commands {
+  private static final List<Class<?>> ALL =
+      List.of(
+          StatusCommand.class,
+          ListCommand.class,
+          ShowCommand.class,
+          CreateCommand.class,
+          DeleteCommand.class,
+          PauseCommand.class,
+          PauseCommand.Resume.class,
+          SendCommand.class,
+          ReceiveCommand.class,
+          TailCommand.class,
+          DeadLettersCommand.class,
+          TokenCommand.class,
+          ExportCommand.class,
+          DiffCommand.class,
+          ApplyCommand.class,
+          CheckCommand.class,
+          KeysCommand.class,
+          RestoredCommand.class,
+          PreflightCommand.class,
+          CompletionCommand.class);
+
+  private static final CommandLine.Help.Ansi PLAIN = CommandLine.Help.Ansi.OFF;
+
+  private Commands() {}
+
+  /**
+   * Runs the command of the arguments.
+   *
+   * @throws Failure if the command cannot do its work
+   */
+  public static ExitCode run(Terminal terminal, String... arguments) {
+    Root root = new Root();
+    ParseResult parsed;
+    StringWriter help = new StringWriter();
+    try {
+      parsed = parser(root, help).parseArgs(helpAsOption(arguments));
+      if (CommandLine.executeHelpRequest(parsed) != null) {
+        help.toString().lines().forEach(terminal::print);
+        return ExitCode.OK;
+      }
+    } catch (ParameterException wrong) {
+      throw explain(wrong);
+    }
+    List<CommandLine> path = parsed.asCommandLineList();
+    CommandLine last = path.get(path.size() - 1);
+    if (!(last.getCommand() instanceof Action action)) {
+      throw new Failure(ExitCode.INVALID, last.getUsageMessage(PLAIN).lines().toList());
+    }
+    try (Session session = new Session(terminal, root)) {
+      return session.run(action);
+    }
+  }
+
+  /** Turns {@code help send} into {@code send --help}. */
+  private static String[] helpAsOption(String[] arguments) {
+    return arguments.length > 0 && arguments[0].equals("help")
+        ? Stream.concat(Stream.of(arguments).skip(1), Stream.of("--help")).toArray(String[]::new)
+        : arguments;
+  }
+
+  private static CommandLine parser(Root root, StringWriter help) {
+    CommandLine parser = new CommandLine(root);
+    ALL.forEach(parser::addSubcommand);
+    layOut(parser);
+    String version = Commands.class.getPackage().getImplementationVersion();
+    Map<String, String> exitCodes = new LinkedHashMap<>();
+    Stream.of(ExitCode.values()).forEach(c -> exitCodes.put(" " + c.number(), c.meaning()));
+    parser
+        .getCommandSpec()
+        .version("restantectl " + Objects.requireNonNullElse(version, "(unpacked)"));
+    parser.getCommandSpec().usageMessage().exitCodeList(exitCodes);
+    return parser
+        // A name or a body may begin with @.
+        .setExpandAtFiles(false)
+        .setUsageHelpWidth(100)
+        .setUsageHelpLongOptionsMaxWidth(28)
+        .setColorScheme(CommandLine.Help.defaultColorScheme(PLAIN))
+        .setOut(new PrintWriter(help));
+  }
+
+  private static void layOut(CommandLine command) {
+    var usage = command.getCommandSpec().usageMessage().abbreviateSynopsis(true).sortOptions(false);
+    if (usage.footer().length > 0) {
+      usage.footerHeading("%nExamples:%n");
+    }
+    command.getSubcommands().values().forEach(Commands::layOut);
+  }
+
+  private static Failure explain(ParameterException wrong) {
+    CommandSpec command = wrong.getCommandLine().getCommandSpec();
+    String message = wrong.getMessage().replaceAll("rst_[\\w-]+", "rst_…");
+    if (wrong instanceof UnmatchedArgumentException unmatched) {
+      String first = unmatched.getUnmatched().get(0).replaceFirst("(?s)=.*", "");
+      if (first.equals("--token")) {
+        message = "Other users can see arguments. Set RESTANTE_TOKEN, or use --token-file.";
+      } else if (unmatched.isUnknownOption()) {
+        List<String> options = command.options().stream().map(o -> o.longestName()).toList();
+        message = "There is no option " + first + ". " + Texts.suggestion(first, options);
+      } else if (command.subcommands().isEmpty()) {
+        message = "There are too many arguments. If one of them has spaces, put it in quotes.";
+      } else {
+        message =
+            "There is no command %s. %s"
+                .formatted(first, Texts.suggestion(first, command.subcommands().keySet()));
+      }
+    }
+    return new Failure(
+        ExitCode.INVALID, List.of(message, "See: " + command.qualifiedName() + " --help"));
+  }
+}

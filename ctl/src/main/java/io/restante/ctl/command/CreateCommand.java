@@ -1,0 +1,98 @@
+package io.restante.ctl.command;
+
+import io.restante.client.json.JsonObject;
+import io.restante.ctl.api.Address;
+import io.restante.ctl.api.Kind;
+import io.restante.ctl.definition.Applier;
+import io.restante.ctl.definition.DefinitionReader;
+import io.restante.ctl.definition.Definitions;
+import io.restante.ctl.definition.Plan;
+import io.restante.ctl.terminal.ExitCode;
+import io.restante.ctl.terminal.Failure;
+import io.restante.ctl.terminal.Json;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    name = "create",
+    description = "Create one thing, unless it exists. To change one, use apply.",
+    footer = {
+      "  restantectl create queue hello",
+      "  restantectl create queue orders --set maxAttempts=3",
+      "  restantectl create group prices/billing --set 'filter={types: [price.*]}'",
+      "  restantectl create principal shop --grant queue:enqueue=queues/orders"
+    })
+final class CreateCommand implements Action {
+  private static final List<Kind> KINDS =
+      Stream.of(Kind.values()).filter(kind -> kind != Kind.SAGA).toList();
+
+  @Parameters(
+      index = "0",
+      paramLabel = "KIND",
+      description =
+          "domain, queue, forward, mailbox, topic, group, collection, schedule or principal.")
+  String kind;
+
+  @Parameters(
+      index = "1",
+      paramLabel = "NAME",
+      description = "For a group: TOPIC/GROUP. For a forward: its queue.")
+  String name;
+
+  @Option(
+      names = "--set",
+      paramLabel = "FIELD=VALUE",
+      description = "A field, as in a file of definitions.")
+  Map<String, String> settings = new LinkedHashMap<>();
+
+  @Option(
+      names = "--grant",
+      paramLabel = "CAPABILITY=RESOURCE",
+      description = "A grant of a principal in the domain.")
+  List<String> grants = new ArrayList<>();
+
+  @Override
+  public ExitCode run(Session session) {
+    Address address = Address.named(Kind.among(KINDS, kind), session.domain(), name);
+    if (!grants.isEmpty()) {
+      settings.put("grants", Json.write(grants.stream().map(g -> grant(g, session)).toList()));
+    }
+    if (address.kind() == Kind.PRINCIPAL) {
+      settings.putIfAbsent("kind", "APPLICATION");
+    }
+    Definitions wanted = DefinitionReader.read(address, settings);
+    Plan plan = Plan.of(wanted, session.api(), session.terminal(), false);
+    if (!plan.onlyCreates()) {
+      plan.lines().forEach(session.terminal()::note);
+      throw new Failure(
+          ExitCode.REFUSED,
+          "The " + address + " exists, and differs as shown. To change it, use restantectl apply.");
+    }
+    Applier applier = new Applier(plan, session.api(), session.terminal());
+    applier.run(line -> {});
+    if (applier.exitCode() != ExitCode.OK) {
+      boolean refused = applier.exitCode() == ExitCode.PARTLY;
+      throw new Failure(refused ? ExitCode.REFUSED : applier.exitCode(), applier.problems());
+    }
+    session.result(
+        JsonObject.of("kind", address.kind().word())
+            .with("name", address.path())
+            .with("created", !plan.isEmpty()),
+        plan.isEmpty() ? "The " + address + " exists already." : "Created " + address + ".");
+    return ExitCode.OK;
+  }
+
+  private static Map<String, String> grant(String text, Session session) {
+    List<String> parts = List.of(text.split("=", 2));
+    if (parts.size() < 2) {
+      throw Failure.invalid("--grant needs a form such as queue:enqueue=queues/orders.");
+    }
+    return Map.of("domain", session.domain(), "capability", parts.get(0), "resource", parts.get(1));
+  }
+}

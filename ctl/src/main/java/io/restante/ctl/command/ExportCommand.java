@@ -1,0 +1,81 @@
+package io.restante.ctl.command;
+
+import io.restante.ctl.definition.DefinitionReader;
+import io.restante.ctl.definition.Export;
+import io.restante.ctl.terminal.ExitCode;
+import io.restante.ctl.terminal.Failure;
+import io.restante.ctl.terminal.Json;
+import io.restante.ctl.terminal.Terminal;
+import io.restante.ctl.yaml.YamlWriter;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+@Command(
+    name = "export",
+    description = "Write the definitions of all domains and principals, or of --domain, as YAML.",
+    footer = {
+      "  restantectl export --output restante.yaml",
+      "  restantectl export --domain shop > shop.yaml"
+    })
+final class ExportCommand implements Action {
+  @Option(
+      names = {"-o", "--output"},
+      paramLabel = "FILE",
+      description = "Write a new file instead of the standard output.")
+  String output;
+
+  @Option(names = "--overwrite", description = "Replace the file, with its comments and items.")
+  boolean overwrite;
+
+  @Override
+  public ExitCode run(Session session) {
+    Terminal terminal = session.terminal();
+    Path file = output == null || output.equals("-") ? null : terminal.path(output);
+    if (file != null && Files.exists(file) && !(overwrite && Files.isRegularFile(file))) {
+      throw Failure.invalid(
+          overwrite
+              ? output + " is no regular file."
+              : output
+                  + " exists, and may have items that no export has. To replace it, add --overwrite.");
+    }
+    Map<String, Object> document =
+        Export.document(session.api(), terminal, session.chosenDomain().orElse(null));
+    List<String> lines =
+        session.json() ? List.of(Json.write(document)) : YamlWriter.lines(document);
+    if (file == null) {
+      lines.forEach(terminal::print);
+    } else {
+      write(file, lines);
+    }
+    if (lines.stream().mapToLong(line -> line.length() + 1L).sum()
+        > DefinitionReader.LARGEST_FILE) {
+      terminal.note("The export is too large for apply. Split it, or export each --domain.");
+    }
+    return ExitCode.OK;
+  }
+
+  /** The file gets its name when it is complete, because a part of it would prune the rest. */
+  private void write(Path file, List<String> lines) {
+    Path draft = file.resolveSibling("." + UUID.randomUUID() + ".new");
+    try {
+      try {
+        Files.write(draft, lines);
+        Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+      } finally {
+        Files.deleteIfExists(draft);
+      }
+    } catch (IOException e) {
+      throw new Failure(
+          ExitCode.OUTPUT,
+          output
+              + " cannot be written. Check that its directory exists, has room and is writable.");
+    }
+  }
+}

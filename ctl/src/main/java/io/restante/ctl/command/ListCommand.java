@@ -1,0 +1,165 @@
+package io.restante.ctl.command;
+
+import io.restante.client.http.Request;
+import io.restante.client.json.JsonObject;
+import io.restante.ctl.api.Address;
+import io.restante.ctl.api.Api;
+import io.restante.ctl.api.Kind;
+import io.restante.ctl.terminal.ExitCode;
+import io.restante.ctl.terminal.Failure;
+import io.restante.ctl.terminal.Texts;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    name = "list",
+    description = "List the things of one kind, with all pages.",
+    footer = {
+      "  restantectl list queues --prefix orders.",
+      "  restantectl list groups prices",
+      "  restantectl list sagas --state TIMED_OUT --json",
+      "  restantectl list tokens shop"
+    })
+final class ListCommand implements Action {
+  private static final Map<String, String> COLUMNS = columns();
+
+  @Parameters(
+      index = "0",
+      paramLabel = "KIND",
+      completionCandidates = Lists.class,
+      description = "${COMPLETION-CANDIDATES}.")
+  String word;
+
+  @Parameters(
+      index = "1",
+      arity = "0..1",
+      paramLabel = "OWNER",
+      description =
+          "The topic of groups, the queue of messages, or the principal of grants and tokens.")
+  String owner;
+
+  @Option(names = "--prefix", paramLabel = "TEXT", description = "The beginning of the names.")
+  String prefix;
+
+  @Option(names = "--state", paramLabel = "STATE", description = "A state, such as PAUSED.")
+  String state;
+
+  @Option(names = "--limit", paramLabel = "N", description = "The most items. Default: all.")
+  int limit = Integer.MAX_VALUE;
+
+  static final class Lists implements Iterable<String> {
+    @Override
+    public Iterator<String> iterator() {
+      return COLUMNS.keySet().iterator();
+    }
+  }
+
+  @Override
+  public ExitCode run(Session session) {
+    Session.requireRange("--limit", limit, 1, Integer.MAX_VALUE);
+    String list = listName();
+    boolean needsOwner = Set.of("messages", "grants", "tokens").contains(list);
+    if (needsOwner ? owner == null : owner != null && !list.equals("groups")) {
+      throw Failure.invalid(
+          needsOwner
+              ? "Name the queue or the principal: restantectl list " + list + " NAME"
+              : "list " + list + " takes no name. Use --prefix or --domain.");
+    }
+    List<JsonObject> items = items(list, session.api(), session.domain());
+    session.table(list, COLUMNS.get(list), items.stream().limit(limit).toList());
+    return ExitCode.OK;
+  }
+
+  private String listName() {
+    String lower = word.toLowerCase(Locale.ROOT);
+    return Stream.of(lower, lower + "s", lower + "es")
+        .filter(COLUMNS::containsKey)
+        .findFirst()
+        .orElseThrow(
+            () ->
+                Failure.invalid(
+                    "There is no list of "
+                        + word
+                        + ". "
+                        + Texts.suggestion(word, COLUMNS.keySet())));
+  }
+
+  private List<JsonObject> items(String list, Api api, String domain) {
+    return switch (list) {
+      case "domains" -> unfiltered(list, api, Request.get("/domains"));
+      case "nodes" -> unfiltered(list, api, Request.get("/admin/nodes"));
+      case "grants", "tokens" ->
+          unfiltered(list, api, Request.get("/principals/{}/" + list, api.principalId(owner)));
+      case "principals" -> pages(list, api, () -> Request.get("/principals"));
+      case "messages" ->
+          pages(list, api, () -> Address.parse(domain, owner, Kind.QUEUE).get("/messages"));
+      case "groups" ->
+          topics(api, domain).stream()
+              .flatMap(topic -> pages(list, api, () -> topic.get("/groups")).stream())
+              .toList();
+      default -> pages(list, api, () -> Request.get("/domains/{}/" + list, domain));
+    };
+  }
+
+  private List<Address> topics(Api api, String domain) {
+    if (owner != null) {
+      return List.of(Address.parse(domain, owner, Kind.TOPIC));
+    }
+    return api.pages(() -> Request.get("/domains/{}/topics", domain), "topics").stream()
+        .filter(topic -> topic.number("groups") > 0)
+        .map(topic -> Address.of(Kind.TOPIC, domain, topic.text("topic")))
+        .toList();
+  }
+
+  private List<JsonObject> unfiltered(String list, Api api, Request request) {
+    if (prefix != null || state != null) {
+      throw Failure.invalid("list " + list + " takes neither --prefix nor --state.");
+    }
+    return api.call(request).objects(list);
+  }
+
+  private List<JsonObject> pages(String list, Api api, Supplier<Request> request) {
+    String wanted = state == null ? null : state.toUpperCase(Locale.ROOT);
+    return api.pages(
+        () -> request.get().query("prefix", prefix).query("state", wanted), list, limit);
+  }
+
+  private static Map<String, String> columns() {
+    Map<String, String> all = new LinkedHashMap<>();
+    all.put("domains", "domain CREATED=createdAt");
+    all.put(
+        "queues",
+        "queue STORED=storedMessages READY=readyMessages LEASED=inFlightMessages"
+            + " DEAD=deadLetterMessages paused forward");
+    all.put("messages", "ID=messageId state attempts bytes SENT=enqueuedAt KEY=orderingKey reason");
+    all.put(
+        "forwards", "source peer domain queue prefix WAITING=waitingMessages FAILING=failing.code");
+    all.put(
+        "mailboxes",
+        "mailbox PENDING=pendingCount BYTES=pendingBytes FULL%=fullPercent retention webhook");
+    all.put(
+        "topics",
+        "topic EVENTS=storedEvents BYTES=storedBytes LAST=lastPosition groups FULL%=fullPercent paused");
+    all.put(
+        "groups", "topic group LAG=lag.events unfinished DEAD=deadLetters paused IDLE=idle.why");
+    all.put("collections", "collection RECORDS=recordCount BYTES=recordBytes FULL%=fullPercent");
+    all.put("schedules", "schedule state cron every at ZONE=timeZone send REFUSAL=refusal.code");
+    all.put("sagas", "saga state revision CHANGED=changedAt REFUSAL=refusal.code");
+    all.put("principals", "name kind ID=principalId subject DISABLED=disabledAt");
+    all.put("grants", "domain capability resource");
+    all.put(
+        "tokens",
+        "ID=tokenId label CREATED=createdAt EXPIRES=expiresAt USED=lastUsedAt REVOKED=revokedAt");
+    all.put("nodes", "NODE=name status version STARTED=startedAt SEEN=seenAt");
+    return all;
+  }
+}

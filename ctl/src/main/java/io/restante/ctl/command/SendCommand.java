@@ -1,0 +1,178 @@
+package io.restante.ctl.command;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.restante.client.error.UnknownOutcomeException;
+import io.restante.client.http.Request;
+import io.restante.client.json.JsonObject;
+import io.restante.ctl.api.Address;
+import io.restante.ctl.api.Kind;
+import io.restante.ctl.terminal.ExitCode;
+import io.restante.ctl.terminal.Failure;
+import io.restante.ctl.terminal.Input;
+import io.restante.ctl.terminal.Json;
+import io.restante.ctl.terminal.Terminal;
+import io.restante.identifier.Times;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    name = "send",
+    description = "Send a message to a queue, an event to a topic, or an envelope to a mailbox.",
+    footer = {
+      "  restantectl send hello '{\"item\":\"lamp\"}'",
+      "  restantectl send orders --file order.json --id order-17 --header region=eu",
+      "  date | restantectl send hello --text -",
+      "  restantectl send topics/prices --type price.changed --key lamp 12.50",
+      "  restantectl send mailboxes/bob --file photo.jpg --type image/jpeg"
+    })
+final class SendCommand implements Action {
+  /** The largest envelope. The server has lower limits for the other kinds. */
+  private static final int LARGEST_BODY = 4 << 20;
+
+  @Parameters(
+      index = "0",
+      paramLabel = "TARGET",
+      description = "A queue, topics/NAME or mailboxes/NAME.")
+  String target;
+
+  @Parameters(
+      index = "1",
+      arity = "0..1",
+      paramLabel = "BODY",
+      description = "JSON, or any bytes for a mailbox. Default, and with -: the standard input.")
+  String body;
+
+  @Option(
+      names = {"-f", "--file"},
+      paramLabel = "FILE",
+      description = "Read the body from a file.")
+  String file;
+
+  @Option(names = "--text", description = "Send the body as a JSON string.")
+  boolean text;
+
+  @Option(
+      names = "--id",
+      paramLabel = "ID",
+      description = "The id, with which a repeated send is a duplicate. Default: a new UUID.")
+  String id = UUID.randomUUID().toString();
+
+  @Option(names = "--header", paramLabel = "NAME=VALUE", description = "A header.")
+  Map<String, String> headers;
+
+  @Option(
+      names = "--key",
+      paramLabel = "KEY",
+      description = "The ordering key, or the key of an event.")
+  String key;
+
+  @Option(
+      names = "--type",
+      paramLabel = "TYPE",
+      description = "The type of an event, or the content type of an envelope.")
+  String type;
+
+  @Option(names = "--not-before", paramLabel = "TIME", description = "Delay a message until then.")
+  String notBefore;
+
+  @Option(names = "--expires-at", paramLabel = "TIME", description = "The end of a message's life.")
+  String expiresAt;
+
+  @Override
+  public ExitCode run(Session session) {
+    Address to = Address.parse(session.domain(), target, Kind.QUEUE, Kind.TOPIC, Kind.MAILBOX);
+    if (body != null && file != null) {
+      throw Failure.invalid("Give the body as an argument or with --file, but not both.");
+    }
+    Request request =
+        switch (to.kind()) {
+          case QUEUE -> to.post("/messages").body(message(session.terminal()));
+          case TOPIC -> to.post("/events").body(event(session.terminal()));
+          default -> to.post("/envelopes").body(envelope(session.terminal()));
+        };
+    JsonObject receipt;
+    try {
+      receipt = session.api().call(request.withoutKey());
+    } catch (UnknownOutcomeException unknown) {
+      session.terminal().note("To repeat this send without a second copy, add: --id " + id);
+      throw unknown;
+    }
+    session.result(
+        receipt,
+        (receipt.flag("duplicate") ? "%s was sent to %s before." : "Sent %s to %s.")
+            .formatted(id, to));
+    return ExitCode.OK;
+  }
+
+  private JsonObject message(Terminal terminal) {
+    refuse("--type", "a queue", type);
+    return JsonObject.of("messageId", id)
+        .with("headers", headers)
+        .with("orderingKey", key)
+        .with("notBefore", notBefore == null ? null : Times.parse("--not-before", notBefore))
+        .with("expiresAt", expiresAt == null ? null : Times.parse("--expires-at", expiresAt))
+        .withJson("payload", payload(terminal));
+  }
+
+  private JsonObject event(Terminal terminal) {
+    refuse("--not-before or --expires-at", "a topic", notBefore, expiresAt);
+    if (type == null) {
+      throw Failure.invalid("An event needs a type, such as --type order.placed.");
+    }
+    return JsonObject.of("eventId", id)
+        .with("type", type)
+        .with("headers", headers)
+        .with("key", key)
+        .withJson("payload", payload(terminal));
+  }
+
+  private JsonObject envelope(Terminal terminal) {
+    refuse(
+        "--header, --key, --not-before or --expires-at",
+        "a mailbox",
+        headers,
+        key,
+        notBefore,
+        expiresAt);
+    return JsonObject.of("messageId", id)
+        .with("contentType", type)
+        .with("body", input(terminal).bytes());
+  }
+
+  private String payload(Terminal terminal) {
+    Input input = input(terminal);
+    if (text) {
+      return Json.write(input.text());
+    }
+    Optional<String> fault = Json.fault(input.text());
+    if (fault.isPresent()) {
+      throw Failure.invalid(
+          "%s is not JSON: %s. Put JSON in single quotes, and use --text for other text."
+              .formatted(input.name(), fault.get()));
+    }
+    return input.text();
+  }
+
+  private Input input(Terminal terminal) {
+    if (body != null && !body.equals("-")) {
+      return new Input("The body", body.getBytes(UTF_8));
+    }
+    if (body == null && file == null && System.console() != null) {
+      terminal.note("Type the body, and end it with Ctrl-D.");
+    }
+    return terminal.read(Objects.requireNonNullElse(file, "-"), LARGEST_BODY);
+  }
+
+  private static void refuse(String options, String kind, Object... values) {
+    if (Stream.of(values).anyMatch(Objects::nonNull)) {
+      throw Failure.invalid("A send to " + kind + " does not take " + options + ".");
+    }
+  }
+}

@@ -1,0 +1,91 @@
+package io.restante.ctl.command;
+
+import io.restante.client.error.RestanteClientException;
+import io.restante.client.http.Request;
+import io.restante.client.json.JsonObject;
+import io.restante.ctl.api.Api;
+import io.restante.ctl.terminal.ExitCode;
+import io.restante.ctl.terminal.Table;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import picocli.CommandLine.Command;
+
+@Command(
+    name = "status",
+    description = "Show the health of the server, and what needs attention in the domain.",
+    footer = {"  restantectl status", "  restantectl status --domain shop --json"})
+final class StatusCommand implements Action {
+  @Override
+  public ExitCode run(Session session) {
+    Api api = session.api();
+    JsonObject status = JsonObject.of("url", api.endpoint().url()).with("health", health(api));
+    boolean down = status.has("health") && "DOWN".equals(status.object("health").text("status"));
+    // A node that is not ready may not be able to check a token.
+    if (!down) {
+      JsonObject caller = api.whoami();
+      status =
+          status
+              .with("caller", caller)
+              .with("domain", session.domain())
+              .with(
+                  "overview",
+                  api.find(Request.get("/domains/{}/overview", session.domain())).orElse(null));
+      if (Api.isAdministrator(caller)) {
+        status = status.with("nodes", api.call(Request.get("/admin/nodes")).objects("nodes"));
+      }
+    }
+    session.result(status, lines(status));
+    return down ? ExitCode.FOUND : ExitCode.OK;
+  }
+
+  /** Returns null if a proxy does not pass the route, which needs no token and is not public. */
+  private static JsonObject health(Api api) {
+    try {
+      return api.call(Request.get("/../health/ready").accepting(503));
+    } catch (RestanteClientException failure) {
+      if (failure.codeName().startsWith("HTTP_4")) {
+        return null;
+      }
+      throw failure;
+    }
+  }
+
+  private static List<String> lines(JsonObject status) {
+    JsonObject health = Objects.requireNonNullElse(status.object("health"), JsonObject.EMPTY);
+    JsonObject caller = Objects.requireNonNullElse(status.object("caller"), JsonObject.EMPTY);
+    List<String> lines =
+        new ArrayList<>(
+            Table.of(
+                JsonObject.of("Server", status.text("url"))
+                    .with("Health", health.text("status"))
+                    .with("Version", (caller.has("version") ? caller : health).text("version"))
+                    .with("Dispatch", caller.text("dispatch"))
+                    .with("Principal", caller.text("name"))
+                    .with("Domain", status.text("domain"))));
+    add(
+        lines,
+        "CHECK=name status detail",
+        health.objects("checks").stream().filter(c -> !"UP".equals(c.text("status"))).toList());
+    add(lines, "NODE=name status version SEEN=seenAt", status.objects("nodes"));
+    JsonObject overview = status.object("overview");
+    if (overview != null) {
+      add(
+          lines,
+          "MESSAGES=storedMessages LEASED=inFlightMessages DEAD=deadLetterMessages"
+              + " ENVELOPES=pendingCount LAG=groupLag",
+          List.of(overview.object("totals")));
+      add(lines, "ATTENTION=reason resource count code since", overview.objects("attention"));
+    } else if (status.has("caller")) {
+      lines.addAll(List.of("", "The domain does not exist, or you have no grant in it."));
+    }
+    return lines;
+  }
+
+  private static void add(List<String> lines, String columns, List<JsonObject> rows) {
+    if (!rows.isEmpty()) {
+      lines.add("");
+      lines.addAll(Table.of(columns, rows));
+    }
+  }
+}

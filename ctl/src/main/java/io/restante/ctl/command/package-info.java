@@ -1,0 +1,2 @@
+/** The commands, one in each class, with their options and help texts. */
+package io.restante.ctl.command;

@@ -1,0 +1,112 @@
+package io.restante.ctl.definition;
+
+import io.restante.client.error.RestanteClientException;
+import io.restante.client.json.JsonObject;
+import io.restante.ctl.api.Address;
+import io.restante.ctl.api.Api;
+import io.restante.ctl.terminal.ExitCode;
+import io.restante.ctl.terminal.Failure;
+import io.restante.ctl.terminal.Terminal;
+import io.restante.ctl.terminal.Texts;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** Makes the changes of a plan, one after another. A refused change does not stop the others. */
+public final class Applier {
+  private final Plan plan;
+  private final Api api;
+  private final Terminal terminal;
+  private final Map<Address, String> errors = new LinkedHashMap<>();
+  private final Set<Address> done = new HashSet<>();
+  private Failure outage;
+
+  public Applier(Plan plan, Api api, Terminal terminal) {
+    this.plan = plan;
+    this.api = api;
+    this.terminal = terminal;
+  }
+
+  /** Makes all changes that are possible, and passes the lines of each one that was made. */
+  public void run(Consumer<String> report) {
+    List<Change> possible = plan.changes().stream().filter(c -> c.obstacle() == null).toList();
+    List<Change> writes = possible.stream().filter(change -> change.wanted() != null).toList();
+    writes.forEach(change -> make(change, report));
+    // A change can need a later one: a topic keeps a filter header until its groups have dropped
+    // it.
+    if (!done.isEmpty()) {
+      writes.stream().filter(c -> errors.containsKey(c.address())).forEach(c -> make(c, report));
+    }
+    // A thing that was to replace a deleted one may be among the refused.
+    if (errors.isEmpty()) {
+      possible.stream().filter(change -> change.wanted() == null).forEach(c -> make(c, report));
+    }
+  }
+
+  /** Returns a line for each change that was not made. */
+  public List<String> problems() {
+    List<String> lines = new ArrayList<>();
+    for (Change change : plan.changes()) {
+      String why = errors.getOrDefault(change.address(), change.obstacle());
+      if (why != null) {
+        String field = why.replaceFirst("^[A-Z_0-9]+: ", "");
+        String place =
+            change.wanted() == null
+                ? ""
+                : FileErrors.place(plan.file().source(), change.wanted().lineOf(field));
+        lines.add("%sCannot %s %s. %s".formatted(place, change.action(), change.address(), why));
+      }
+    }
+    return lines;
+  }
+
+  public String summary() {
+    int all = plan.changes().size();
+    return done.size() == all
+        ? "Made " + Texts.count(all, "change") + "."
+        : "Made %s of %s. Remove the causes, and apply the file again."
+            .formatted(done.size(), Texts.count(all, "change"));
+  }
+
+  public ExitCode exitCode() {
+    if (done.size() == plan.changes().size()) {
+      return ExitCode.OK;
+    }
+    return outage != null && done.isEmpty() ? ExitCode.UNREACHABLE : ExitCode.PARTLY;
+  }
+
+  public JsonObject toJson() {
+    return JsonObject.of(
+        "changes",
+        plan.changes().stream()
+            .map(
+                change ->
+                    change
+                        .toJson()
+                        .with("done", done.contains(change.address()))
+                        .with("error", errors.get(change.address())))
+            .toList());
+  }
+
+  private void make(Change change, Consumer<String> report) {
+    if (outage != null) {
+      return;
+    }
+    try {
+      Requests.make(change, api);
+    } catch (RestanteClientException refused) {
+      Failure failure = api.explain(refused);
+      errors.put(change.address(), failure.getMessage());
+      outage = failure.exitCode() == ExitCode.UNREACHABLE ? failure : null;
+      return;
+    }
+    errors.remove(change.address());
+    done.add(change.address());
+    change.lines().forEach(report);
+    terminal.progress("Made %s of %s changes.".formatted(done.size(), plan.changes().size()));
+  }
+}

@@ -1,0 +1,143 @@
+package io.restante.ctl.definition;
+
+import io.restante.client.http.Request;
+import io.restante.client.json.JsonObject;
+import io.restante.ctl.api.Address;
+import io.restante.ctl.api.Api;
+import io.restante.ctl.api.Kind;
+import io.restante.ctl.terminal.Terminal;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+
+/** Reads the definitions that a server has. It sees only what the grants of the caller show. */
+final class Installation {
+  private final Api api;
+  private final Terminal terminal;
+  private final Map<Address, Present> things = new TreeMap<>();
+  private final Set<Section> listed = new HashSet<>();
+
+  Installation(Api api, Terminal terminal) {
+    this.api = api;
+    this.terminal = terminal;
+  }
+
+  /** Reads one domain, or with null all domains and the principals. */
+  Collection<Present> whole(String only) {
+    for (String domain : only == null ? domainNames() : List.of(only)) {
+      add(Address.of(Kind.DOMAIN, domain), JsonObject.EMPTY);
+      Section.OF_DOMAIN.forEach(kind -> list(new Section(kind, List.of(domain))));
+    }
+    if (only == null) {
+      list(Section.PRINCIPALS);
+      List.copyOf(things.values()).stream().filter(t -> !t.isUnmanaged()).forEach(this::addGrants);
+    }
+    return things.values();
+  }
+
+  /** Reads the sections of a file, and the things to which its definitions refer. */
+  Snapshot around(Definitions file, boolean prune) {
+    JsonObject caller = api.whoami();
+    for (Definition definition : file.all()) {
+      if (definition.address().kind() == Kind.DOMAIN) {
+        find(definition.address());
+      }
+    }
+    for (Section section : file.sections()) {
+      if (section.kind() == Kind.PRINCIPAL || (section.kind() != Kind.GROUP && exists(section))) {
+        list(section);
+      }
+    }
+    for (Definition definition : file.all()) {
+      if (definition.address().kind() != Kind.DOMAIN && !file.covers(definition.address())) {
+        find(definition.address());
+      }
+      definition.targets().stream().filter(target -> !file.has(target)).forEach(this::find);
+      Optional.ofNullable(things.get(definition.address())).ifPresent(this::addGrants);
+    }
+    if (prune) {
+      listSenders(caller);
+    }
+    return new Snapshot(things, caller.text("principalId"));
+  }
+
+  /** A schedule or forward of any domain may need a thing that the file lacks. */
+  private void listSenders(JsonObject caller) {
+    List<String> domains =
+        Api.isAdministrator(caller)
+            ? domainNames()
+            : things.keySet().stream()
+                .filter(a -> a.kind() == Kind.DOMAIN)
+                .map(Address::name)
+                .toList();
+    for (String domain : domains) {
+      list(new Section(Kind.SCHEDULE, List.of(domain)));
+      list(new Section(Kind.FORWARD, List.of(domain)));
+    }
+  }
+
+  private boolean exists(Section section) {
+    return things.containsKey(new Address(Kind.DOMAIN, section.owner()));
+  }
+
+  private List<String> domainNames() {
+    return api.domains().stream().map(domain -> domain.text("domain")).toList();
+  }
+
+  private void find(Address address) {
+    if (things.containsKey(address)) {
+      return;
+    }
+    Optional<JsonObject> state =
+        switch (address.kind()) {
+          // Only administrators may list the domains.
+          case DOMAIN -> api.find(address.get("/queues").query("limit", 1));
+          case PRINCIPAL -> api.findPrincipal(address.name());
+          default -> api.find(address.get(""));
+        };
+    state.ifPresent(found -> add(address, found));
+  }
+
+  private void list(Section section) {
+    if (!listed.add(section)) {
+      return;
+    }
+    Kind kind = section.kind();
+    Address owner = new Address(kind == Kind.GROUP ? Kind.TOPIC : Kind.DOMAIN, section.owner());
+    Supplier<Request> request =
+        () -> kind == Kind.PRINCIPAL ? Request.get("/principals") : owner.get('/' + kind.plural());
+    for (JsonObject state : api.pages(request, kind.plural())) {
+      Present thing = add(section.address(state.text(kind.nameField())), state);
+      if (kind == Kind.TOPIC && thing.count("groups") > 0) {
+        list(new Section(Kind.GROUP, thing.address().names()));
+      }
+    }
+    if (kind == Kind.QUEUE) {
+      list(new Section(Kind.FORWARD, section.owner()));
+    }
+  }
+
+  private void addGrants(Present thing) {
+    if (thing.address().kind() == Kind.PRINCIPAL) {
+      JsonObject state = thing.state();
+      JsonObject grants = api.call(Request.get("/principals/{}/grants", state.text("principalId")));
+      add(
+          thing.address(),
+          state
+              .withJson("grants", grants.json("grants"))
+              .with("policyEpoch", grants.number("policyEpoch")));
+    }
+  }
+
+  private Present add(Address address, JsonObject state) {
+    Present thing = Present.of(address, state);
+    things.put(address, thing);
+    terminal.progress("Read " + things.size() + " definitions, last " + address + ".");
+    return thing;
+  }
+}

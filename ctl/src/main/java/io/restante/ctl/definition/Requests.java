@@ -1,0 +1,104 @@
+package io.restante.ctl.definition;
+
+import io.restante.client.http.Request;
+import io.restante.client.json.JsonObject;
+import io.restante.ctl.api.Address;
+import io.restante.ctl.api.Api;
+import io.restante.ctl.api.Kind;
+import io.restante.ctl.terminal.Json;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Makes one change with the routes of the API. No request has {@code force}. */
+final class Requests {
+  private Requests() {}
+
+  static void make(Change change, Api api) {
+    Address address = change.address();
+    if (address.kind() == Kind.PRINCIPAL) {
+      principal(change, api);
+    } else if (change.wanted() == null) {
+      api.call(address.delete());
+    } else if (address.kind() == Kind.SCHEDULE) {
+      long revision = change.present() == null ? 0 : change.present().count("revision");
+      api.call(address.put(body(change)).ifRevision(revision));
+    } else {
+      api.call(address.put(body(change)));
+    }
+  }
+
+  /** Returns the fields that differ, and those that the route needs beside them. */
+  static JsonObject body(Change change) {
+    Map<String, Object> body = new HashMap<>(change.wanted().settings());
+    Kind kind = change.address().kind();
+    if (change.present() == null || kind == Kind.FORWARD) {
+      return Json.object(body);
+    }
+    Set<String> needed = new HashSet<>();
+    if (change.touches("cron", "every", "at")) {
+      needed.addAll(Set.of("from", "until"));
+    }
+    if (change.touches("retention")) {
+      needed.add("defaultTtlSeconds");
+    }
+    if (change.touches(Difference.ITEM)) {
+      needed.add("send");
+    }
+    body.keySet().removeIf(field -> !change.touches(field) && !needed.contains(field));
+    if (kind == Kind.GROUP) {
+      body.put("expectedGeneration", change.present().count("generation"));
+    }
+    return Json.object(body);
+  }
+
+  private static void principal(Change change, Api api) {
+    JsonObject state = change.present() == null ? create(change, api) : change.present().state();
+    String id = state.text("principalId");
+    if (change.wanted() == null) {
+      api.call(Request.delete("/principals/{}", id));
+      return;
+    }
+    if (change.touches("grants")) {
+      api.call(
+          Request.put("/principals/{}/grants", id)
+              .body(JsonObject.of("grants", grants(change)))
+              .ifRevision(state.number("policyEpoch")));
+    }
+    if (change.present() != null && change.touches("subject")) {
+      Object subject = change.wanted().settings().get("subject");
+      api.call(
+          subject == null
+              ? Request.delete("/principals/{}/subject", id)
+              : Request.put("/principals/{}/subject", id).body(JsonObject.of("subject", subject)));
+    }
+  }
+
+  private static JsonObject create(Change change, Api api) {
+    Map<String, Object> settings = change.wanted().settings();
+    return api.call(
+        Request.post("/principals")
+            .body(
+                JsonObject.of("name", change.address().name())
+                    .with("kind", settings.get("kind"))
+                    .with("subject", settings.get("subject"))));
+  }
+
+  private static List<Object> grants(Change change) {
+    List<Object> grants = new ArrayList<>();
+    if (change.present() != null) {
+      grants.addAll((List<?>) change.present().settings().get("grants"));
+    }
+    for (Difference difference : change.differences()) {
+      if (difference.field().equals("grants") && difference.to() == null) {
+        grants.remove(difference.from());
+      } else if (difference.field().equals("grants")) {
+        grants.add(difference.to());
+      }
+    }
+    return grants;
+  }
+}

@@ -1,0 +1,20 @@
+package io.restante.ctl.definition;
+
+import io.restante.ctl.api.Address;
+import java.util.Map;
+
+/**
+ * The part of an installation that a plan needs.
+ *
+ * @param callerId the principal of the token
+ */
+record Snapshot(Map<Address, Present> things, String callerId) {
+  /** Returns null if the thing does not exist. */
+  Present get(Address address) {
+    return things.get(address);
+  }
+
+  boolean isCaller(Present thing) {
+    return callerId.equals(thing.state().text("principalId"));
+  }
+}

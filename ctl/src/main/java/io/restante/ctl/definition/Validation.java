@@ -1,0 +1,96 @@
+package io.restante.ctl.definition;
+
+import io.restante.ctl.api.Address;
+import io.restante.ctl.api.Kind;
+import io.restante.ctl.terminal.Json;
+import io.restante.error.ValidationFailedException;
+import io.restante.identifier.Identifiers;
+import java.util.Map;
+
+/** Finds the errors of a file that only show beside the state of the server. */
+final class Validation {
+  private final Definitions file;
+  private final Snapshot server;
+  private final FileErrors errors;
+
+  private Validation(Definitions file, Snapshot server) {
+    this.file = file;
+    this.server = server;
+    this.errors = new FileErrors(file.source());
+  }
+
+  /**
+   * @throws Failure with the line of each error
+   */
+  static void check(Definitions file, Snapshot server) {
+    Validation validation = new Validation(file, server);
+    file.all().forEach(validation::check);
+    validation.errors.throwIfAny();
+  }
+
+  private void check(Definition wanted) {
+    Present present = server.get(wanted.address());
+    try {
+      Ranges.check(wanted, present);
+      switch (wanted.address().kind()) {
+        case SCHEDULE -> schedule(wanted, present);
+        case FORWARD -> forward(wanted);
+        case PRINCIPAL ->
+            require(
+                present != null || wanted.settings().containsKey("kind"),
+                "kind",
+                "is required: DEVICE, APPLICATION or OPERATOR");
+        default -> {}
+      }
+      for (Address target : wanted.targets()) {
+        // The target of an unchanged sender may be hidden from the caller, or deleted.
+        boolean known = present != null && present.targets().contains(target);
+        require(
+            known || file.has(target) || server.get(target) != null,
+            wanted.address().kind() == Kind.FORWARD ? "queue" : "send",
+            "names " + target + ", which is neither in the file nor on the server");
+      }
+    } catch (ValidationFailedException e) {
+      errors.add(wanted, e.getMessage());
+    }
+  }
+
+  private static void schedule(Definition wanted, Present present) {
+    long plans = Comparison.PLANS.stream().filter(wanted.settings()::containsKey).count();
+    require(plans <= 1, "cron, every and at", "exclude each other");
+    require(plans == 1 || present != null, "cron, every or at", "is required");
+    if (present != null && !wanted.settings().containsKey("send")) {
+      return;
+    }
+    require(wanted.targets().size() == 1, "send", "must name one queue, mailbox or topic");
+    Kind target = wanted.targets().get(0).kind();
+    Map<?, ?> send = (Map<?, ?>) wanted.settings().get("send");
+    if (!wanted.hasItem() && present != null && present.targets().equals(wanted.targets())) {
+      return;
+    }
+    String content = target == Kind.MAILBOX ? "body" : "payload";
+    require(
+        send.containsKey(content),
+        "send",
+        "needs the field %s. A new schedule, target or item needs the whole item, which export cannot write"
+            .formatted(content));
+    require(target != Kind.TOPIC || send.containsKey("type"), "send", "needs the field type");
+    Json.fault(Json.write(send))
+        .ifPresent(fault -> require(false, "send.payload", "is no valid JSON: " + fault));
+  }
+
+  private static void forward(Definition wanted) {
+    require(wanted.settings().containsKey("queue"), "queue", "is required");
+    require(
+        !wanted.targets().contains(wanted.address().parent()), "queue", "must not be the source");
+    if (wanted.settings().get("prefix") instanceof String prefix) {
+      Identifiers.require("prefix", prefix, 64);
+    }
+  }
+
+  private static void require(boolean valid, String field, String rule) {
+    if (!valid) {
+      throw new ValidationFailedException(field, rule);
+    }
+  }
+}

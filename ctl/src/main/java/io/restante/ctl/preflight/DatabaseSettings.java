@@ -1,0 +1,116 @@
+package io.restante.ctl.preflight;
+
+import java.math.BigDecimal;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Checks the version, the rights, the clock and the settings that the install guide asks for. */
+final class DatabaseSettings {
+  private static final Pattern VERSION = Pattern.compile("(\\d+)\\.(\\d+)\\..*MariaDB.*");
+  private static final long LARGEST_SKEW_MILLIS = 2_000;
+  private static final long SMALLEST_PACKET = 16 << 20;
+
+  private final Connection connection;
+  private final Variables variables;
+  private final Findings findings;
+
+  DatabaseSettings(Connection connection, Variables variables, Findings findings) {
+    this.connection = connection;
+    this.variables = variables;
+    this.findings = findings;
+  }
+
+  boolean isReadOnly() throws SQLException {
+    return !value("@@read_only").matches("0|OFF");
+  }
+
+  void check(String database) throws SQLException {
+    version();
+    new Rights(column("SHOW GRANTS"), database)
+        .check(variables.flag("RESTANTE_DB_MIGRATE", true), findings);
+    clock();
+    String flush = value("@@innodb_flush_log_at_trx_commit");
+    findings.require(
+        flush.matches("[13]"),
+        "durability",
+        "innodb_flush_log_at_trx_commit is " + flush + ".",
+        "Set it to 1, or a crash loses answered writes.");
+    String packet = value("@@max_allowed_packet");
+    findings.require(
+        Long.parseLong(packet) >= SMALLEST_PACKET,
+        "packet size",
+        "max_allowed_packet is " + packet + ".",
+        "Set it to 16M or more.");
+    String format = value("IF(@@log_bin, @@binlog_format, 'off')");
+    findings.require(
+        !format.equals("STATEMENT"),
+        "binary log",
+        "The binary log is " + format + ".",
+        "Set binlog_format to MIXED or ROW.");
+    String characters = value("@@character_set_database");
+    findings.recommend(
+        characters.equals("utf8mb4"),
+        "character set",
+        "The database has " + characters + ".",
+        "Create it with CHARACTER SET utf8mb4.");
+    connections();
+  }
+
+  private void version() throws SQLException {
+    String version = value("VERSION()");
+    Matcher parts = VERSION.matcher(version);
+    findings.require(
+        parts.matches()
+            && Integer.parseInt(parts.group(1)) * 100 + Integer.parseInt(parts.group(2)) >= 1011,
+        "version",
+        "The server is " + version + ".",
+        "Restante needs MariaDB 10.11 or newer.");
+  }
+
+  /** The time of the database lies between the two readings, so a slow network is no skew. */
+  private void clock() throws SQLException {
+    long before = System.currentTimeMillis();
+    long database = new BigDecimal(value("@@timestamp")).movePointRight(3).longValue();
+    long skew = Math.max(0, Math.max(before - database, database - System.currentTimeMillis()));
+    findings.require(
+        skew <= LARGEST_SKEW_MILLIS,
+        "clock",
+        "The clocks of this machine and the database differ by " + skew + " ms.",
+        "The limit is 2 s. Run NTP on both.");
+  }
+
+  private void connections() throws SQLException {
+    String pool = variables.get("RESTANTE_DB_POOL_MAX", "64").strip();
+    if (!pool.matches("[1-9]\\d{0,5}")) {
+      findings.fail("connections", "RESTANTE_DB_POOL_MAX must be a number above 0.");
+      return;
+    }
+    String most = value("@@max_connections");
+    findings.recommend(
+        Long.parseLong(most) > 2 * Long.parseLong(pool),
+        "connections",
+        "max_connections is %s, and this node uses up to %s.".formatted(most, pool),
+        "Set it to more than twice the sum of RESTANTE_DB_POOL_MAX of all nodes.");
+  }
+
+  private String value(String expression) throws SQLException {
+    return column("SELECT " + expression).get(0);
+  }
+
+  private List<String> column(String sql) throws SQLException {
+    List<String> values = new ArrayList<>();
+    try (Statement statement = connection.createStatement();
+        ResultSet rows = statement.executeQuery(sql)) {
+      while (rows.next()) {
+        values.add(rows.getString(1));
+      }
+    }
+    return values;
+  }
+}

@@ -1,0 +1,83 @@
+package io.restante.ctl;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.restante.ctl.terminal.Terminal;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The command line as far as it needs no server. */
+class CommandLineTest {
+  private final ByteArrayOutputStream out = new ByteArrayOutputStream();
+  private final ByteArrayOutputStream err = new ByteArrayOutputStream();
+  @TempDir Path directory;
+
+  @Test
+  void eachCommandHasHelpWithExamplesAndIsInTheManual() throws IOException {
+    assertThat(run("--help")).isZero();
+    List<String> commands =
+        new ArrayList<>(
+            Pattern.compile("(?m)^  ([a-z-]+)  +[A-Z]")
+                .matcher(out.toString(UTF_8))
+                .results()
+                .map(match -> match.group(1))
+                .toList());
+    commands.addAll(
+        List.of("token issue", "token revoke", "dead-letters list", "dead-letters redrive"));
+    String manual = Files.readString(Path.of("../docs/operations/restantectl.md"));
+
+    assertThat(commands).contains("status", "completion");
+    for (String command : commands) {
+      out.reset();
+      assertThat(run("help " + command)).isZero();
+      assertThat(out.toString(UTF_8)).contains("Examples:", "Usage: restantectl " + command);
+      assertThat(manual).contains("| `" + command);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "statsu | Did you mean status?",
+        "list qeues | Did you mean queues?",
+        "receive q --wiat 3 | Did you mean --wait?",
+        "status --token rst_secret | use --token-file",
+        "status | No server is known",
+        "send q {item:secret} | is not JSON: it has an error in line 1, column 2",
+        "send q my secret | put it in quotes",
+        "send q --file missing | The file missing does not exist",
+        "send ../x 1 | queues/NAME, topics/NAME, mailboxes/NAME",
+        "send topics/t 1 | An event needs a type",
+        "create queue a?b | It has the character '?'",
+        "create queue q --set maxAtempts=1 | Did you mean maxAttempts?",
+        "receive q --max 0 | --max must be 1 to",
+        "token revoke shop rst_secret --yes | Give the id of the token",
+        "apply - | The file is empty",
+        "token | Usage: restantectl token"
+      })
+  void wrongCommandNamesTheNextStepAndRepeatsNoSecret(String command, String advice) {
+    assertThat(run(command)).isEqualTo(2);
+
+    assertThat(err.toString(UTF_8)).contains(advice).doesNotContain("secret", "Exception");
+    assertThat(out.size()).isZero();
+  }
+
+  private int run(String command) {
+    Terminal terminal = new Terminal(InputStream.nullInputStream(), out, err, Map.of(), directory);
+    return Restantectl.run(terminal, command.split(" ", -1));
+  }
+}

@@ -1,0 +1,150 @@
+package io.restante.ctl.definition;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.restante.client.json.JsonObject;
+import io.restante.ctl.api.Address;
+import io.restante.ctl.api.Kind;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class PlanTest {
+  private static final String GRANTS =
+      "'grants':[{'domain':'main','capability':'admin','resource':'*'}],'kind':'OPERATOR'";
+
+  private final Map<Address, Present> server = new TreeMap<>();
+
+  @BeforeEach
+  void addTheDomain() {
+    has(Kind.DOMAIN, "main", "");
+  }
+
+  @Test
+  void absentFieldsAndOtherFormsOfTheSameValueAreNoChange() {
+    has(
+        Kind.QUEUE,
+        "main/q",
+        "'maxAttempts':3,'retryFactor':2.0,'protected':{'fields':['/b','/a'],'headers':[]}");
+    has(
+        Kind.SCHEDULE,
+        "main/s",
+        "'cron':'@daily','from':'2027-01-01T00:00:00.000Z','send':{'queue':'q'}");
+
+    Plan plan =
+        plan(
+            "queues: {q: {retryFactor: 2, protected: {fields: [/a, /b]}}}, schedules: {s: {from: 2027-01-01 01:00+01, send: {queue: q}}}",
+            true);
+
+    assertThat(plan.lines()).isEmpty();
+  }
+
+  @Test
+  void itemAlwaysCountsAsChangedAndIsNeverShown() {
+    has(Kind.SCHEDULE, "main/s", "'cron':'@daily','send':{'queue':'q'}");
+
+    Plan plan = plan("schedules: {s: {cron: '@daily', send: {queue: q, payload: private}}}", false);
+
+    assertThat(plan.lines())
+        .containsExactly("change schedule main/s", "  ~ item: is written from the file");
+    assertThat(plan.toJson().toString()).doesNotContain("private");
+    assertThat(Requests.body(plan.changes().get(0)).names()).containsExactly("send");
+  }
+
+  @Test
+  void newPlanOfAScheduleSendsItsUnchangedBoundsAgain() {
+    has(Kind.SCHEDULE, "main/s", "'every':'P1D','until':'2099-01-01T00:00:00.000Z'");
+
+    Plan plan = plan("schedules: {s: {every: P2D, until: 2099-01-01T00:00:00Z}}", false);
+
+    assertThat(Requests.body(plan.changes().get(0)).names())
+        .containsExactlyInAnyOrder("every", "until");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "queues: {q: {maxAttempts: 0}} | maxAttempts must be 1 to 1000",
+        "queues: {q: {payloadLimitBytes: 200}} | must be at most maxStoredBytes, which is 100",
+        "queues: {q: {protected: {fields: card}}} | must be a JSON Pointer",
+        "queues: {q: {forward: {queue: typo}}} | neither in the file nor on the server",
+        "topics: {t: {retainSeconds: 5}} | must be 0, or 60 to",
+        "topics: {t: {groups: {g: {parkedHead: BLOCK}}}} | only with ordering STRICT_PER_KEY",
+        "mailboxes: {m: {maxPendingBytes: 5}} | must be 1024 to",
+        "collections: {c: {maxBytes: 5}} | must be at least 65536",
+        "schedules: {s: {every: P1D, send: {queue: q}}} | send needs the field payload"
+      })
+  void valueThatTheServerWouldRefuseIsFoundBeforeAnyChange(String sections, String message) {
+    has(Kind.QUEUE, "main/q", "'maxStoredBytes':100,'payloadLimitBytes':100");
+
+    assertThatThrownBy(() -> plan(sections, false)).hasMessageContainingAll("f.yaml:1: ", message);
+  }
+
+  @Test
+  void pruneKeepsWhatOthersNeedAndLeavesOtherSectionsAndDomainsAlone() {
+    has(Kind.QUEUE, "main/full", "'storedMessages':2");
+    has(Kind.FORWARD, "main/full", "'domain':'main','queue':'next'");
+    has(Kind.QUEUE, "main/next", "");
+    has(Kind.QUEUE, "main/unused", "");
+    has(Kind.MAILBOX, "main/bob", "");
+    has(Kind.QUEUE, "other/q", "");
+
+    assertThat(plan("queues: ", true).lines())
+        .containsExactly(
+            "delete forward main/full",
+            "  ! It stays with queue main/full.",
+            "delete queue main/unused",
+            "delete queue main/next",
+            "  ! It is the target of forward main/full.",
+            "delete queue main/full",
+            "  ! It has 2 messages.");
+  }
+
+  @Test
+  void pruneKeepsTheCallerTheFirstAdministratorAndTheOwnerOfASchedule() {
+    has(Kind.PRINCIPAL, "caller", "'principalId':'me'");
+    has(Kind.PRINCIPAL, "administrator-1", "'principalId':'1'");
+    has(Kind.PRINCIPAL, "owner", "'principalId':'2'");
+    has(Kind.PRINCIPAL, "former", "'principalId':'3'");
+    has(Kind.SCHEDULE, "other/s", "'runsAs':'2'");
+
+    assertThat(planOfFile("principals:", true).lines())
+        .containsExactly(
+            "disable principal owner",
+            "  ! schedule other/s runs as this principal.",
+            "disable principal former");
+  }
+
+  @Test
+  void grantsAreRemovedOnlyWithPruneAndNeverFromTheCaller() {
+    has(Kind.PRINCIPAL, "caller", GRANTS + ",'principalId':'me','subject':'mine'");
+    has(Kind.PRINCIPAL, "other", GRANTS + ",'principalId':'2'");
+    String file = "principals: {caller: {grants: [], subject: new}, other: {grants: []}}";
+
+    assertThat(planOfFile(file, false).lines()).isEmpty();
+    assertThat(planOfFile(file, true).lines())
+        .containsExactly(
+            "change principal other",
+            "  - grants: {capability: admin, domain: main, resource: \"*\"}");
+    assertThat(planOfFile(file, true).notes()).singleElement().asString().contains("is your own");
+  }
+
+  private void has(Kind kind, String path, String fields) {
+    Address address = Address.of(kind, path.split("/", -1));
+    server.put(
+        address, Present.of(address, JsonObject.parse('{' + fields.replace('\'', '"') + '}')));
+  }
+
+  private Plan plan(String sections, boolean prune) {
+    return planOfFile("domains: {main: {" + sections + "}}", prune);
+  }
+
+  private Plan planOfFile(String file, boolean prune) {
+    return new Plan(DefinitionReaderTest.read(file), new Snapshot(server, "me"), prune);
+  }
+}
