@@ -87,8 +87,18 @@
             <filter>
               <artifact>*:*</artifact>
               <excludes>
+                <exclude>META-INF/MANIFEST.MF</exclude>
                 <exclude>module-info.class</exclude>
                 <exclude>META-INF/versions/*/module-info.class</exclude>
+              </excludes>
+            </filter>
+            <!-- The client has the same notices for its own copy of Jackson. -->
+            <filter>
+              <artifact>com.fasterxml.jackson.core:jackson-core</artifact>
+              <excludes>
+                <exclude>META-INF/*LICENSE</exclude>
+                <exclude>META-INF/*NOTICE</exclude>
+                <exclude>META-INF/maven/**</exclude>
               </excludes>
             </filter>
           </filters>

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -90,6 +91,7 @@ class AdministrationCommandsIT {
   }
 
   @Test
+  @Tag("slow")
   void listHasAllPages() {
     IntStream.range(100, 205)
         .parallel()
@@ -135,7 +137,10 @@ class AdministrationCommandsIT {
     String check = "check --domain " + domain.domain();
     try (Connection connection = TestServer.openDatabase();
         Statement statement = connection.createStatement()) {
-      statement.execute("UPDATE queue SET stored_count = 3 WHERE name = '" + name + "'");
+      statement.execute(
+          "UPDATE queue_counter JOIN queue ON id = queue_id SET stored_messages = 3 WHERE name = '"
+              + name
+              + "'");
     }
 
     assertThat(ctl.run(check).expect(1).out())

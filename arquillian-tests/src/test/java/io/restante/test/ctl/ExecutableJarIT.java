@@ -1,5 +1,7 @@
 package io.restante.test.ctl;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.TestServer;
 import java.io.IOException;
@@ -10,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import static org.assertj.core.api.Assertions.assertThat;
+
 /** The jar as a process of its own, in the locale of containers. The tests need bash. */
 @Tag("system")
 class ExecutableJarIT {
@@ -21,7 +23,8 @@ class ExecutableJarIT {
     String domain = TestDomain.newDomain().domain();
     Files.writeString(
         Files.createDirectory(directory.resolve(".restante")).resolve("run.json"),
-        "{\"baseUrl\": \"%s\", \"adminToken\": \"%s\"}".formatted(TestServer.baseUri(), TestServer.adminToken()));
+        "{\"baseUrl\": \"%s\", \"adminToken\": \"%s\"}"
+            .formatted(TestServer.baseUri(), TestServer.adminToken()));
 
     assertThat(
             bash(
@@ -30,7 +33,8 @@ class ExecutableJarIT {
                 "restantectl send hello '{\"item\":\"Lämpchen 灯\"}' > sent",
                 "restantectl receive hello > /dev/full; echo \"exit $?\"",
                 "restantectl receive hello"))
-        .containsExactly("Created queue " + domain + "/hello.", "exit 6", "{\"item\":\"Lämpchen 灯\"}");
+        .containsExactly(
+            "Created queue " + domain + "/hello.", "exit 6", "{\"item\":\"Lämpchen 灯\"}");
   }
 
   @Test
@@ -47,7 +51,8 @@ class ExecutableJarIT {
   private List<String> bash(String... lines) throws IOException, InterruptedException {
     Files.writeString(
         directory.resolve("steps.sh"),
-        "restantectl() { \"$JAVA\" -XX:TieredStopAtLevel=1 -jar \"$JAR\" \"$@\"; }\n" + String.join("\n", lines));
+        "restantectl() { \"$JAVA\" -XX:TieredStopAtLevel=1 -jar \"$JAR\" \"$@\"; }\n"
+            + String.join("\n", lines));
     Path output = directory.resolve("output");
     ProcessBuilder shell = new ProcessBuilder("bash", "steps.sh").directory(directory.toFile());
     shell.environment().clear();

@@ -3,6 +3,7 @@ package io.restante.test.ctl;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.restante.server.Ports;
 import io.restante.test.harness.FaultServer;
 import io.restante.test.harness.OnFaultServer;
 import io.restante.test.harness.OwnServer;
@@ -99,8 +100,16 @@ class PreflightIT {
     int port = own.node(0).httpPort();
     Ctl first = ctl.with("RESTANTE_KEYS_FILE", "new/keys.json");
 
-    assertThat(ctl.run("preflight --ports " + port).expect(1).out())
-        .contains("Port " + port + " of 127.0.0.1 cannot be opened");
+    Ctl second =
+        ctl.with("RESTANTE_HTTP_PORT", Integer.toString(port))
+            .with("RESTANTE_HTTPS_PORT", "https")
+            .with("RESTANTE_MANAGEMENT_PORT", Integer.toString(Ports.free()));
+
+    assertThat(second.run("preflight").expect(1).out())
+        .contains(
+            "Port " + port + " of 127.0.0.1 cannot be opened",
+            "RESTANTE_HTTPS_PORT must be",
+            "is free");
     assertThat(failures(first)).contains("keys.json does not exist");
     assertThat(first.with("RESTANTE_KEYS_CREATE", "true").ok("preflight --no-ports"))
         .contains("will create");

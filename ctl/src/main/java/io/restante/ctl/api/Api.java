@@ -79,8 +79,8 @@ public final class Api implements AutoCloseable {
         throw first;
       }
       if (first.code() != ErrorCode.RATE_LIMITED) {
-terminal.note(first.codeName() + ": " + first.detail() + " Trying again.");
-}
+        terminal.note(first.codeName() + ": " + first.detail() + " Trying again.");
+      }
       try {
         return client.transport().withKey(key).send(request).body();
       } catch (RestanteClientException last) {

@@ -81,7 +81,7 @@ final class ReceiveCommand implements Action {
       }
     } finally {
       int finished = keep ? 0 : printed;
-      
+
       long failed = finished == 0 ? 0 : source.acknowledge(items.subList(0, finished));
       if (failed > 0) {
         session
@@ -89,10 +89,10 @@ final class ReceiveCommand implements Action {
             .note(
                 "The lease of %s ended before the acknowledgement. Expect a second delivery."
                     .formatted(Texts.count(failed, "printed message")));
-}
-if (finished < items.size()) {
-source.release(items.subList(finished, items.size()));
-}
+      }
+      if (finished < items.size()) {
+        source.release(items.subList(finished, items.size()));
+      }
     }
   }
 

@@ -7,19 +7,17 @@ import io.restante.ctl.terminal.Json;
 import io.restante.ctl.terminal.Terminal;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** Checks the files, the ports and the remaining variables, with the rights of the caller. */
+/** Checks the files and the remaining variables, with the rights of the caller. */
 public final class MachineCheck {
   private static final String KEYS = "key file";
   private static final int LARGEST_FILE = 1 << 20;
@@ -35,7 +33,7 @@ public final class MachineCheck {
     this.terminal = terminal;
   }
 
-  public void run(InetAddress address, List<Integer> ports) {
+  public void run() {
     try {
       keyFile(variables.get("RESTANTE_KEYS_FILE", null));
     } catch (Failure | IOException unreadable) {
@@ -51,13 +49,16 @@ public final class MachineCheck {
           "RESTANTE_ADMIN_TOKEN is set.",
           "It must be rst_ and at least 20 characters.");
     }
-    String node = variables.get("RESTANTE_NODE", "1");
+    String node = variables.get("RESTANTE_NODE", "1").strip();
     findings.require(
         node.getBytes(UTF_8).length <= LONGEST_NODE,
         "node",
         "The name of the node is " + node + ".",
         "RESTANTE_NODE can have at most 23 bytes.");
-    ports.forEach(port -> port(address, port));
+    if (variables.has("RESTANTE_DATA_DIR")) {
+      Path data = terminal.path(variables.get("RESTANTE_DATA_DIR", "")).toAbsolutePath();
+      creatable("data directory", data, "The node keeps its files in " + data + ".");
+    }
   }
 
   private void keyFile(String name) throws IOException {
@@ -100,15 +101,7 @@ public final class MachineCheck {
               + " start, set RESTANTE_KEYS_CREATE=true.");
       return;
     }
-    Path directory = file.getParent();
-    while (Files.notExists(directory)) {
-      directory = directory.getParent();
-    }
-    findings.require(
-        Files.isDirectory(directory) && Files.isWritable(directory),
-        KEYS,
-        "The first start will create " + file + ".",
-        "But this user cannot create a file in " + directory + ".");
+    creatable(KEYS, file, "The first start will create " + file + ".");
   }
 
   private static boolean isKeyset(Object value) {
@@ -125,11 +118,16 @@ public final class MachineCheck {
   private void keystore(String name) {
     try {
       byte[] content = terminal.read(name, LARGEST_FILE).bytes();
-      KeyStore.getInstance("PKCS12")
-          .load(
-              new ByteArrayInputStream(content),
-              variables.get("RESTANTE_TLS_PASSWORD", "").toCharArray());
-      findings.ok("keystore", name + " opens with its password.");
+      KeyStore store = KeyStore.getInstance("PKCS12");
+      store.load(
+          new ByteArrayInputStream(content),
+          variables.get("RESTANTE_TLS_PASSWORD", "").toCharArray());
+      boolean hasKey = false;
+      for (String alias : Collections.list(store.aliases())) {
+        hasKey |= store.isKeyEntry(alias);
+      }
+      findings.require(
+          hasKey, "keystore", name + " opens with its password.", "But it has no private key.");
     } catch (Failure unreadable) {
       findings.fail("keystore", unreadable.getMessage());
     } catch (IOException | GeneralSecurityException e) {
@@ -137,16 +135,15 @@ public final class MachineCheck {
     }
   }
 
-  private void port(InetAddress address, int port) {
-    String place = "Port " + port + " of " + address.getHostAddress();
-    try (ServerSocket socket = new ServerSocket()) {
-      socket.bind(new InetSocketAddress(address, port));
-      findings.ok("port", place + " is free.");
-    } catch (IOException e) {
-      findings.fail(
-          "port",
-          "%s cannot be opened: %s. Stop the program that has it, or name your ports with --ports."
-              .formatted(place, e.getMessage()));
+  private void creatable(String check, Path path, String found) {
+    Path directory = path;
+    while (Files.notExists(directory)) {
+      directory = directory.getParent();
     }
+    findings.require(
+        Files.isDirectory(directory) && Files.isWritable(directory),
+        check,
+        found,
+        "But this user cannot create a file in " + directory + ".");
   }
 }

@@ -9,7 +9,9 @@ import org.snakeyaml.engine.v2.events.ScalarEvent;
 final class Tabs {
   private Tabs() {}
 
-  /** Replaces tabs by spaces, except in values, and in indentation, where their width is unknown. */
+  /**
+   * Replaces tabs by spaces, except in values, and in indentation, where their width is unknown.
+   */
   static String replaceSeparators(String text) {
     if (text.indexOf('\t') < 0) {
       return text;

@@ -92,7 +92,8 @@ class DefinitionReaderTest {
             .get(1);
 
     assertThat(Json.write(schedule.settings()))
-        .isEqualTo("{\"send\":{\"payload\":{\"z\":1.10,\"a\":[\"no\",\"007\",\"1\\t😀\\t\",null,true]}}}");
+        .isEqualTo(
+            "{\"send\":{\"payload\":{\"z\":1.10,\"a\":[\"no\",\"007\",\"1\\t😀\\t\",null,true]}}}");
   }
 
   @ParameterizedTest
