@@ -5,19 +5,34 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Assumptions;
 
 /** Builds the EAR of a release from the history of git. */
-final class ReleasedBuild {
+public final class ReleasedBuild {
   private static final Path REPOSITORY = Path.of("..");
   private static final long LIMIT_MINUTES = 10;
 
   private ReleasedBuild() {}
 
-  /** Returns the EAR. Skips the test in a checkout that lacks the commit. */
-  static Path ear(Baseline release, Path directory) throws IOException, InterruptedException {
+  /**
+   * Returns the EAR. It is built once, and stays in {@code target} because a release never changes.
+   * Skips the test in a checkout that lacks the commit.
+   */
+  public static Path ear(Baseline release, Path scratch) throws IOException, InterruptedException {
+    Path kept = Files.createDirectories(Path.of("target", "released")).resolve(release + ".ear");
+    if (!Files.exists(kept)) {
+      Path draft = kept.resolveSibling("draft.ear");
+      Files.copy(build(release, scratch), draft, StandardCopyOption.REPLACE_EXISTING);
+      Files.move(draft, kept);
+    }
+    return kept;
+  }
+
+  private static Path build(Baseline release, Path directory)
+      throws IOException, InterruptedException {
     Path log = directory.resolve("build.log");
     Path sources = directory.resolve("sources.tar");
     Assumptions.assumeTrue(

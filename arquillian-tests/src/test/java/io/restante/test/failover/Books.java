@@ -14,15 +14,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** Load on all kinds of resources. Each book has one client on each node. */
+/** Load on all kinds of resources. Each book has one client at each entrance. */
 final class Books implements AutoCloseable {
 
   /** Leaves processor time to the servers, so that their recovery is measured and not the load. */
   private static final Duration PAUSE = Duration.ofMillis(Soak.size(200, 100));
 
+  private static final Duration LONG_PAUSE = Duration.ofMillis(1_500);
+
   private final OwnServer own;
-  private final TestDomain domain;
+  private final List<RestClient> entrances;
   private final List<Book> books;
   private final Clients clients = new Clients();
 
@@ -30,24 +34,33 @@ final class Books implements AutoCloseable {
   private final List<AtomicLong> completed = new ArrayList<>();
 
   private final AtomicLong steps = new AtomicLong();
+  private volatile Duration pause = PAUSE;
 
   Books(OwnServer own) {
+    this(own, IntStream.range(0, own.size()).mapToObj(own::admin).toList());
+  }
+
+  /**
+   * @param entrances the nodes or proxies that the clients call
+   */
+  Books(OwnServer own, List<RestClient> entrances, Book... more) {
     this.own = own;
-    domain = TestDomain.newDomain(own.admin(0));
-    books =
-        List.of(
+    this.entrances = entrances;
+    TestDomain domain = TestDomain.newDomain(own.admin(0));
+    Stream<Book> kinds =
+        Stream.of(
             new MailboxBook(domain),
             LeaseBook.ofQueue(domain),
             LeaseBook.ofGroup(domain),
             new CounterBook(domain),
             new SagaBook(domain),
             new ScheduleBook(domain));
+    books = Stream.concat(kinds, Stream.of(more)).toList();
   }
 
   void start() {
     for (Book book : books) {
-      for (int i = 0; i < own.size(); i++) {
-        RestClient node = own.admin(i);
+      for (RestClient node : entrances) {
         AtomicLong last = new AtomicLong(System.nanoTime());
         completed.add(last);
         clients.repeat(
@@ -56,7 +69,7 @@ final class Books implements AutoCloseable {
               book.step(node);
               last.set(begun);
               steps.incrementAndGet();
-              LockSupport.parkNanos(PAUSE.toNanos());
+              LockSupport.parkNanos(pause.toNanos());
             });
       }
     }
@@ -69,6 +82,13 @@ final class Books implements AutoCloseable {
     return Duration.ofNanos(System.nanoTime() - begun);
   }
 
+  /** Lowers the load for a time, so that the start of a node gets the processor. */
+  void slowlyDuring(Runnable start) {
+    pause = LONG_PAUSE;
+    start.run();
+    pause = PAUSE;
+  }
+
   long steps() {
     return steps.get();
   }
@@ -78,10 +98,11 @@ final class Books implements AutoCloseable {
     clients.finish();
     books.forEach(Book::verify);
     for (String kind : List.of("mailbox", "queue", "topic", "group", "collection")) {
-      Map<String, String> all = Map.of("domain", domain.domain(), kind + "Pattern", "*");
+      Map<String, String> all = Map.of(kind + "Pattern", "*");
       JsonNode check = own.admin(0).post("/admin/check", all).expect(200).json();
       assertThat(check.path("checked").asInt()).as(kind).isPositive();
       assertThat(check.required("inconsistent")).as(kind).isEmpty();
+      assertThat(check.path("hasMore").asBoolean()).as(kind).isFalse();
     }
   }
 

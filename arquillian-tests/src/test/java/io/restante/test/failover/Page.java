@@ -1,0 +1,60 @@
+package io.restante.test.failover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** The code blocks of the page about high availability, with the addresses of this machine. */
+final class Page {
+
+  private static final Pattern BLOCK = Pattern.compile("(?s)```\\w+\\n(.*?)```");
+
+  private final String text;
+  private final Map<String, String> addresses = new HashMap<>();
+
+  Page() throws IOException {
+    text = Files.readString(Path.of("../docs/operations/high-availability.md"));
+  }
+
+  /** Replaces a host, port or path of the page in all later blocks. */
+  void replace(String ofThePage, String local) {
+    addresses.put(ofThePage, local);
+  }
+
+  /** Returns a block as the page has it, by its number after the heading. */
+  String original(String heading, int index) {
+    int start = text.indexOf("# " + heading + "\n");
+    assertThat(start).as("the heading %s", heading).isNotNegative();
+    List<String> blocks =
+        BLOCK.matcher(text.substring(start)).results().map(block -> block.group(1)).toList();
+    return blocks.get(index);
+  }
+
+  String block(String heading, int index) {
+    return local(original(heading, index));
+  }
+
+  /** Fails if a host remains, so that no program of the test looks for it. */
+  String local(String block) {
+    String longestFirst =
+        addresses.keySet().stream()
+            .sorted(Comparator.comparing(String::length).reversed())
+            .map(Pattern::quote)
+            .collect(Collectors.joining("|"));
+    String local =
+        Pattern.compile(longestFirst)
+            .matcher(block)
+            .replaceAll(found -> Matcher.quoteReplacement(addresses.get(found.group())));
+    assertThat(local).doesNotContain(".example", "bind :", " /run/", " /etc/");
+    return local;
+  }
+}
