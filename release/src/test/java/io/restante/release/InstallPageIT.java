@@ -50,9 +50,10 @@ class InstallPageIT {
         .contains("Set RESTANTE_DB_URL, RESTANTE_DB_PASSWORD, RESTANTE_NODE");
     machine.run(page.script("3. Set the environment"));
     assertThat(refusalWith("RESTANTE_DB_PASSWORD='wrong-secret'"))
-        .startsWith("restante: The node does not start.")
+        .startsWith("restante: The node does not start. The database ")
         .contains("Access denied")
-        .doesNotContain("wrong-secret", "\tat ");
+        .hasLineCount(2)
+        .doesNotContain("wrong-secret");
 
     Command node = startAsTheUnitDoes();
     machine.run(page.script("6. Check"));

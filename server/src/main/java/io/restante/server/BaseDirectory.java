@@ -59,20 +59,24 @@ record BaseDirectory(WildFlyHome home, Path base) {
     return base.resolve("log/server.log");
   }
 
-  /** Returns the message of the last cause in the marker, whose text is in WildFly's notation. */
+  /** Returns the message of the last cause. The marker quotes it twice: a text within a text. */
   private String reason() {
     try {
-      String text = new String(Files.readAllBytes(marker("failed")), StandardCharsets.UTF_8);
+      byte[] marker = Files.readAllBytes(marker("failed"));
+      String text = unescaped(new String(marker, StandardCharsets.UTF_8));
       int cause = text.lastIndexOf(CAUSE);
-      return cause < 0
-          ? text.strip()
-          : text.substring(cause + CAUSE.length())
-              .replaceFirst("^[\\w.$]+: ", "")
-              .replaceFirst("(?s)(?<!\\\\)\".*", "")
-              .replace("\\\"", "\"");
+      if (cause < 0) {
+        return text.strip();
+      }
+      String rest = text.substring(cause + CAUSE.length()).replaceFirst("^[\\w.$]+: ", "");
+      return unescaped(rest.replaceFirst("(?s)(?<!\\\\)\".*", ""));
     } catch (IOException e) {
       return "WildFly has not deployed the EAR.";
     }
+  }
+
+  private static String unescaped(String text) {
+    return text.replaceAll("\\\\(.)", "$1");
   }
 
   private Path marker(String state) {
