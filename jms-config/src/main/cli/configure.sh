@@ -7,7 +7,7 @@
 #   configure.sh apply|undo --connect [options]  Changes a running server. The options are those of jboss-cli.sh, such
 #                                                as --controller.
 #
-# "apply" also sets up HTTPS if RESTANTE_TLS_KEYSTORE is set: see 90-tls.cli.
+# "apply" also sets up HTTPS if RESTANTE_TLS_KEYSTORE is set, and traces if RESTANTE_OTLP_ENDPOINT is set.
 # "apply" also adds the JDBC drivers of this directory and the problem document of 40-http.cli to $JBOSS_HOME, or
 # updates them. "undo" leaves them: see 05-driver-module-undo.cli.
 # "apply" replaces Undertow 2.3.23, and "undo" restores it: see 06-undertow-module.cli.
@@ -24,6 +24,9 @@ apply)
   scripts=$(ls [1-9]*.cli | grep -v -- -undo | sed 's/75-cluster/&-undo/')
   if [ -z "${RESTANTE_TLS_KEYSTORE-}" ]; then
     scripts=$(echo "$scripts" | grep -v tls)
+  fi
+  if [ -z "${RESTANTE_OTLP_ENDPOINT-}" ]; then
+    scripts=$(echo "$scripts" | grep -v traces)
   fi
   ;;
 undo) scripts=$(ls -r [1-9]*-undo.cli) ;;

@@ -34,6 +34,7 @@
       <module name="com.fasterxml.jackson.core.jackson-core"/>
       <module name="com.fasterxml.jackson.core.jackson-databind"/>
       <module name="com.fasterxml.jackson.datatype.jackson-datatype-jsr310"/>
+      <module name="io.micrometer"/>
       <!-- Whether the client of a suspended request is still there. -->
       <module name="io.undertow.core"/>
       <module name="io.undertow.servlet"/>

@@ -2,6 +2,7 @@ package io.restante.consistency;
 
 import io.restante.job.MaintenanceTask;
 import io.restante.metrics.Meters;
+import io.restante.metrics.Metric;
 import io.restante.resource.NameRange;
 import io.restante.resource.ResourceKind;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -17,7 +18,6 @@ import org.jboss.logging.Logger;
 class ConsistencyTasks {
   private static final Logger LOG = Logger.getLogger(ConsistencyTasks.class);
 
-  /** Keeps the values of the gauges, because the registry has only weak references to them. */
   private final Map<ResourceKind, AtomicLong> marked = new EnumMap<>(ResourceKind.class);
 
   @Produces
@@ -41,12 +41,14 @@ class ConsistencyTasks {
   MaintenanceTask count(
       ConsistencyTransaction transaction, Meters meters, @Any Instance<CountedResources<?>> kinds) {
     for (CountedResources<?> resources : kinds) {
-      marked.put(
-          resources.kind(),
-          meters.gauge(
-              "restante_" + resources.kind().label() + "_inconsistent",
-              new AtomicLong(),
-              AtomicLong::doubleValue));
+      AtomicLong count = new AtomicLong();
+      marked.put(resources.kind(), count);
+      String label = resources.kind().label();
+      meters.gauge(
+          new Metric(
+              "restante_" + label + "_inconsistent",
+              "Resources of the kind " + label + " whose counters need a repair"),
+          count::get);
     }
     return MaintenanceTask.at(
             "7/10",

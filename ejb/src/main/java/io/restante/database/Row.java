@@ -32,6 +32,12 @@ public final class Row {
     return row.getDouble(++column);
   }
 
+  /** Returns NaN for NULL. */
+  public double realOrNaN() throws SQLException {
+    double real = real();
+    return row.wasNull() ? Double.NaN : real;
+  }
+
   public boolean flag() throws SQLException {
     return row.getBoolean(++column);
   }

@@ -35,15 +35,18 @@ public class Nodes implements OverviewPart {
   @Inject private Readiness readiness;
   @Inject private ConsistencyCheck consistency;
   @Inject private AccessControl access;
+  @Inject private CheckGauges gauges;
 
   @Produces
   MaintenanceTask task(Nodes nodes) {
+    gauges.register();
     return MaintenanceTask.at("6/10", "report the readiness of this node", nodes::report)
         .alsoInAPause();
   }
 
   void report() {
     List<Check> checks = readiness.checks();
+    gauges.set(checks);
     registry.report(
         new NodeHealth(
             NodeStatus.valueOf(Check.worst(checks).name()), write(checks), consistency.lastEnd()));

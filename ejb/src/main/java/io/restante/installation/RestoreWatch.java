@@ -6,6 +6,7 @@ import io.restante.dispatch.DispatchGate;
 import io.restante.dispatch.DispatchState;
 import io.restante.job.MaintenanceTask;
 import io.restante.metrics.Meters;
+import io.restante.metrics.Metric;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
@@ -45,7 +46,9 @@ public class RestoreWatch {
     startedRestored = settings.flag(SETTING, false);
     file = new BeatFile(Path.of(System.getProperty("jboss.server.data.dir"), "restante-beat"));
     last = file.read();
-    meters.gauge("restante_dispatch_paused", gate, known -> known.isRunning() ? 0 : 1);
+    meters.gauge(
+        new Metric("restante_dispatch_paused", "1 if the dispatch state is PAUSED or RESTORED"),
+        () -> gate.isRunning() ? 0 : 1);
     if (startedRestored && last.startedRestored()) {
       LOG.warnf(
           "%s is still set from an earlier start. It has no effect on the same installation until"

@@ -34,7 +34,12 @@ public class Broker {
     }
   }
 
-  private static JMSContext connect(int sessionMode) {
+  /**
+   * Opens a session with a mode of {@link JMSContext}.
+   *
+   * @throws JMSRuntimeException if the broker cannot be reached
+   */
+  JMSContext connect(int sessionMode) {
     return connections().createContext(sessionMode);
   }
 

@@ -32,7 +32,12 @@ final class EventMessages {
         .type()
         .kind()
         .map("restante.%s"::formatted)
-        .orElseGet(() -> "restante.dlq.%s".formatted(DeadLetterReference.of(event).kind()));
+        .orElseGet(() -> queueOfDead(DeadLetterReference.of(event).kind()));
+  }
+
+  /** Returns the name of the queue with the references to dead letters of a kind. */
+  static String queueOfDead(String kind) {
+    return "restante.dlq.%s".formatted(kind);
   }
 
   static long eventId(Message message) throws JMSException {

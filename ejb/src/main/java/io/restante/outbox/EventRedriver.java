@@ -26,4 +26,12 @@ class EventRedriver implements Redriver {
     dead.ifPresent(event -> event.retry(clock.instant()));
     return dead.isPresent();
   }
+
+  @Override
+  public boolean isCurrent(DeadLetterReference reference) {
+    return store
+        .find(reference.id())
+        .filter(event -> event.isDead(reference.generation()))
+        .isPresent();
+  }
 }

@@ -1,7 +1,7 @@
 package io.restante.outbox;
 
-import io.micrometer.core.instrument.Tags;
 import io.restante.metrics.Meters;
+import io.restante.metrics.Metric;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -20,10 +20,14 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 @ApplicationScoped
 public class OutboxGauge {
+  private static final Metric EVENTS =
+      new Metric("restante_outbox_events", "Outbox events of the database that are not done");
+  private static final Metric OLDEST =
+      new Metric("restante_outbox_oldest_seconds", "Age of the oldest outbox event");
+
   private static final List<OutboxEvent.State> STATES =
       List.of(OutboxEvent.State.PENDING, OutboxEvent.State.PUBLISHED, OutboxEvent.State.DEAD);
 
-  /** Keeps the values of the gauges, because the registry has only weak references to them. */
   private final Map<String, AtomicLong> values = new ConcurrentHashMap<>();
 
   @Inject private OutboxService events;
@@ -34,17 +38,14 @@ public class OutboxGauge {
   void publish() {
     for (EventType type : EventType.values()) {
       for (OutboxEvent.State state : STATES) {
-        publish("restante_outbox_events", type, state.name());
-        publish("restante_outbox_oldest_seconds", type, state.name());
+        publish(EVENTS, type, state.name());
+        publish(OLDEST, type, state.name());
       }
     }
   }
 
-  private void publish(String name, EventType type, String state) {
-    AtomicLong value = value(name, type, state);
-    meters
-        .registry()
-        .gauge(name, Tags.of("type", type.name(), "state", state), value, AtomicLong::doubleValue);
+  private void publish(Metric metric, EventType type, String state) {
+    meters.gauge(metric, value(metric, type, state)::get, "type", type.name(), "state", state);
   }
 
   void refresh() {
@@ -52,13 +53,14 @@ public class OutboxGauge {
     Instant now = clock.instant();
     values.values().forEach(value -> value.set(0));
     for (OutboxState.Count count : counts) {
-      value("restante_outbox_events", count.type(), count.state()).set(count.count());
-      value("restante_outbox_oldest_seconds", count.type(), count.state())
+      value(EVENTS, count.type(), count.state()).set(count.count());
+      value(OLDEST, count.type(), count.state())
           .set(Math.max(0, Duration.between(count.oldestCreatedAt(), now).toSeconds()));
     }
   }
 
-  private AtomicLong value(String name, EventType type, String state) {
-    return values.computeIfAbsent(name + ' ' + type + ' ' + state, key -> new AtomicLong());
+  private AtomicLong value(Metric metric, EventType type, String state) {
+    return values.computeIfAbsent(
+        metric.name() + ' ' + type + ' ' + state, key -> new AtomicLong());
   }
 }

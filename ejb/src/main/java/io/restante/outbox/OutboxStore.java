@@ -217,6 +217,10 @@ class OutboxStore {
         .getResultList();
   }
 
+  Optional<OutboxEvent> find(long id) {
+    return Optional.ofNullable(Entities.find(entities, OutboxEvent.class, id));
+  }
+
   Optional<OutboxEvent> lock(long id) {
     return Optional.ofNullable(Entities.lock(entities, OutboxEvent.class, id));
   }

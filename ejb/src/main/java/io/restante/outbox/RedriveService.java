@@ -2,12 +2,19 @@ package io.restante.outbox;
 
 import io.restante.audit.AuditEntry;
 import io.restante.audit.AuditTrail;
+import io.restante.error.ValidationFailedException;
+import io.restante.identifier.Ids;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
 import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Redrives dead letters whose references an administrator moves in the broker. */
 @Stateless
@@ -26,23 +33,43 @@ public class RedriveService {
    */
   @TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
   public void redrive(DeadLetterReference reference) {
-    Redriver redriver =
-        redrivers.stream()
-            .filter(each -> each.handles(reference.kind()))
-            .findFirst()
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        "There are no dead letters of the kind " + reference.kind() + "."));
-    boolean redriven = redriver.redrive(reference);
+    boolean redriven = redriverOf(reference.kind()).redrive(reference);
     audit.record(
         AuditEntry.of(null, "dead-letter.redrive")
             .in(reference.domain())
             .on(reference.resource())
+            .about(Ids.isValid(reference.messageId()) ? reference.messageId() : null)
             .withOutcome(redriven ? AuditEntry.DONE : "STALE")
             .withDetail(
                 "%s %d, generation %d"
                     .formatted(reference.kind(), reference.id(), reference.generation())));
     outbox.publishAfterCommit();
+  }
+
+  /**
+   * Returns the references whose dead letters were redriven, cancelled or deleted. Locks nothing.
+   */
+  @TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
+  public Set<DeadLetterReference> stale(Collection<DeadLetterReference> references) {
+    Map<String, Redriver> byKind = new HashMap<>();
+    return references.stream().filter(each -> isStale(each, byKind)).collect(Collectors.toSet());
+  }
+
+  private boolean isStale(DeadLetterReference reference, Map<String, Redriver> byKind) {
+    try {
+      return !byKind.computeIfAbsent(reference.kind(), this::redriverOf).isCurrent(reference);
+    } catch (IllegalArgumentException | ValidationFailedException notOfRestante) {
+      return false;
+    }
+  }
+
+  private Redriver redriverOf(String kind) {
+    return redrivers.stream()
+        .filter(each -> each.handles(kind))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException(
+                    "There are no dead letters of the kind " + kind + "."));
   }
 }

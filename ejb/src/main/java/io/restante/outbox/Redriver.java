@@ -12,4 +12,10 @@ public interface Redriver {
    *     was written
    */
   boolean redrive(DeadLetterReference reference);
+
+  /**
+   * Returns false if the dead letter was redriven, cancelled or deleted since the reference was
+   * written. Locks nothing.
+   */
+  boolean isCurrent(DeadLetterReference reference);
 }

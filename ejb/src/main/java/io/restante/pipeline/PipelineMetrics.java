@@ -2,51 +2,58 @@ package io.restante.pipeline;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.DistributionSummary;
-import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
+import io.restante.metrics.Meters;
+import io.restante.metrics.Metric;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/**
- * The metrics of a pipeline, tagged with its name.
- *
- * <p>They are created by methods of the registry. WildFly does not publish meters that a builder
- * registers (seen with 39.0.1).
- */
+/** The metrics of a pipeline, labelled with its name. */
 final class PipelineMetrics {
-  /** The number of requests in a batch. */
+  private static final Metric WAITING =
+      new Metric(
+          "restante_pipeline_waiting_requests", "Write requests that wait for their transaction");
+  private static final Metric REQUESTS =
+      new Metric("restante_pipeline_batch_requests", "Requests that share a transaction");
+  private static final Metric WAITS =
+      new Metric(
+          "restante_pipeline_wait_seconds",
+          "Time from the arrival of a request until its transaction began");
+  private static final Metric TRANSACTIONS =
+      new Metric(
+          "restante_pipeline_transaction_seconds",
+          "Time of a transaction, with its commit and repetitions");
+  private static final Metric REPETITIONS =
+      new Metric("restante_pipeline_repetitions_total", "Transactions that were repeated");
+  private static final Metric SPLITS =
+      new Metric(
+          "restante_pipeline_splits_total", "Batches that failed, and were run request by request");
+  private static final Metric CONTENDED =
+      new Metric(
+          "restante_pipeline_contended_total",
+          "Requests that waited for rows which another transaction had locked");
+  private static final Metric OVERLOADS =
+      new Metric("restante_pipeline_overloads_total", "Requests that were refused with OVERLOADED");
+
   private final DistributionSummary requests;
-
-  /** The time from the arrival of a request to the start of its batch. */
   private final Timer waits;
-
-  /** The time of a batch, with its commit and repetitions. */
   private final Timer transactions;
-
-  /** Repetitions of batches. */
   private final Counter repetitions;
-
-  /** Batches that were run request by request. */
   private final Counter splits;
-
-  /** Requests that had to wait for rows which another transaction had locked. */
   private final Counter contended;
-
-  /** Requests that failed with OVERLOADED. */
   private final Counter overloads;
 
-  PipelineMetrics(MeterRegistry meters, String pipeline, Admission admission) {
-    Tags tags = Tags.of("pipeline", pipeline);
-    meters.gauge("restante_pipeline_waiting_requests", tags, admission, Admission::waiting);
-    requests = meters.summary("restante_pipeline_batch_requests", tags);
-    waits = meters.timer("restante_pipeline_wait_seconds", tags);
-    transactions = meters.timer("restante_pipeline_transaction_seconds", tags);
-    repetitions = meters.counter("restante_pipeline_repetitions_total", tags);
-    splits = meters.counter("restante_pipeline_splits_total", tags);
-    contended = meters.counter("restante_pipeline_contended_total", tags);
-    overloads = meters.counter("restante_pipeline_overloads_total", tags);
+  PipelineMetrics(Meters meters, String pipeline, Admission admission) {
+    String[] label = {"pipeline", pipeline};
+    meters.gauge(WAITING, admission::waiting, label);
+    requests = meters.summary(REQUESTS, label);
+    waits = meters.timer(WAITS, label);
+    transactions = meters.timer(TRANSACTIONS, label);
+    repetitions = meters.counter(REPETITIONS, label);
+    splits = meters.counter(SPLITS, label);
+    contended = meters.counter(CONTENDED, label);
+    overloads = meters.counter(OVERLOADS, label);
   }
 
   void begins(List<? extends Ticket<?, ?>> batch) {

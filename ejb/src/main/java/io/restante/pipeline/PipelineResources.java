@@ -1,6 +1,6 @@
 package io.restante.pipeline;
 
-import io.micrometer.core.instrument.MeterRegistry;
+import io.restante.metrics.Meters;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
 
@@ -14,8 +14,4 @@ import java.util.concurrent.ThreadFactory;
  * @param lanes the lanes, which all pipelines of the node share
  */
 public record PipelineResources(
-    ThreadFactory threads,
-    Executor executor,
-    Executor lockWaits,
-    MeterRegistry meters,
-    Lanes lanes) {}
+    ThreadFactory threads, Executor executor, Executor lockWaits, Meters meters, Lanes lanes) {}

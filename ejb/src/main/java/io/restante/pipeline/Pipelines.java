@@ -59,7 +59,7 @@ public class Pipelines {
         lanes,
         size,
         running.observe(transaction),
-        new PipelineResources(threads, answers, lockWaits, meters.registry(), this.lanes));
+        new PipelineResources(threads, answers, lockWaits, meters, this.lanes));
   }
 
   @PreDestroy

@@ -1,13 +1,12 @@
 package io.restante.ratelimit;
 
 import io.micrometer.core.instrument.Counter;
-import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.Tags;
 import io.restante.config.LiveConfig;
 import io.restante.config.Settings;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.metrics.Meters;
+import io.restante.metrics.Metric;
 import io.restante.time.Ticker;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -28,6 +27,11 @@ import java.util.function.Supplier;
  */
 @ApplicationScoped
 public class RateLimits {
+  private static final Metric CALLERS =
+      new Metric("restante_ratelimit_callers", "Callers that a rate limit remembers");
+  private static final Metric REFUSALS =
+      new Metric("restante_ratelimit_refusals_total", "Requests that a rate limit has refused");
+
   private LiveConfig<RateConfig> config;
   private final Map<RateLimit, Buckets> buckets = new EnumMap<>(RateLimit.class);
   private final Map<RateLimit, Counter> refusals = new EnumMap<>(RateLimit.class);
@@ -37,17 +41,16 @@ public class RateLimits {
 
   @Inject
   public RateLimits(Settings settings, Ticker ticker, Meters meters) {
-    this(() -> RateConfig.read(settings), ticker::nanos, meters.registry());
+    this(() -> RateConfig.read(settings), ticker::nanos, meters);
   }
 
-  RateLimits(Supplier<RateConfig> reader, LongSupplier nanos, MeterRegistry meters) {
+  RateLimits(Supplier<RateConfig> reader, LongSupplier nanos, Meters meters) {
     config = new LiveConfig<>(reader, nanos);
     for (RateLimit limit : RateLimit.values()) {
-      Tags tags = Tags.of("limit", limit.text());
       Buckets own = new Buckets(nanos);
       buckets.put(limit, own);
-      meters.gauge("restante_ratelimit_callers", tags, own, Buckets::count);
-      refusals.put(limit, meters.counter("restante_ratelimit_refusals_total", tags));
+      meters.gauge(CALLERS, own::count, "limit", limit.text());
+      refusals.put(limit, meters.counter(REFUSALS, "limit", limit.text()));
     }
   }
 

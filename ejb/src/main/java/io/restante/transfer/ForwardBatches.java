@@ -7,6 +7,7 @@ import io.restante.body.ProtectedContent;
 import io.restante.database.FailureLog;
 import io.restante.error.ErrorCode;
 import io.restante.metrics.Meters;
+import io.restante.metrics.Metric;
 import io.restante.queue.OutgoingMessage;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.message.Leased;
@@ -27,6 +28,10 @@ import java.util.Optional;
  */
 @ApplicationScoped
 class ForwardBatches {
+  private static final Metric SETTLED =
+      new Metric(
+          "restante_transfer_messages_total", "Messages that forwards have settled on this node");
+
   @Inject private ForwardStore store;
   @Inject private SourceCommands commands;
   @Inject private AccessControl access;
@@ -148,11 +153,14 @@ class ForwardBatches {
                 caller, Capability.QUEUE_ENQUEUE, target.domain(), target.address().resource()));
   }
 
+  void registerMeters() {
+    count(List.of());
+  }
+
   private void count(List<SendResult.Outcome> outcomes) {
     for (SendResult.Outcome outcome : SendResult.Outcome.values()) {
       meters
-          .registry()
-          .counter("restante_transfer_messages", "outcome", outcome.name())
+          .counter(SETTLED, "outcome", outcome.name())
           .increment(Collections.frequency(outcomes, outcome));
     }
   }

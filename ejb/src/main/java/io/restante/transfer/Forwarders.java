@@ -1,8 +1,8 @@
 package io.restante.transfer;
 
-import io.micrometer.core.instrument.Tags;
 import io.restante.job.MaintenanceTask;
 import io.restante.metrics.Meters;
+import io.restante.metrics.Metric;
 import io.restante.notification.Arrivals;
 import io.restante.time.Deadline;
 import io.restante.time.StopLimit;
@@ -60,9 +60,8 @@ public class Forwarders {
     peers.config();
     threads = newThreads();
     scheduler = new BatchScheduler(threads);
-    meters
-        .registry()
-        .gauge("restante_transfer_failing", Tags.empty(), failing, AtomicLong::doubleValue);
+    meters.gauge(new Metric("restante_transfer_failing", "Forwards that back off"), failing::get);
+    batches.registerMeters();
   }
 
   /**

@@ -1,10 +1,12 @@
 package io.restante.webhook;
 
+import io.micrometer.core.instrument.Counter;
 import io.restante.database.FailureLog;
 import io.restante.database.TransactionRetry;
 import io.restante.dispatch.DispatchGate;
 import io.restante.keys.MissingKeyException;
 import io.restante.metrics.Meters;
+import io.restante.metrics.Metric;
 import io.restante.outbox.OutboxService;
 import io.restante.time.Ticker;
 import jakarta.annotation.PostConstruct;
@@ -13,6 +15,7 @@ import jakarta.annotation.Resource;
 import jakarta.enterprise.concurrent.ManagedThreadFactory;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -30,7 +33,8 @@ class WebhookSender implements WebhookLanes.Sender {
   /** The principal that registered the webhook may no longer receive from the mailbox. */
   private static final String NOT_PERMITTED = "NOT_PERMITTED";
 
-  private static final String CALLS = "restante_webhook_calls_total";
+  private static final Metric CALLS =
+      new Metric("restante_webhook_calls_total", "Webhook calls of this node");
   private static final String RECORDING = "Recording the result of a webhook call";
 
   @Inject private WebhookDelivery deliveries;
@@ -57,7 +61,11 @@ class WebhookSender implements WebhookLanes.Sender {
             threadFactory);
     threads.allowCoreThreadTimeOut(true);
     lanes = new WebhookLanes(threads, this, ticker::nanos);
-    meters.gauge("restante_webhook_waiting", lanes, WebhookLanes::waiting);
+  }
+
+  void registerMeters() {
+    meters.gauge(new Metric("restante_webhook_waiting", "Webhook calls that wait"), lanes::waiting);
+    List.of("success", "failure", "refused").forEach(this::calls);
   }
 
   @PreDestroy
@@ -97,7 +105,7 @@ class WebhookSender implements WebhookLanes.Sender {
       WebhookOutcome outcome = call(due.get(), eventId);
       if (outcome.isSuccess()) {
         retry.run(() -> deliveries.recordSuccess(mailboxId, eventId));
-        count("success");
+        calls("success").increment();
       } else {
         failed(mailboxId, eventId, outcome);
       }
@@ -120,7 +128,7 @@ class WebhookSender implements WebhookLanes.Sender {
   public void refuse(long mailboxId, long eventId, String code) {
     try {
       events.failed(eventId, code);
-      count("refused");
+      calls("refused").increment();
     } catch (RuntimeException failure) {
       FailureLog.failed(RECORDING, failure);
     }
@@ -147,7 +155,7 @@ class WebhookSender implements WebhookLanes.Sender {
   private void failed(long mailboxId, long eventId, WebhookOutcome outcome) {
     recordFailure(mailboxId, outcome.code());
     events.failed(eventId, outcome.code());
-    count("failure");
+    calls("failure").increment();
   }
 
   private void recordFailure(long mailboxId, String code) {
@@ -159,7 +167,7 @@ class WebhookSender implements WebhookLanes.Sender {
     retry.run(() -> events.done(eventId));
   }
 
-  private void count(String outcome) {
-    meters.count(CALLS, "outcome", outcome);
+  private Counter calls(String outcome) {
+    return meters.counter(CALLS, "outcome", outcome);
   }
 }

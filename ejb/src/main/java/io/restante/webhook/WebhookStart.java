@@ -11,7 +11,10 @@ import jakarta.ejb.TransactionManagementType;
 import jakarta.inject.Inject;
 import org.jboss.logging.Logger;
 
-/** Reads the settings at the start, so that a mistake in them stops the deployment. */
+/**
+ * Reads the settings at the start, so that a mistake in them stops the deployment. Registers the
+ * meters of webhooks.
+ */
 @Singleton
 @Startup
 @TransactionManagement(TransactionManagementType.BEAN)
@@ -22,9 +25,11 @@ public class WebhookStart {
   @Inject private StreamLimits streams;
   @Inject private AllowedOrigins origins;
   @Inject private McpSettings mcp;
+  @Inject private WebhookSender sender;
 
   @PostConstruct
   void read() {
+    sender.registerMeters();
     LOG.infof(
         "Allowing %s; %s; %s; %s.", settings.get(), streams.config(), origins.get(), mcp.get());
   }

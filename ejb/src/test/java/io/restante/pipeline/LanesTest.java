@@ -3,6 +3,7 @@ package io.restante.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.restante.metrics.Meters;
 import io.restante.resource.ResourceId;
 import io.restante.resource.ResourceKind;
 import io.restante.time.Deadline;
@@ -170,7 +171,7 @@ class LanesTest {
             Thread::new,
             Runnable::run,
             task -> new Thread(task).start(),
-            new SimpleMeterRegistry(),
+            new Meters(new SimpleMeterRegistry()),
             lanes));
   }
 

@@ -2,10 +2,12 @@ package io.restante.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
+import io.restante.metrics.Meters;
 import io.restante.resource.ResourceId;
 import io.restante.resource.ResourceKind;
 import io.restante.time.Deadline;
@@ -377,7 +379,8 @@ class WritePipelineTest {
               batches.add(List.copyOf(requests));
               return transaction.run(requests, attempt);
             },
-            new PipelineResources(Thread::new, executor, lockWaits, meters, new Lanes()));
+            new PipelineResources(
+                Thread::new, executor, lockWaits, new Meters(meters), new Lanes()));
   }
 
   private static ResourceId lane(int request) {

@@ -8,6 +8,7 @@ import io.restante.config.ConfigurationException;
 import io.restante.config.MapConfig;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
+import io.restante.metrics.Meters;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -236,7 +237,8 @@ class RateLimitsTest {
   }
 
   private RateLimits limits() {
-    return new RateLimits(() -> RateConfig.read(MapConfig.settings(settings)), nanos::get, meters);
+    return new RateLimits(
+        () -> RateConfig.read(MapConfig.settings(settings)), nanos::get, new Meters(meters));
   }
 
   private void configure(RateLimit limit, int perMinute, int burst) {

@@ -155,6 +155,7 @@ class ArchitectureTest {
                   "dispatch",
                   "encryption",
                   "failure",
+                  "gauge",
                   "idempotency",
                   "installation",
                   "job",

@@ -224,6 +224,7 @@ public final class OwnServer implements AutoCloseable {
     private final Map<String, String> properties = new LinkedHashMap<>();
     private final Map<String, String> environment = new LinkedHashMap<>();
     private final Map<Integer, Path> ears = new LinkedHashMap<>();
+    private final List<String> scripts = new ArrayList<>();
     private UnaryOperator<String> databaseUrl = UnaryOperator.identity();
     private final Map<Integer, String> databaseUrls = new LinkedHashMap<>();
     private Distribution databasePrograms = Distribution.current();
@@ -251,6 +252,12 @@ public final class OwnServer implements AutoCloseable {
     /** Adds an environment variable to every node. */
     public Builder environment(String name, String value) {
       environment.put(name, value);
+      return this;
+    }
+
+    /** Applies an optional CLI script to every node. */
+    public Builder script(String name) {
+      scripts.add(name);
       return this;
     }
 
@@ -312,6 +319,7 @@ public final class OwnServer implements AutoCloseable {
                   "RESTANTE_DB_URL",
                   databaseUrls.getOrDefault(index, databaseUrl.apply(database.jdbcUrl())))
               .heap("512m");
+      scripts.forEach(node::alsoConfiguredBy);
       properties.forEach(node::property);
       environment.forEach(node::environment);
       return node;

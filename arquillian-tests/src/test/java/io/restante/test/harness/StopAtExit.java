@@ -1,11 +1,11 @@
 package io.restante.test.harness;
 
 /** Shutdown hooks that stop servers at the end of this JVM, also if the tests are interrupted. */
-final class StopAtExit {
+public final class StopAtExit {
 
   private StopAtExit() {}
 
-  static void register(Runnable stop) {
+  public static void register(Runnable stop) {
     Runtime.getRuntime().addShutdownHook(new Thread(stop, "stop-test-server"));
   }
 }

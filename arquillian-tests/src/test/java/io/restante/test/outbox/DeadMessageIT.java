@@ -48,6 +48,7 @@ class DeadMessageIT {
     RestQueue.Given again = queue.take(Map.of("waitSeconds", 20));
     assertThat(again.generation()).isEqualTo(2);
     assertThat(outcomes()).containsExactly("DONE");
+    assertThat(audited("messageId")).containsExactly("m1");
   }
 
   @Test
@@ -62,11 +63,15 @@ class DeadMessageIT {
   }
 
   private List<String> outcomes() {
+    return audited("outcome");
+  }
+
+  private List<String> audited(String field) {
     return domain
         .admin()
         .get("/admin/audit?action=dead-letter.redrive&domain=" + domain.domain() + "&limit=100")
         .expect(200)
         .json()
-        .findValuesAsText("outcome");
+        .findValuesAsText(field);
   }
 }

@@ -55,6 +55,8 @@ class HotStatementsIT {
       List.of(
           "compare counters with rows",
           "store samples",
+          "read the gauges of resources",
+          "remove stale references",
           "delete old samples",
           "delete the samples of deleted resources");
 

@@ -78,6 +78,10 @@ class DueSchedulesIT extends ScheduleCase {
   @Test
   @Tag("slow")
   void idleSchedulesAreNotReadAndManyDueOnesAreSentOnce() {
+    Timers.without("read the gauges of resources", this::sendManyOfIdleSchedules);
+  }
+
+  private void sendManyOfIdleSchedules() {
     List<String> expected = new ArrayList<>();
     for (int i = 0; i < 150; i++) {
       RestSchedule schedule = create("s" + i, Map.of("every", "PT1H"));

@@ -72,7 +72,6 @@ class MetricsIT {
     await().atMost(Duration.ofMinutes(1)).until(() -> ofDueWork(metric, kind, label) > before);
   }
 
-  /** Returns 0 for a counter that has not counted yet, because it does not exist then. */
   private static double ofDueWork(String metric, String kind, String label) {
     return Metrics.all(TestServer.process())
         .lines()

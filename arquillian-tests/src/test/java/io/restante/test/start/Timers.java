@@ -45,6 +45,16 @@ public final class Timers {
     execute(management, task, "activate");
   }
 
+  /** Runs a measurement while the timer of a task of the shared server is stopped. */
+  public static void without(String task, Runnable measurement) {
+    suspend(TestServer.management(), task);
+    try {
+      measurement.run();
+    } finally {
+      activate(TestServer.management(), task);
+    }
+  }
+
   private static void execute(Management management, String task, String operation) {
     String[] timer = Arrays.copyOf(SERVICE, SERVICE.length + 2);
     timer[SERVICE.length] = "timer";

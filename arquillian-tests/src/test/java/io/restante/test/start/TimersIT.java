@@ -38,6 +38,8 @@ class TimersIT {
     "delete old occurrences and ended schedules, 43",
     "apply new time zone data, 47",
     "store samples, 1",
+    "read the gauges of resources, 5/10",
+    "remove stale references, 52",
     "delete old samples, 16/20",
     "store the last uses of tokens, 2/10",
     "report the readiness of this node, 6/10",

@@ -127,10 +127,7 @@ class ForwardOnTwoNodesIT extends ForwardCase {
     }
   }
 
-  /** Returns 0 before the first batch of a node, when the metric does not exist. */
   private double acknowledgedBy(int node) {
-    return Metrics.all(nodes.node(node)).contains("restante_transfer_messages_total")
-        ? Metrics.of(nodes.node(node), metricOf("ACKED"))
-        : 0;
+    return Metrics.of(nodes.node(node), metricOf("ACKED"));
   }
 }

@@ -53,10 +53,15 @@ class InboxOperatorStore extends InboxTable {
               " SET i.dead_at = NULL, i.attempts = 0, i.generation = i.generation + 1,"
                   + " i.updated_at = ? WHERE");
 
+  private static final String OF_GENERATION =
+      " WHERE domain = ? AND scope = ? AND message_id = ? AND dead_at IS NOT NULL AND generation = ?";
+
   private static final String REDRIVE =
       "UPDATE inbox SET dead_at = NULL, attempts = 0, generation = generation + 1, updated_at = ?"
-          + " WHERE domain = ? AND scope = ? AND message_id = ? AND dead_at IS NOT NULL"
-          + " AND generation = ?";
+          + OF_GENERATION;
+
+  private static final String DEAD_OF_GENERATION =
+      "SELECT " + RECORD + " FROM inbox" + OF_GENERATION;
 
   private static final String PURGE =
       "DELETE i FROM " + IDS + " STRAIGHT_JOIN inbox i FORCE INDEX (PRIMARY)" + OF_IDS;
@@ -130,6 +135,11 @@ class InboxOperatorStore extends InboxTable {
     return update(
             REDRIVE, BulkInsert.utc(now), scope.domain(), scope.name(), id.value(), generation)
         == 1;
+  }
+
+  boolean isDead(InboxScope scope, MessageId id, int generation) {
+    return !list(DEAD_OF_GENERATION, scope.domain(), scope.name(), id.value(), generation)
+        .isEmpty();
   }
 
   /** Deletes locked dead messages. */

@@ -37,4 +37,14 @@ class InboxRedriver implements Redriver {
       throw new IllegalArgumentException(e.field(), e);
     }
   }
+
+  /** A reference without the names of its message cannot be checked, and stays. */
+  @Override
+  public boolean isCurrent(DeadLetterReference reference) {
+    return !InboxReference.isWhole(reference)
+        || store.isDead(
+            InboxScope.ofResource(reference.domain(), reference.resource()),
+            MessageId.ofEncoded(reference.messageId()),
+            reference.generation());
+  }
 }

@@ -3,10 +3,13 @@ package io.restante.queue.administration;
 import io.restante.command.CommandTransaction;
 import io.restante.outbox.DeadLetterReference;
 import io.restante.outbox.Redriver;
+import io.restante.queue.message.QueueMessage;
 import io.restante.queue.service.DeadMessage;
 import io.restante.queue.service.QueueChange;
+import io.restante.queue.store.MessageStore;
 import io.restante.queue.store.QueueEntry;
 import io.restante.queue.store.QueueStore;
+import io.restante.queue.store.SentId;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -15,6 +18,7 @@ import java.util.List;
 @ApplicationScoped
 class MessageRedriver implements Redriver {
   @Inject private QueueStore store;
+  @Inject private MessageStore messages;
   @Inject private CommandTransaction transaction;
 
   @Override
@@ -40,9 +44,21 @@ class MessageRedriver implements Redriver {
             queue ->
                 queue
                     .find(reference.messageId())
-                    .filter(found -> found.state().isParked())
-                    .filter(found -> found.generation() == reference.generation())
+                    .filter(found -> isMeant(found, reference))
                     .map(queue::redrive)
                     .orElse(false)));
+  }
+
+  @Override
+  public boolean isCurrent(DeadLetterReference reference) {
+    return reference.messageId() != null
+        && messages
+            .message(new SentId(reference.id(), reference.messageId()))
+            .filter(found -> isMeant(found, reference))
+            .isPresent();
+  }
+
+  private static boolean isMeant(QueueMessage message, DeadLetterReference reference) {
+    return message.state().isParked() && message.generation() == reference.generation();
   }
 }

@@ -16,7 +16,7 @@ class QueueOverview implements OverviewPart {
   private static final String WAITING =
       "(c.stored_messages - c.in_flight_messages - c.dead_letter_messages)";
 
-  private static final String FULL_PERCENT =
+  static final String FULL_PERCENT =
       """
       GREATEST(100 * c.stored_messages DIV r.max_stored_messages,
         100 * c.stored_bytes DIV r.max_stored_bytes,

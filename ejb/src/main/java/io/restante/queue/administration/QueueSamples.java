@@ -22,30 +22,35 @@ public class QueueSamples implements SampledKind<QueueAddress> {
   /**
    * The age is that of {@link QueueBacklogs#oldestSeconds}: of the first message in each order in
    * which messages are leased. Both subqueries begin at the first unfinished message of a queue,
-   * because MariaDB uses no range with a bound from an outer query.
+   * because MariaDB uses no range with a bound from an outer query. {@code ?1} is the present time.
    */
+  static final String OLDEST_SECONDS =
+      """
+      IF(%s, NULLIF(GREATEST(
+        COALESCE((SELECT GREATEST(0, TIMESTAMPDIFF(SECOND, m.state_time, ?1))
+          FROM queue_place p FORCE INDEX (PRIMARY)
+            STRAIGHT_JOIN queue_message m FORCE INDEX (PRIMARY)
+            ON m.queue_id = p.queue_id AND m.sequence = p.sequence
+          WHERE p.queue_id = c.queue_id AND p.state = 1
+          ORDER BY p.queue_id, p.state, p.place LIMIT 1), -1),
+        COALESCE((SELECT GREATEST(0, TIMESTAMPDIFF(SECOND, m.state_time, ?1))
+          FROM queue_body b FORCE INDEX (PRIMARY)
+            STRAIGHT_JOIN queue_message m FORCE INDEX (PRIMARY)
+            ON m.queue_id = b.queue_id AND m.sequence = b.sequence
+          WHERE b.queue_id = c.queue_id AND m.state = 1
+            AND (m.place = m.sequence OR m.key_place IS NOT NULL)
+          ORDER BY b.queue_id, b.sequence LIMIT 1), -1)), -1), NULL)"""
+          .formatted(HAS_READY);
+
   private static final String COUNTERS =
       """
       SELECT c.queue_id AS id, c.sent_messages AS sent, c.next_fence - 1 AS leased,
           NULL AS finished, c.parked_messages AS parked, c.stored_messages AS stored,
           c.dead_letter_messages AS dead,
-          IF(%s, NULLIF(GREATEST(
-            COALESCE((SELECT GREATEST(0, TIMESTAMPDIFF(SECOND, m.state_time, ?1))
-              FROM queue_place p FORCE INDEX (PRIMARY)
-                STRAIGHT_JOIN queue_message m FORCE INDEX (PRIMARY)
-                ON m.queue_id = p.queue_id AND m.sequence = p.sequence
-              WHERE p.queue_id = c.queue_id AND p.state = 1
-              ORDER BY p.queue_id, p.state, p.place LIMIT 1), -1),
-            COALESCE((SELECT GREATEST(0, TIMESTAMPDIFF(SECOND, m.state_time, ?1))
-              FROM queue_body b FORCE INDEX (PRIMARY)
-                STRAIGHT_JOIN queue_message m FORCE INDEX (PRIMARY)
-                ON m.queue_id = b.queue_id AND m.sequence = b.sequence
-              WHERE b.queue_id = c.queue_id AND m.state = 1
-                AND (m.place = m.sequence OR m.key_place IS NOT NULL)
-              ORDER BY b.queue_id, b.sequence LIMIT 1), -1)), -1), NULL) AS oldest_seconds
+          %s AS oldest_seconds
         FROM queue_counter c FORCE INDEX (PRIMARY)
       """
-          .formatted(HAS_READY);
+          .formatted(OLDEST_SECONDS);
 
   @Inject private QueueAdministration queues;
 

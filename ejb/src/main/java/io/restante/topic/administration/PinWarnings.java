@@ -1,7 +1,7 @@
 package io.restante.topic.administration;
 
-import io.micrometer.core.instrument.Tags;
 import io.restante.metrics.Meters;
+import io.restante.metrics.Metric;
 import io.restante.topic.GroupAddress;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -30,7 +30,11 @@ class PinWarnings {
 
   @PostConstruct
   void publish() {
-    meters.registry().gauge("restante_topic_pin_expiring", Tags.empty(), warned, Set::size);
+    meters.gauge(
+        new Metric(
+            "restante_topic_pin_expiring",
+            "Topics with a group that needs an event older than half of pinSeconds"),
+        warned::size);
   }
 
   synchronized void refresh() {

@@ -94,7 +94,7 @@ public class ProblemMapper implements ExceptionMapper<Throwable> {
   }
 
   /** Returns the error for a request that JAX-RS or the server refused with this HTTP status. */
-  static RestanteException ofStatus(int status) {
+  public static RestanteException ofStatus(int status) {
     return switch (status) {
       case 404 -> new NotFoundException();
       case 405 ->

@@ -2,6 +2,7 @@ package io.restante.web.mcp;
 
 import io.restante.ratelimit.RateLimit;
 import io.restante.web.request.AuthenticationFilter;
+import io.restante.web.request.RouteNames;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.HttpMethod;
 import jakarta.ws.rs.QueryParam;
@@ -11,7 +12,6 @@ import java.lang.reflect.Parameter;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -37,7 +37,7 @@ record Route(Method method) {
 
   /** Returns the HTTP method and the template of the path. */
   String name() {
-    return httpMethod() + " " + AuthenticationFilter.template(method);
+    return httpMethod() + " " + RouteNames.template(method);
   }
 
   RateLimit rateLimit() {
@@ -75,11 +75,6 @@ record Route(Method method) {
   }
 
   private String httpMethod() {
-    return Stream.of(method.getAnnotations())
-        .map(annotation -> annotation.annotationType().getAnnotation(HttpMethod.class))
-        .filter(Objects::nonNull)
-        .findFirst()
-        .orElseThrow()
-        .value();
+    return RouteNames.httpMethod(method);
   }
 }

@@ -8,7 +8,6 @@ import jakarta.annotation.Priority;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.HttpMethod;
-import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Priorities;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerRequestFilter;
@@ -54,7 +53,7 @@ public class AuthenticationFilter implements ContainerRequestFilter {
     new RequestFacts(
             RequestFacts.requestId(servletRequest),
             caller,
-            request.getMethod() + " " + template(method),
+            request.getMethod() + " " + RouteNames.template(method),
             parameters(request),
             idempotencyKey(request.getHeaders()))
         .attachTo(servletRequest);
@@ -70,13 +69,6 @@ public class AuthenticationFilter implements ContainerRequestFilter {
   private static Optional<Limited> limited(Method route) {
     return Optional.ofNullable(route.getAnnotation(Limited.class))
         .or(() -> Optional.ofNullable(route.getDeclaringClass().getAnnotation(Limited.class)));
-  }
-
-  /** Returns the template of the path of a route. */
-  public static String template(Method route) {
-    Path below = route.getAnnotation(Path.class);
-    return route.getDeclaringClass().getAnnotation(Path.class).value()
-        + (below == null ? "" : "/" + below.value());
   }
 
   private static Map<String, String> parameters(ContainerRequestContext request) {

@@ -6,12 +6,19 @@ import jakarta.ws.rs.container.ContainerRequestContext;
  * The routes for load balancers. They need no token, have no rate limit, and respond before the
  * application has started.
  */
-final class HealthRoutes {
+public final class HealthRoutes {
   private static final String PREFIX = "/health/";
 
   private HealthRoutes() {}
 
   static boolean contain(ContainerRequestContext request) {
-    return request.getUriInfo().getPath().startsWith(PREFIX);
+    return contain(request.getUriInfo().getPath());
+  }
+
+  /**
+   * @param path the part after {@code /restante}
+   */
+  public static boolean contain(String path) {
+    return path.startsWith(PREFIX);
   }
 }

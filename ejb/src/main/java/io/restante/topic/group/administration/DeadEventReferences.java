@@ -58,17 +58,28 @@ class DeadEventReferences implements Redriver, SubjectNames {
   }
 
   private boolean redrive(GroupEntry group, DeadLetterReference reference) {
+    List<DeadEvent> dead = meant(group, reference);
+    List<Long> positions = dead.stream().map(DeadEvent::position).toList();
+    return transaction.runWithCaller(
+            new GroupChange<>(group, positions, locked -> locked.redrive(dead)))
+        > 0;
+  }
+
+  @Override
+  public boolean isCurrent(DeadLetterReference reference) {
+    return Ids.isValid(reference.messageId())
+        && entry(reference.id()).filter(group -> !meant(group, reference).isEmpty()).isPresent();
+  }
+
+  /** Returns the dead letter of a reference, or none. */
+  private List<DeadEvent> meant(GroupEntry group, DeadLetterReference reference) {
     List<Long> positions =
         events.published(List.of(new EventId(group.topicId(), reference.messageId()))).stream()
             .map(StoredEvent::position)
             .toList();
-    List<DeadEvent> dead =
-        store.at(group.id(), positions).stream()
-            .filter(each -> !each.redriven() && each.generation() == reference.generation())
-            .toList();
-    return transaction.runWithCaller(
-            new GroupChange<>(group, positions, locked -> locked.redrive(dead)))
-        > 0;
+    return store.at(group.id(), positions).stream()
+        .filter(each -> !each.redriven() && each.generation() == reference.generation())
+        .toList();
   }
 
   private Optional<GroupEntry> entry(long groupId) {

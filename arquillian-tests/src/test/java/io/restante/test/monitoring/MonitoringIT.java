@@ -1,0 +1,351 @@
+package io.restante.test.monitoring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.restante.test.fixture.RestResource;
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.group.RestGroup;
+import io.restante.test.harness.Management;
+import io.restante.test.harness.Metrics;
+import io.restante.test.harness.OnOwnServer;
+import io.restante.test.harness.OwnServer;
+import io.restante.test.queue.RestQueue;
+import io.restante.test.record.RestCollection;
+import io.restante.test.route.ScheduleCalls;
+import io.restante.test.start.Timers;
+import io.restante.test.topic.RestTopic;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.assertj.core.api.ThrowingConsumer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * A node as operators watch it: with Prometheus, the alert rules, the board and a collector of
+ * traces. It has its own database, because gauges show only the largest resources.
+ */
+@Tag("system")
+@OnOwnServer
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class MonitoringIT {
+  private static final Duration LIMIT = Duration.ofMinutes(2);
+
+  /** Everything in a query that is not the name of a metric. */
+  private static final Pattern NO_METRIC =
+      Pattern.compile(
+          "\\{[^}]*}|\\[[^]]*]|\\b(by|on) \\([^)]*\\)|\\b(sum|max|or|unless|group_left|offset)\\b|\\w+\\(|\\b\\d\\w*");
+
+  @TempDir private static Path directory;
+
+  private static Collector collector;
+  private static OwnServer own;
+  private static Management management;
+  private static Prometheus prometheus;
+
+  private final TestDomain domain = TestDomain.newDomain(own.admin(0));
+
+  @BeforeAll
+  static void start() throws IOException {
+    collector = new Collector();
+    own =
+        OwnServer.builder()
+            .script("91-traces")
+            .environment("RESTANTE_OTLP_ENDPOINT", collector.endpoint())
+            .property("otel.bsp.schedule.delay", "200")
+            .start();
+    management = own.management(0);
+    prometheus = new Prometheus(directory, own.node(0).managementPort());
+    await()
+        .atMost(LIMIT)
+        .ignoreExceptions()
+        .until(() -> !prometheus.query("restante_health_status").isEmpty());
+  }
+
+  @AfterAll
+  static void stop() {
+    prometheus.close();
+    management.close();
+    own.close();
+    collector.close();
+  }
+
+  /** At the first start after the scripts, three warnings of WildFly come before its filters. */
+  @Test
+  @Order(0)
+  void startLogsNoWarning() throws IOException {
+    assertThat(Files.readAllLines(own.node(0).serverLog()))
+        .isNotEmpty()
+        .filteredOn(
+            line ->
+                line.matches("\\S+ \\S+ (WARN|ERROR) .*")
+                    && !line.matches(".* WFLY(LOG0012|ELY00023|ELY01084): .*"))
+        .isEmpty();
+  }
+
+  @Test
+  @Order(1)
+  void gaugesShowTheCountersOfEachKindAndNoNameOfAMailbox() {
+    RestQueue queue = RestQueue.in(domain, Map.of("maxStoredMessages", 10, "maxAttempts", 1));
+    queue.enqueueAll(List.of("1", "2", "3", "4"));
+    queue.result("nack", queue.take());
+    queue.take(Map.of("leaseSeconds", 300));
+    RestTopic topic = RestTopic.in(domain, Map.of("maxEvents", 20, "whenFull", "REFUSE"));
+    RestGroup group = RestGroup.of(topic, Map.of("maxAttempts", 1));
+    group.publish("1", "2", "3", "4", "5");
+    group.result("nack", group.take());
+    group.take();
+    RestCollection stock = RestCollection.in(domain, Map.of("maxRecords", 4));
+    stock.write("lamp", 1).expect(201);
+    domain.mailbox().submit("1").expect(201);
+    ScheduleCalls.create(domain);
+
+    Scrape scrape = scrape();
+
+    Map<String, Double> ofQueue =
+        Map.of(
+            "stored_messages",
+            4.0,
+            "in_flight_messages",
+            1.0,
+            "dead_letter_messages",
+            1.0,
+            "quota_ratio",
+            0.4,
+            "paused",
+            0.0);
+    ofQueue.forEach(
+        (name, value) ->
+            assertThat(
+                    scrape.value(
+                        "restante_queue_" + name, "domain", domain.domain(), "name", queue.name()))
+                .as(name)
+                .isEqualTo(value));
+    assertThat(scrape.value("restante_queues_dead_letter_messages")).isEqualTo(1);
+    assertThat(scrape.value("restante_topic_stored_events", "name", topic.name())).isEqualTo(5);
+    assertThat(scrape.value("restante_topic_quota_ratio", "name", topic.name())).isEqualTo(0.25);
+    assertThat(
+            scrape.value("restante_group_lag_events", "topic", topic.name(), "name", group.name()))
+        .isEqualTo(4);
+    assertThat(scrape.value("restante_group_unfinished_events", "name", group.name())).isEqualTo(1);
+    assertThat(scrape.value("restante_group_dead_letter_events", "name", group.name()))
+        .isEqualTo(1);
+    assertThat(scrape.value("restante_collection_quota_ratio", "name", stock.name()))
+        .isEqualTo(0.25);
+    assertThat(scrape.value("restante_mailboxes_pending_envelopes")).isEqualTo(1);
+    assertThat(scrape.value("restante_schedules", "state", "ACTIVE")).isEqualTo(1);
+    assertThat(scrape.value("restante_sagas", "state", "RUNNING")).isEqualTo(1);
+    assertThat(scrape.text()).doesNotContain(domain.mailbox().name());
+
+    queue.delete(true).expect(204);
+    assertThat(scrape().text()).doesNotContain(queue.name());
+  }
+
+  @Test
+  @Order(2)
+  void eachFaultFiresItsAlertUntilItIsRepaired() {
+    RestQueue filling = RestQueue.in(domain, Map.of("maxStoredMessages", 2));
+    RestQueue failing = RestQueue.in(domain, Map.of("maxAttempts", 1));
+    RestQueue source = RestQueue.in(domain, Map.of());
+    RestQueue target = RestQueue.in(domain, Map.of("maxStoredMessages", 1));
+    Map<String, ?> forward = Map.of("domain", target.domain(), "queue", target.name());
+    source.caller().put(source.path() + "/forward", forward).expect(201);
+    awaitAlerts(filling);
+
+    filling.enqueueAll(List.of("1", "2"));
+    failing.enqueue("1").expect(201);
+    failing.result("nack", failing.take());
+    source.enqueueAll(List.of("1", "2"));
+    awaitAlerts(filling, "RestanteQueueNearlyFull");
+    awaitAlerts(failing, "RestanteQueueDeadLettersRise");
+    awaitAlerts(source, "RestanteForwardFailing");
+
+    filling.drain();
+    failing.act("redrive", "1").expect(200);
+    failing.drain();
+    target.put(Map.of("maxStoredMessages", 10)).expect(200);
+    awaitAlerts(filling);
+    awaitAlerts(failing);
+    awaitAlerts(source);
+  }
+
+  @Test
+  @Order(3)
+  void consumerThatStopsFiresItsAlertUntilItReturns() {
+    RestQueue queue = RestQueue.in(domain, Map.of());
+    RestQueue paused = RestQueue.in(domain, Map.of());
+    RestGroup group = RestGroup.of(RestTopic.in(domain, Map.of()), Map.of());
+    queue.enqueue("1").expect(201);
+    paused.enqueue("1").expect(201);
+    paused.pause().expect(200);
+    group.publish("1");
+
+    own.setClockOffset(0, Duration.ofMinutes(6));
+    awaitAlerts(queue, "RestanteQueueNotConsumed");
+    awaitAlerts(paused, "RestanteQueuePaused");
+    awaitAlerts(group, "RestanteGroupStalled");
+    awaitCheck("clock", 1);
+
+    queue.drain();
+    group.consume(1);
+    awaitAlerts(queue);
+    awaitAlerts(group);
+    own.setClockOffset(0, Duration.ZERO);
+    awaitCheck("clock", 0);
+  }
+
+  @Test
+  @Order(4)
+  void eachQueryNamesMetricsThatExistAndEachPanelHasData() throws Exception {
+    Process check =
+        new ProcessBuilder("promtool", "check", "rules", Prometheus.RULES.toString())
+            .inheritIO()
+            .start();
+    List<String> ofBoard =
+        new ObjectMapper()
+                .readTree(Path.of("../docs/monitoring/grafana.json").toFile())
+                .findValuesAsText("expr")
+                .stream()
+                .map(
+                    query ->
+                        query
+                            .replace("$job", "restante")
+                            .replace("$domain", ".*")
+                            .replace("$__rate_interval", "10m"))
+                .toList();
+    JsonNode rules = prometheus.data("/rules");
+    List<String> existing = new ArrayList<>();
+    prometheus.data("/label/__name__/values").forEach(name -> existing.add(name.asText()));
+    domain.admin().get("/none").expect(404);
+
+    assertThat(check.onExit().get(1, TimeUnit.MINUTES).exitValue()).isZero();
+    assertThat(rules.findValuesAsText("health")).hasSizeGreaterThan(20).containsOnly("ok");
+    assertThat(
+            Stream.concat(ofBoard.stream(), rules.findValuesAsText("query").stream())
+                .flatMap(MonitoringIT::metricsOf))
+        .hasSizeGreaterThan(60)
+        .isSubsetOf(existing);
+    await()
+        .atMost(LIMIT)
+        .untilAsserted(
+            () ->
+                assertThat(ofBoard)
+                    .filteredOn(query -> prometheus.query(query).isEmpty())
+                    .isEmpty());
+    assertThat(rules.findValuesAsText("runbook"))
+        .allSatisfy((ThrowingConsumer<String>) MonitoringIT::requireSection);
+  }
+
+  @Test
+  @Order(5)
+  void smallQueueInTroubleIsShownBesideTheHundredLargest() {
+    for (int i = 0; i < 101; i++) {
+      RestQueue.in(domain, Map.of()).enqueueAll(List.of("1", "2", "3", "4", "5"));
+    }
+    RestQueue small = RestQueue.in(domain, Map.of("maxStoredMessages", 1));
+    small.enqueue("1").expect(201);
+
+    Scrape scrape = scrape();
+
+    assertThat(scrape.series("restante_queue_stored_messages"))
+        .hasSize(100)
+        .allMatch(each -> each.value() == 5);
+    assertThat(scrape.value("restante_queues_stored_messages")).isGreaterThanOrEqualTo(506);
+    assertThat(scrape.value("restante_queues")).isGreaterThanOrEqualTo(102);
+    assertThat(scrape.value("restante_queue_quota_ratio", "name", small.name())).isEqualTo(1);
+  }
+
+  @Test
+  @Order(6)
+  void spanContinuesTheTraceOfTheCallerAndHasNoNameIdOrBody() {
+    String trace = "4bf92f3577b34da6a3ce929d0e0e4736";
+    String parent = "00f067aa0ba902b7";
+    RestQueue queue = RestQueue.in(domain, Map.of());
+    queue.enqueue("secret-id", Map.of("payload", "secret-body")).expect(201);
+    queue.caller().get(queue.path() + "/messages?state=secret-query").expect(400);
+
+    queue
+        .as(queue.caller().with("traceparent", "00-" + trace + "-" + parent + "-01"))
+        .inspect("secret-id")
+        .expect(200);
+
+    await()
+        .atMost(LIMIT)
+        .untilAsserted(() -> assertThat(collector.received().contains(bytes(trace))).isTrue());
+    assertThat(
+            List.of(
+                bytes(parent),
+                "GET /v1/domains/{domain}/queues/{queue}/messages/{",
+                "VALIDATION_FAILED"))
+        .allMatch(collector.received()::contains);
+    assertThat(List.of("secret-", queue.name(), domain.domain(), own.adminToken(), "/health/"))
+        .noneMatch(collector.received()::contains);
+    assertThat(collector.paths()).containsExactly("/v1/traces");
+  }
+
+  private static Scrape scrape() {
+    Timers.trigger(management, Scrape.GAUGES);
+    return new Scrape(Metrics.all(own.node(0)));
+  }
+
+  private static void awaitAlerts(RestResource<?> resource, String... alerts) {
+    await()
+        .atMost(LIMIT)
+        .pollInterval(Duration.ofMillis(300))
+        .untilAsserted(
+            () -> {
+              Timers.trigger(management, Scrape.GAUGES);
+              assertThat(prometheus.firing(resource.domain(), resource.name()))
+                  .containsExactly(alerts);
+            });
+  }
+
+  private static void awaitCheck(String check, int alerts) {
+    Timers.trigger(management, "report the readiness of this node");
+    await()
+        .atMost(LIMIT)
+        .until(
+            () ->
+                prometheus
+                        .query("ALERTS{alertname='RestanteNotReady', check='" + check + "'}")
+                        .size()
+                    == alerts);
+  }
+
+  private static Stream<String> metricsOf(String query) {
+    return Pattern.compile("\\w+")
+        .matcher(NO_METRIC.matcher(query).replaceAll(" "))
+        .results()
+        .map(MatchResult::group);
+  }
+
+  private static void requireSection(String runbook) throws IOException {
+    String page = runbook.substring(0, runbook.indexOf('#'));
+    String heading = runbook.substring(page.length() + 1).replace('-', ' ');
+    assertThat(Files.readString(Path.of("../docs/operations", page)))
+        .containsIgnoringCase("## " + heading + "\n");
+  }
+
+  private static String bytes(String hex) {
+    return new String(HexFormat.of().parseHex(hex), StandardCharsets.ISO_8859_1);
+  }
+}

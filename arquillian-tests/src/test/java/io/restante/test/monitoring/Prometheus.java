@@ -1,0 +1,77 @@
+package io.restante.test.monitoring;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.restante.server.Ports;
+import io.restante.test.harness.RestClient;
+import io.restante.test.harness.StopAtExit;
+import java.io.IOException;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Debian's Prometheus, with the scrape configuration of the manual and the alert rules. It scrapes
+ * each second, and its alerts fire without the time of their {@code for}.
+ */
+final class Prometheus implements AutoCloseable {
+  static final Path RULES = Path.of("../docs/monitoring/alerts.yml");
+
+  private final Process process;
+  private final RestClient api;
+
+  Prometheus(Path directory, int managementPort) throws IOException {
+    Matcher example =
+        Pattern.compile("(?s)```yaml\n(.*?)```")
+            .matcher(Files.readString(Path.of("../docs/operations/monitoring.md")));
+    assertThat(example.find()).isTrue();
+    Path configuration = directory.resolve("prometheus.yml");
+    Files.writeString(
+        configuration,
+        example
+            .group(1)
+            .replace("15s", "1s")
+            .replaceFirst("targets: .*", "targets: ['127.0.0.1:" + managementPort + "']"));
+    Files.writeString(
+        directory.resolve("alerts.yml"),
+        Files.readString(RULES).replaceAll("for: \\d+[mh]", "for: 0s"));
+    int port = Ports.free();
+    process =
+        new ProcessBuilder(
+                "prometheus",
+                "--config.file=" + configuration,
+                "--storage.tsdb.path=" + directory.resolve("data"),
+                "--web.listen-address=127.0.0.1:" + port)
+            .redirectErrorStream(true)
+            .redirectOutput(directory.resolve("prometheus.log").toFile())
+            .start();
+    StopAtExit.register(this::close);
+    api = RestClient.at(URI.create("http://127.0.0.1:" + port + "/api/v1"));
+  }
+
+  /** Returns the series of a query. Fails if Prometheus refuses it. */
+  JsonNode query(String expression) {
+    return data("/query?query=" + URLEncoder.encode(expression, UTF_8)).path("result");
+  }
+
+  /** Returns the names of the alerts that fire for a resource. */
+  List<String> firing(String domain, String name) {
+    return query("ALERTS{alertstate='firing', domain='%s', name='%s'}".formatted(domain, name))
+        .findValuesAsText("alertname");
+  }
+
+  JsonNode data(String path) {
+    return api.get(path).expect(200).json().path("data");
+  }
+
+  @Override
+  public void close() {
+    process.destroyForcibly().onExit().join();
+  }
+}
