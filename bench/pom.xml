@@ -78,7 +78,7 @@
         <bench.form>full</bench.form>
         <!-- More options for the JVM of the server, such as a flight recording. -->
         <bench.jvm />
-        <!-- The EAR of an earlier build, for bench.form=builds. -->
+        <!-- The EAR of an earlier build, for the forms builds and metrics. -->
         <bench.earlier />
         <!-- Other sizes than those of the form, for example for a short trial. -->
         <bench.rounds />

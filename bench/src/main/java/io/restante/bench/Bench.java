@@ -42,6 +42,8 @@ public final class Bench {
     if (form.isForBuilds()) {
       new BuildComparison(form, figures)
           .run(directory, Path.of(System.getProperty("bench.earlier")));
+    } else if (form.isForMetrics()) {
+      new MetricsBench(form, figures).run(directory, Path.of(System.getProperty("bench.earlier")));
     } else if (form.isForGrowth()) {
       new QueueGrowth(form, figures).run(directory.resolve("servers"));
     } else {

@@ -78,6 +78,11 @@ public record BenchForm(
     return name.equals("console");
   }
 
+  /** Returns true if the cost of metrics and traces is measured. */
+  boolean isForMetrics() {
+    return name.equals("metrics");
+  }
+
   /** Returns true if the Java client is measured. */
   boolean isForClient() {
     return name.equals("client");
@@ -241,6 +246,9 @@ public record BenchForm(
       case "console" ->
           new BenchForm(
               "console", 10, Duration.ofSeconds(5), Duration.ofSeconds(150), 64, 0, 1_000_000);
+      case "metrics" ->
+          new BenchForm(
+              "metrics", 12, Duration.ofSeconds(10), Duration.ofSeconds(150), 64, 0, 100_000);
       case "builds" ->
           new BenchForm("builds", 10, Duration.ofSeconds(5), Duration.ofSeconds(90), 64, 64);
       case "growth" ->
@@ -257,8 +265,8 @@ public record BenchForm(
       default ->
           throw new IllegalArgumentException(
               "bench.form is quick, full, builds, growth, webhooks, queues, topics, topic-growth,"
-                  + " commands, schedules, transfers, client, console, profile, profile-batch,"
-                  + " profile-queues-enqueue or profile-queues-receive");
+                  + " commands, schedules, transfers, client, console, metrics, profile,"
+                  + " profile-batch, profile-queues-enqueue or profile-queues-receive");
     };
   }
 }

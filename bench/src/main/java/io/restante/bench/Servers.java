@@ -13,6 +13,7 @@ import io.restante.server.WildFlyServer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /** The servers of the benchmark: a MariaDB that all systems share, and a WildFly with the EAR. */
 public final class Servers implements AutoCloseable {
@@ -20,6 +21,7 @@ public final class Servers implements AutoCloseable {
 
   private final Path directory;
   private final Path ear;
+  private final UnaryOperator<WildFlyServer.Builder> options;
   private final EmbeddedMariaDb database;
   private final WildFlyServer server;
 
@@ -28,6 +30,14 @@ public final class Servers implements AutoCloseable {
   }
 
   Servers(Path directory, Path ear) {
+    this(directory, ear, UnaryOperator.identity());
+  }
+
+  /**
+   * @param options changes the configuration of each node
+   */
+  Servers(Path directory, Path ear, UnaryOperator<WildFlyServer.Builder> options) {
+    this.options = options;
     this.directory = directory;
     this.ear = ear;
     database =
@@ -40,7 +50,8 @@ public final class Servers implements AutoCloseable {
   }
 
   private WildFlyServer start(String node, String base) {
-    return WildFlyServer.in(WildFlyHome.of(Distribution.current()), directory.resolve(base))
+    return options
+        .apply(WildFlyServer.in(WildFlyHome.of(Distribution.current()), directory.resolve(base)))
         .node(node)
         .fresh()
         .ear(ear)
@@ -89,6 +100,10 @@ public final class Servers implements AutoCloseable {
     try (WildFlyServer other = start("node2", "wildfly-2")) {
       work.accept(new RestTopics(other.rootUri(), TOKEN));
     }
+  }
+
+  ManagementPort management() {
+    return new ManagementPort(server);
   }
 
   public JdbcSystem jdbc() {
