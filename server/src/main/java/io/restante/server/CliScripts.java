@@ -42,7 +42,8 @@ final class CliScripts {
           "80-logging");
 
   /** The variable that switches on each optional script, as in {@code configure.sh}. */
-  static final Map<String, String> SWITCHES = Map.of("90-tls", "RESTANTE_TLS_KEYSTORE");
+  static final Map<String, String> SWITCHES =
+      Map.of("90-tls", "RESTANTE_TLS_KEYSTORE", "91-traces", "RESTANTE_OTLP_ENDPOINT");
 
   /** The scripts that administrators apply only if they want to. */
   static final List<String> OPTIONAL = SWITCHES.keySet().stream().sorted().toList();
