@@ -56,7 +56,8 @@ final class Installation implements AutoCloseable {
     Files.copy(Baseline.PREVIOUS.file("keys.json"), own.keyFile());
     Files.setPosixFilePermissions(own.keyFile(), PosixFilePermissions.fromString("rw-------"));
     List<WildFlyServer> nodes = List.of(own.node(0).start(), own.node(1).start());
-    nodes.forEach(WildFlyServer::awaitReady);
+    // The URL of the second node accepts only a server with Galera.
+    own.node(0).awaitReady();
     galera.switchGaleraOn();
     galera.addServers();
     nodes.forEach(WildFlyServer::awaitReady);
