@@ -25,7 +25,12 @@ public final class Restantectl {
             new FileOutputStream(FileDescriptor.err),
             System.getenv(),
             Path.of(""));
-    System.exit(exitCode(terminal, () -> Commands.run(terminal, Utf8Arguments.of(arguments))));
+    int exitCode = exitCode(terminal, () -> Commands.run(terminal, Utf8Arguments.of(arguments)));
+    // An exit waits 300 ms for threads in native code, and Java 17 cannot close an HTTP client.
+    Thread.getAllStackTraces().keySet().stream()
+        .filter(thread -> thread.getName().endsWith("-SelectorManager"))
+        .forEach(Thread::interrupt);
+    System.exit(exitCode);
   }
 
   /** Runs one command in this process, and returns its exit code. */

@@ -3,9 +3,14 @@ package io.restante.test.ctl;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpsServer;
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.harness.LiveSettings;
 import io.restante.test.harness.RestClient;
 import io.restante.test.harness.TestServer;
+import io.restante.test.proxy.Fault;
+import io.restante.test.proxy.FaultProxy;
 import io.restante.test.proxy.TestCertificate;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -26,6 +31,45 @@ class ConnectionIT {
     assertThat(ctl.ok("keys")).contains("PRIMARY");
     assertThat(ctl.run("keys --url " + origin + "other").expect(3).err())
         .contains("not from Restante");
+  }
+
+  @Test
+  void writesWhoseAnswersAreLostHappenOnce() throws IOException {
+    TestDomain domain = TestDomain.newDomain();
+    Ctl direct = Ctl.of(domain, directory);
+    direct.ok("create queue hello");
+    try (FaultProxy proxy = FaultProxy.to(TestServer.baseUri())) {
+      Ctl ctl = direct.with("RESTANTE_URL", proxy.uri().toString());
+
+      proxy.next(Fault.CUT_AFTER_ANSWER);
+      ctl.ok("send hello 1");
+      direct.ok("send hello 2");
+      proxy.next(Fault.CUT_AFTER_ANSWER, Fault.NONE, Fault.CUT_AFTER_ANSWER);
+      Ctl.Result received = ctl.run("receive hello").expect(0);
+
+      assertThat(proxy.unusedFaults()).isEmpty();
+      assertThat(received.out()).isEqualTo("1\n");
+      assertThat(received.err()).contains("Trying again").doesNotContain("second delivery");
+    }
+    assertThat(direct.json("show queue hello").path("storedMessages").asInt()).isOne();
+  }
+
+  @Test
+  @Tag("slow")
+  void applyWaitsForARateLimit() {
+    TestDomain domain = TestDomain.newDomain();
+    Ctl ctl =
+        Ctl.of(domain, directory).with("RESTANTE_TOKEN", domain.principalWith("admin").token());
+    try (LiveSettings settings = TestServer.settings()) {
+      settings
+          .set("restante.ratelimit.write.per-minute", "60")
+          .set("restante.ratelimit.write.burst", "1")
+          .apply();
+
+      assertThat(
+              ctl.reading("domains: {" + domain.domain() + ": {queues: {a: , b: }}}").ok("apply -"))
+          .endsWith("Made 2 changes.\n");
+    }
   }
 
   @Test

@@ -48,7 +48,8 @@ class DefinitionsIT {
 
   @Test
   void changedScheduleKeepsTheItemThatTheFileLacks() {
-    file("queues: {in: }\nschedules: {s: {every: P1D, send: {queue: in, payload: {a: 1.10, b: no}}}}")
+    file("queues: {in: }\nschedules: {s: {every: P1D, send:"
+            + " {queue: in, payload: {a: 1.10, b: no}}}}")
         .ok("apply -");
 
     String changes = file("schedules: {s: {cron: '@daily', send: {queue: in}}}").ok("apply -");

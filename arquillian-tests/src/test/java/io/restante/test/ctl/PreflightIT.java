@@ -72,7 +72,8 @@ class PreflightIT {
     try {
       // The administrator of the tests may not grant, but it may edit the tables of the grants.
       own.administerDatabase(
-          "INSERT INTO mysql.db (Host, Db, User, Select_priv, Insert_priv, Update_priv, Delete_priv)"
+          "INSERT INTO mysql.db (Host, Db, User, Select_priv,"
+              + " Insert_priv, Update_priv, Delete_priv)"
               + " VALUES ('127.0.0.1', 'rest%', 'preflight', 'Y', 'Y', 'Y', 'Y')");
       own.administerDatabase("FLUSH PRIVILEGES");
 

@@ -51,7 +51,9 @@ public final class Api implements AutoCloseable {
   public Api(Endpoint endpoint, SSLContext trust, Duration timeout, Terminal terminal) {
     HttpClient.Builder http =
         HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(timeout);
-    if (trust != null) {
+    if (endpoint.url().startsWith("http:")) {
+      http.sslContext(Trust.none());
+    } else if (trust != null) {
       http.sslContext(trust);
     }
     this.endpoint = endpoint;

@@ -11,11 +11,23 @@ import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 
 /** The certificates that a connection trusts. */
 public final class Trust {
   private Trust() {}
+
+  /** Returns a context for plain HTTP. It saves the time to load the certificates of Java. */
+  static SSLContext none() {
+    try {
+      SSLContext context = SSLContext.getInstance("TLS");
+      context.init(null, new TrustManager[0], null);
+      return context;
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException(e);
+    }
+  }
 
   /** Returns a context that trusts only the certificates of a file in PEM or DER. */
   public static SSLContext of(Input file) {

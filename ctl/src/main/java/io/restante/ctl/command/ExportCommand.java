@@ -43,7 +43,8 @@ final class ExportCommand implements Action {
           overwrite
               ? output + " is no regular file."
               : output
-                  + " exists, and may have items that no export has. To replace it, add --overwrite.");
+                  + " exists, and may have items that no export has. To"
+                  + " replace it, add --overwrite.");
     }
     Map<String, Object> document =
         Export.document(session.api(), terminal, session.chosenDomain().orElse(null));

@@ -148,7 +148,8 @@ final class ListCommand implements Action {
         "mailbox PENDING=pendingCount BYTES=pendingBytes FULL%=fullPercent retention webhook");
     all.put(
         "topics",
-        "topic EVENTS=storedEvents BYTES=storedBytes LAST=lastPosition groups FULL%=fullPercent paused");
+        "topic EVENTS=storedEvents BYTES=storedBytes"
+            + " LAST=lastPosition groups FULL%=fullPercent paused");
     all.put(
         "groups", "topic group LAG=lag.events unfinished DEAD=deadLetters paused IDLE=idle.why");
     all.put("collections", "collection RECORDS=recordCount BYTES=recordBytes FULL%=fullPercent");

@@ -46,7 +46,8 @@ final class RestoredCommand implements Action {
     lines.add("");
     lines.addAll(
         Table.of(
-            "DISPATCH=state OVERDUE-SAGAS=overdue.sagas OVERDUE-SCHEDULES=overdue.schedules forwards",
+            "DISPATCH=state OVERDUE-SAGAS=overdue.sagas"
+                + " OVERDUE-SCHEDULES=overdue.schedules forwards",
             List.of(result.object("dispatch"))));
     session.result(result, lines);
     return ExitCode.OK;

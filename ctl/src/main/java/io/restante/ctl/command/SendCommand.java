@@ -160,6 +160,8 @@ final class SendCommand implements Action {
     return input.text();
   }
 
+  // Java 22 to 24 always have a console. The note is then needless, but does no harm.
+  @SuppressWarnings("SystemConsoleNull")
   private Input input(Terminal terminal) {
     if (body != null && !body.equals("-")) {
       return new Input("The body", body.getBytes(UTF_8));

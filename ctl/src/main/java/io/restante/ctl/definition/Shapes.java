@@ -56,7 +56,8 @@ final class Shapes {
               () ->
                   new YamlException(
                       node.line(),
-                      "%s cannot be %s. %s".formatted(field, text, Texts.suggestion(text, words))));
+                      "%s cannot be \"%s\". %s"
+                          .formatted(field, text, Texts.suggestion(text, words))));
     };
   }
 

@@ -72,7 +72,8 @@ final class Validation {
     require(
         send.containsKey(content),
         "send",
-        "needs the field %s. A new schedule, target or item needs the whole item, which export cannot write"
+        ("needs the field %s. A new schedule, target or item needs the"
+                + " whole item, which export cannot write")
             .formatted(content));
     require(target != Kind.TOPIC || send.containsKey("type"), "send", "needs the field type");
     Json.fault(Json.write(send))

@@ -109,12 +109,14 @@ public final class DatabaseCheck {
     }
     if (e.getErrorCode() == 1045 || e.getErrorCode() == 1698) {
       return variables.has("RESTANTE_DB_PASSWORD")
-          ? "%s refuses the user or the password. Check RESTANTE_DB_USER and RESTANTE_DB_PASSWORD, and whether the user needs TLS. It says: %s"
+          ? ("%s refuses the user or the password. Check RESTANTE_DB_USER and"
+                  + " RESTANTE_DB_PASSWORD, and whether the user needs TLS. It says: %s")
               .formatted(host, message)
           : host + " needs a password. Set RESTANTE_DB_PASSWORD.";
     }
     if (e.getErrorCode() == 1044 || e.getErrorCode() == 1049) {
-      return "The database %s does not exist on %s, or the user %s has no rights on it. Create it, and grant them."
+      return ("The database %s does not exist on %s, or the user %s has no"
+              + " rights on it. Create it, and grant them.")
           .formatted(one.database(), host, one.user());
     }
     if (root instanceof UnknownHostException) {
@@ -127,7 +129,8 @@ public final class DatabaseCheck {
       return host + " has not answered in time. Check the port and the firewall.";
     }
     if (root instanceof SSLException || message.matches("(?is).*(ssl|tls|certificate|secure).*")) {
-      return "TLS with %s has failed. Check sslMode and serverSslCert in RESTANTE_DB_URL. The cause is: %s"
+      return ("TLS with %s has failed. Check sslMode and serverSslCert"
+              + " in RESTANTE_DB_URL. The cause is: %s")
           .formatted(host, message);
     }
     return host + " cannot be used: " + message;

@@ -48,7 +48,8 @@ public final class PortCheck {
     } catch (IOException e) {
       findings.fail(
           CHECK,
-          "%s cannot be opened: %s. Check the address, stop the program that has the port, or set %s."
+          ("%s cannot be opened: %s. Check the address, stop the"
+                  + " program that has the port, or set %s.")
               .formatted(place, e.getMessage(), variable));
     }
   }

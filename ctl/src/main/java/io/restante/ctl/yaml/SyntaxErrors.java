@@ -30,6 +30,9 @@ final class SyntaxErrors {
     if (marked.getProblem().contains("(TAB)") || written.matches(" *\t.*")) {
       return new YamlException(line, "This line has a tab. Use spaces instead.");
     }
+    if (written.startsWith("```")) {
+      return new YamlException(line, "This line is a fence of Markdown. Remove it.");
+    }
     if (context.contains("simple key")) {
       return new YamlException(began, "A colon and a space must follow the key: name: value.");
     }

@@ -62,7 +62,7 @@ public final class YamlReader {
   public static Node read(String text) {
     String lines = text.replace("\r\n", "\n").replace('\r', '\n');
     try {
-      return new YamlReader(Tabs.replaceSeparators(lines)).document();
+      return new YamlReader(Separators.toSpaces(lines)).document();
     } catch (YamlEngineException e) {
       throw SyntaxErrors.explain(e, lines);
     }

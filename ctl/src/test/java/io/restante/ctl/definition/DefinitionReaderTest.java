@@ -42,6 +42,7 @@ class DefinitionReaderTest {
             CLEAN.replace("\n", "\r\n"),
             CLEAN.replace("\n", "\r"),
             CLEAN.strip(),
+            CLEAN.replace(' ', (char) 0xA0),
             "%YAML 1.1\n---\n" + CLEAN.replace("\n", "  # 👍\n\n") + "---\n",
             CLEAN.replace("\n", "\t\n"),
             CLEAN.replace(": 1000", ":\t1000"),
@@ -87,7 +88,8 @@ class DefinitionReaderTest {
   void payloadKeepsItsDigitsItsOrderAndItsText() {
     Definition schedule =
         List.copyOf(
-                read("domains: {d: {schedules: {s: {send: {payload: {z: 1.10, a: [no, 007, '1\t😀\t',\t~, True]}}}}}}")
+                read("domains: {d: {schedules: {s: {send: {payload: {z: 1.10, a:"
+                        + " [no, 007, '1\t😀\t',\t~, True]}}}}}}")
                     .all())
             .get(1);
 

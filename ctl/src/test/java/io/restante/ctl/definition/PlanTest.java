@@ -37,7 +37,8 @@ class PlanTest {
 
     Plan plan =
         plan(
-            "queues: {q: {retryFactor: 2, protected: {fields: [/a, /b]}}}, schedules: {s: {from: 2027-01-01 01:00+01, send: {queue: q}}}",
+            "queues: {q: {retryFactor: 2, protected: {fields: [/a, /b]}}}, schedules:"
+                + " {s: {from: 2027-01-01 01:00+01, send: {queue: q}}}",
             true);
 
     assertThat(plan.lines()).isEmpty();

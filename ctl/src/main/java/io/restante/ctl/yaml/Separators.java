@@ -5,20 +5,23 @@ import java.util.stream.Stream;
 import org.snakeyaml.engine.v2.events.Event;
 import org.snakeyaml.engine.v2.events.ScalarEvent;
 
-/** YAML allows tabs between tokens and in JSON, but the parser refuses them. */
-final class Tabs {
-  private Tabs() {}
+/**
+ * Replaces white space that the parser refuses between tokens. YAML allows tabs there, and a text
+ * from a web page has no-break spaces.
+ */
+final class Separators {
+  private static final char NO_BREAK_SPACE = 0xA0;
 
-  /**
-   * Replaces tabs by spaces, except in values, and in indentation, where their width is unknown.
-   */
-  static String replaceSeparators(String text) {
-    if (text.indexOf('\t') < 0) {
+  private Separators() {}
+
+  /** Values stay as they are. So does a tab in the indentation, because its width is unknown. */
+  static String toSpaces(String text) {
+    if (text.indexOf('\t') < 0 && text.indexOf(NO_BREAK_SPACE) < 0) {
       return text;
     }
     boolean json = text.stripLeading().startsWith("{");
     String spaced =
-        Stream.of(text.split("\n", -1))
+        Stream.of(text.replace(NO_BREAK_SPACE, ' ').split("\n", -1))
             .map(line -> json ? line.replace('\t', ' ') : afterIndentation(line))
             .collect(Collectors.joining("\n"));
     int[] written = text.codePoints().toArray();
