@@ -34,12 +34,27 @@ final class ProcessList {
 
   ProcessList(Connection connection) throws SQLException {
     this.connection = connection;
+    doNotWaitForGalera();
     try (Statement statement = connection.createStatement();
         ResultSet row = statement.executeQuery(QUERY)) {
       while (row.next()) {
         sessions.put(
             new Session(row.getLong(1), row.getString(2)),
             new Activity(row.getBoolean(3), row.getBoolean(4), Duration.ofMillis(row.getLong(5))));
+      }
+    }
+  }
+
+  /**
+   * With {@code wsrep_sync_wait}, a query waits until the server has applied all earlier commits.
+   * The question would then fail just when a statement takes long. A server that was built without
+   * Galera does not know the variable.
+   */
+  private void doNotWaitForGalera() throws SQLException {
+    try (Statement statement = connection.createStatement();
+        ResultSet row = statement.executeQuery("SHOW VARIABLES LIKE 'wsrep_sync_wait'")) {
+      if (row.next() && row.getInt(2) != 0) {
+        statement.execute("SET SESSION wsrep_sync_wait = 0");
       }
     }
   }

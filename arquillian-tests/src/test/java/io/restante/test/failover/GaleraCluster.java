@@ -83,6 +83,11 @@ final class GaleraCluster implements AutoCloseable {
     return used.get(0);
   }
 
+  GaleraServer standby() {
+    GaleraServer writer = writer();
+    return servers.stream().filter(server -> !server.equals(writer)).findFirst().orElseThrow();
+  }
+
   /** Takes a server out of the proxy, as before its maintenance, and puts it back. */
   void takeOutDuring(GaleraServer server, Runnable maintenance) {
     Program.shell(page.block("Failover", 1).replace("/g1 ", "/" + server.name() + " "), directory);

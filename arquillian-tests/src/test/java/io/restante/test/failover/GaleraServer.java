@@ -57,6 +57,10 @@ final class GaleraServer implements AutoCloseable {
     return name;
   }
 
+  int port() {
+    return port;
+  }
+
   /** Creates the system tables and the administrator, and starts as a single server. */
   void startWithoutGalera(int portOfTheNodes) throws IOException {
     port = portOfTheNodes;

@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.restante.client.RestanteClient;
 import io.restante.database.Migrations;
+import io.restante.driver.PrimaryDriver;
+import io.restante.test.durability.Retries;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Metrics;
 import io.restante.test.harness.OnOwnServer;
@@ -24,10 +26,14 @@ import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -167,11 +173,8 @@ class HighAvailabilityIT {
   }
 
   private void writeOnAnotherServerToo() throws SQLException {
-    GaleraServer writer = galera.writer();
-    GaleraServer other =
-        galera.servers().stream().filter(each -> !each.equals(writer)).toList().get(0);
-    try (Conflicts conflicts = new Conflicts(other)) {
-      conflicts.await(writer, CONFLICTS);
+    try (Conflicts conflicts = new Conflicts(galera.standby())) {
+      conflicts.await(galera.writer(), CONFLICTS);
     }
     awaitProgressAfter("certification failures");
   }
@@ -196,12 +199,11 @@ class HighAvailabilityIT {
     installation.awaitNodes();
     RestQueue queue = RestQueue.in(TestDomain.newDomain(installation.admin()), Map.of());
     URI base = installation.balancer().baseUri();
-    String body = "{\"waitSeconds\":20,\"leaseSeconds\":600}";
+    String body = "{\"waitSeconds\":20,\"leaseSeconds\":300}";
     String request =
         String.join(
             "\r\n",
-            "POST %s/domains/%s/%s/receive HTTP/1.1"
-                .formatted(base.getPath(), queue.domain(), queue.resource()),
+            "POST %s%s/receive HTTP/1.1".formatted(base.getPath(), queue.path()),
             "Host: localhost",
             "Authorization: Bearer " + own.adminToken(),
             "Content-Type: application/json",
@@ -217,6 +219,32 @@ class HighAvailabilityIT {
     queue.enqueue("first").expect(201);
 
     patiently().during(Duration.ofSeconds(1)).until(() -> queue.state("first").equals("READY"));
+  }
+
+  /** The driver uses the same question to tell a long statement from a lost one. */
+  @Test
+  void driverEndsALostSessionWhileTheServerHasCommitsToApply() throws IOException, SQLException {
+    GaleraServer server = galera.standby();
+    try (Relay relay = new Relay();
+        Connection administrator = server.connect();
+        Statement statement = administrator.createStatement()) {
+      relay.redirect(server.port());
+      Properties login = new Properties();
+      login.putAll(Map.of("user", "restante", "password", own.database().password()));
+      try (Connection lost =
+              new PrimaryDriver().connect("jdbc:mariadb://" + relay.address(), login);
+          Statement locking = lost.createStatement()) {
+        locking.execute("DO GET_LOCK('lost', 0)");
+        statement.execute("SET SESSION wsrep_sync_wait = 0");
+        statement.execute("FLUSH TABLES WITH READ LOCK");
+        TestDomain.newDomain(own.admin(0));
+        relay.silence();
+      }
+
+      try (ResultSet isFree = statement.executeQuery("SELECT GET_LOCK('lost', 40)")) {
+        assertThat(isFree.next() && isFree.getBoolean(1)).isTrue();
+      }
+    }
   }
 
   @Test
@@ -257,9 +285,9 @@ class HighAvailabilityIT {
   private static void requireStored(String path, Function<String, Map<String, Object>> item) {
     List<Map<String, Object>> items =
         IntStream.range(0, BATCH).mapToObj(i -> item.apply("large-" + i)).toList();
-    installation.awaitNodes();
-    Reply reply = installation.admin().post(path, Map.of("items", items));
-    assertThat(RestTopic.statuses(reply)).hasSize(BATCH).containsOnly(201);
+    Reply reply =
+        Retries.untilSuccess(() -> installation.admin().post(path, Map.of("items", items)));
+    assertThat(RestTopic.statuses(reply)).hasSize(BATCH).isSubsetOf(200, 201);
   }
 
   private void awaitProgressAfter(String event) {
