@@ -44,6 +44,7 @@ class AdministrationCommandsIT {
   }
 
   @Test
+  @Tag("slow")
   void eachKindIsCreatedListedShownAndDeleted() {
     Map<String, String> things = new LinkedHashMap<>();
     things.put("queue out", "");

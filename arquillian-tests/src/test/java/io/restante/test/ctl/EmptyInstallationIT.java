@@ -89,6 +89,10 @@ class EmptyInstallationIT {
     assertThat(ctl.ok("export")).isEqualTo(first);
     pruneKeepsTheCallerAndTheFirstAdministrator(ctl);
     restoredRaisesAllResourcesAndKeepsAPause(ctl);
+
+    // Later tests share this server, and expect no second administrator and no work of others.
+    ctl.reading("{principals: , domains: {shop: {queues: , schedules: }}}").ok("apply - --prune");
+    assertThat(ctl.ok("export")).doesNotContain("operator:", "forward:", "send:");
   }
 
   private static void pruneKeepsTheCallerAndTheFirstAdministrator(Ctl administrator) {
