@@ -177,6 +177,13 @@ public class AccessControl {
     require(caller, wanted, address.domain(), address.resource());
   }
 
+  /** Requires one of two capabilities on the resource. A refusal names the second one. */
+  public void requireEither(Caller caller, Capability one, Capability other, Address address) {
+    if (!allows(caller, one, address)) {
+      require(caller, other, address);
+    }
+  }
+
   /**
    * Requires that the caller has the capability on the resource.
    *

@@ -77,9 +77,7 @@ public class DomainSamples implements SampledKind<DomainSamples.AllQueues> {
 
   @Override
   public long require(Caller caller, AllQueues address) {
-    if (!access.allows(caller, Capability.QUEUE_INSPECT, address)) {
-      access.require(caller, Capability.QUEUE_MANAGE, address);
-    }
+    access.requireEither(caller, Capability.QUEUE_INSPECT, Capability.QUEUE_MANAGE, address);
     return domains.requireId(address.domain());
   }
 }

@@ -110,9 +110,7 @@ public class QueueAdministration {
   /** Requires that the caller may see a queue, and that it exists. */
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
   public QueueEntry requireReader(Caller caller, QueueAddress address) {
-    if (!access.allows(caller, Capability.QUEUE_INSPECT, address)) {
-      requireManager(caller, address);
-    }
+    access.requireEither(caller, Capability.QUEUE_INSPECT, Capability.QUEUE_MANAGE, address);
     return store.find(address).orElseThrow(NotFoundException::new);
   }
 

@@ -133,8 +133,6 @@ public class RedriveJobs {
   }
 
   private void requireReader(Caller caller, QueueAddress queue) {
-    if (!access.allows(caller, Capability.DEADLETTER_REDRIVE, queue)) {
-      access.require(caller, Capability.DEADLETTER_READ, queue);
-    }
+    access.requireEither(caller, Capability.DEADLETTER_REDRIVE, Capability.DEADLETTER_READ, queue);
   }
 }

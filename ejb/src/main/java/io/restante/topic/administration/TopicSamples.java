@@ -50,9 +50,7 @@ public class TopicSamples implements SampledKind<TopicAddress> {
 
   @Override
   public long require(Caller caller, TopicAddress address) {
-    if (!access.allows(caller, Capability.TOPIC_READ, address)) {
-      access.require(caller, Capability.TOPIC_MANAGE, address);
-    }
+    access.requireEither(caller, Capability.TOPIC_READ, Capability.TOPIC_MANAGE, address);
     return topics.find(address).orElseThrow(NotFoundException::new).id();
   }
 }
