@@ -36,6 +36,17 @@
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-core</artifactId>
     </dependency>
+    <!-- Preflight reads an environment file with the parser of bin/restante. -->
+    <dependency>
+      <groupId>io.restante</groupId>
+      <artifactId>restante-server</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <!-- Only preflight connects to the database. -->
     <dependency>
       <groupId>org.mariadb.jdbc</groupId>
@@ -91,6 +102,12 @@
                 <exclude>module-info.class</exclude>
                 <exclude>META-INF/versions/*/module-info.class</exclude>
               </excludes>
+            </filter>
+            <filter>
+              <artifact>io.restante:restante-server</artifact>
+              <includes>
+                <include>io/restante/server/EnvironmentFile*</include>
+              </includes>
             </filter>
             <!-- The client has the same notices for its own copy of Jackson. -->
             <filter>

@@ -24,9 +24,49 @@ class EnvironmentFileTest {
   }
 
   @Test
-  void wrongLineIsNamedWithoutItsText() {
+  void valuesAreThoseThatSystemdReads() {
+    String file =
+        """
+        # comment
+        ; comment
+        PLAIN = a b # c\s
+        SINGLE='a\\b "$c"'
+        DOUBLE="a\\"b\\$c\\d"
+        CONTINUED=a\\
+        b
+        EMPTY=
+        """;
+
+    assertThat(read("\uFEFF" + file.replace("\n", "\r\n")))
+        .isEqualTo(
+            Map.of(
+                "PLAIN",
+                "a b # c",
+                "SINGLE",
+                "a\\b \"$c\"",
+                "DOUBLE",
+                "a\"b$c\\d",
+                "CONTINUED",
+                "ab",
+                "EMPTY",
+                ""));
+  }
+
+  @Test
+  void exportIsAWarning() {
+    List<String> warnings = new ArrayList<>();
+
+    assertThat(EnvironmentFile.parse("env", "\nexport A=1", warnings::add)).containsEntry("A", "1");
+    assertThat(warnings).singleElement().asString().startsWith("env:2: systemd ignores");
+  }
+
+  @Test
+  void errorHasItsLineButNotItsValue() {
     assertThatThrownBy(() -> read("A=1\nB='secret\n"))
-        .hasMessageStartingWith("Line 2 of ")
+        .hasMessageContaining("environment:2: ")
+        .hasMessageNotContaining("secret");
+    assertThatThrownBy(() -> read("A=1\nsecret\n"))
+        .hasMessageContaining("environment:2: ")
         .hasMessageNotContaining("secret");
   }
 

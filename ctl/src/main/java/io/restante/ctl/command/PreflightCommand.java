@@ -1,7 +1,9 @@
 package io.restante.ctl.command;
 
+import io.restante.ctl.terminal.Failure;
+import io.restante.ctl.terminal.Input;
 import io.restante.ctl.preflight.DatabaseCheck;
-import io.restante.ctl.preflight.EnvironmentFile;
+import io.restante.server.EnvironmentFile;
 import io.restante.ctl.preflight.Findings;
 import io.restante.ctl.preflight.MachineCheck;
 import io.restante.ctl.preflight.PortCheck;
@@ -36,7 +38,7 @@ final class PreflightCommand implements Action {
     Findings findings = new Findings();
     Map<String, String> all = new HashMap<>(terminal.environment());
     if (file != null) {
-      all.putAll(EnvironmentFile.read(terminal.read(file, EnvironmentFile.LARGEST), findings));
+      all.putAll(variablesOf(terminal.read(file, EnvironmentFile.LARGEST), findings));
     }
     Variables variables = new Variables(all);
     new DatabaseCheck(variables, findings, session.timeout()).run();
@@ -46,5 +48,13 @@ final class PreflightCommand implements Action {
     }
     session.table("checks", "result check detail", findings.all());
     return findings.passed() ? ExitCode.OK : ExitCode.FOUND;
+  }
+
+  private static Map<String, String> variablesOf(Input file, Findings findings) {
+    try {
+      return EnvironmentFile.parse(file.name(), file.text(), line -> findings.warn("environment", line));
+    } catch (IllegalArgumentException malformed) {
+      throw Failure.invalid(malformed.getMessage());
+    }
   }
 }

@@ -21,7 +21,7 @@ public final class Findings {
   }
 
   /** Notes something with which a node starts, but should not run. */
-  void warn(String check, String detail) {
+  public void warn(String check, String detail) {
     add("WARNING", check, detail);
   }
 
