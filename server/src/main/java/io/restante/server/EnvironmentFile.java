@@ -6,11 +6,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.function.Consumer;
 
 /**
  * Reads variables as systemd reads an {@code EnvironmentFile}. Nothing is expanded or run. An error
@@ -53,7 +52,8 @@ public final class EnvironmentFile {
       int began = at;
       Matcher assignment = skip(NAME);
       if (assignment == null) {
-        throw new IllegalArgumentException(place(began) + "This line must have the form NAME=value.");
+        throw new IllegalArgumentException(
+            place(began) + "This line must have the form NAME=value.");
       }
       if (assignment.group(1) != null) {
         warnings.accept(place(began) + "systemd ignores a line with export.");
@@ -106,7 +106,8 @@ public final class EnvironmentFile {
         value.append(c);
       }
     }
-    throw new IllegalArgumentException(place(began) + "The quote that begins in this line does not end.");
+    throw new IllegalArgumentException(
+        place(began) + "The quote that begins in this line does not end.");
   }
 
   private Matcher skip(Pattern pattern) {

@@ -1,15 +1,15 @@
 package io.restante.ctl.command;
 
-import io.restante.ctl.terminal.Failure;
-import io.restante.ctl.terminal.Input;
 import io.restante.ctl.preflight.DatabaseCheck;
-import io.restante.server.EnvironmentFile;
 import io.restante.ctl.preflight.Findings;
 import io.restante.ctl.preflight.MachineCheck;
 import io.restante.ctl.preflight.PortCheck;
 import io.restante.ctl.preflight.Variables;
 import io.restante.ctl.terminal.ExitCode;
+import io.restante.ctl.terminal.Failure;
+import io.restante.ctl.terminal.Input;
 import io.restante.ctl.terminal.Terminal;
+import io.restante.server.EnvironmentFile;
 import java.util.HashMap;
 import java.util.Map;
 import picocli.CommandLine.Command;
@@ -52,7 +52,8 @@ final class PreflightCommand implements Action {
 
   private static Map<String, String> variablesOf(Input file, Findings findings) {
     try {
-      return EnvironmentFile.parse(file.name(), file.text(), line -> findings.warn("environment", line));
+      return EnvironmentFile.parse(
+          file.name(), file.text(), line -> findings.warn("environment", line));
     } catch (IllegalArgumentException malformed) {
       throw Failure.invalid(malformed.getMessage());
     }
