@@ -39,7 +39,7 @@ public class Broker {
    *
    * @throws JMSRuntimeException if the broker cannot be reached
    */
-  JMSContext connect(int sessionMode) {
+  public JMSContext connect(int sessionMode) {
     return connections().createContext(sessionMode);
   }
 

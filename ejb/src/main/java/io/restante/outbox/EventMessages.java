@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /** Converts events and references to messages, which have properties but no content. */
-final class EventMessages {
+public final class EventMessages {
   private static final String EVENT_ID = "eventId";
 
   private EventMessages() {}
@@ -36,7 +36,7 @@ final class EventMessages {
   }
 
   /** Returns the name of the queue with the references to dead letters of a kind. */
-  static String queueOfDead(String kind) {
+  public static String queueOfDead(String kind) {
     return "restante.dlq.%s".formatted(kind);
   }
 
@@ -49,7 +49,7 @@ final class EventMessages {
    *
    * @throws IllegalArgumentException if the message is not a reference
    */
-  static DeadLetterReference reference(Message message) throws JMSException {
+  public static DeadLetterReference reference(Message message) throws JMSException {
     Map<String, String> properties = new HashMap<>();
     for (Enumeration<?> names = message.getPropertyNames(); names.hasMoreElements(); ) {
       String name = (String) names.nextElement();

@@ -39,9 +39,4 @@ class OutboxTasks {
   MaintenanceTask count(OutboxGauge gauge) {
     return MaintenanceTask.at("8/10", "count outbox events", gauge::refresh).alsoInAPause();
   }
-
-  @Produces
-  MaintenanceTask tidy(StaleReferences references) {
-    return MaintenanceTask.at("52", "remove stale references", references::remove);
-  }
 }

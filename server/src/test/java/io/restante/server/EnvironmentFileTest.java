@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,7 +26,7 @@ class EnvironmentFileTest {
   }
 
   @Test
-  void valuesAreThoseThatSystemdReads() {
+  void valuesAreThoseThatSystemdReads() throws IOException {
     String file =
         """
         # comment

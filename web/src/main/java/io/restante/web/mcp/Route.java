@@ -2,7 +2,7 @@ package io.restante.web.mcp;
 
 import io.restante.ratelimit.RateLimit;
 import io.restante.web.request.AuthenticationFilter;
-import io.restante.web.request.RouteNames;
+import io.restante.web.route.RouteNames;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.HttpMethod;
 import jakarta.ws.rs.QueryParam;

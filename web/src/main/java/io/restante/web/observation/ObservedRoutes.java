@@ -1,7 +1,7 @@
 package io.restante.web.observation;
 
 import io.restante.metrics.Meters;
-import io.restante.web.request.RouteNames;
+import io.restante.web.route.RouteNames;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerRequestFilter;

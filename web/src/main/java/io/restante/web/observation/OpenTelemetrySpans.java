@@ -9,7 +9,7 @@ import io.opentelemetry.api.trace.propagation.W3CTraceContextPropagator;
 import io.opentelemetry.context.Context;
 import io.opentelemetry.context.propagation.TextMapGetter;
 import io.restante.error.ErrorCode;
-import io.restante.web.request.HealthRoutes;
+import io.restante.web.route.HealthRoutes;
 import io.undertow.server.HttpServerExchange;
 import io.undertow.util.HeaderMap;
 import io.undertow.util.HttpString;
@@ -55,7 +55,7 @@ final class OpenTelemetrySpans implements Spans {
         .setAttribute("http.route", route.pattern())
         .setAttribute("http.response.status_code", status);
     if (code != null) {
-      span.setAttribute("restante.error.code", code.name());
+      span.setAttribute("error.type", code.name());
     }
     if (status >= StatusCodes.INTERNAL_SERVER_ERROR) {
       span.setStatus(StatusCode.ERROR);

@@ -3,6 +3,7 @@ package io.restante.web.request;
 import io.restante.ratelimit.ClientAddresses;
 import io.restante.ratelimit.RateLimit;
 import io.restante.ratelimit.RateLimits;
+import io.restante.web.route.HealthRoutes;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.container.ContainerRequestContext;

@@ -4,6 +4,7 @@ import io.restante.access.Caller;
 import io.restante.error.ValidationFailedException;
 import io.restante.ratelimit.RateLimit;
 import io.restante.ratelimit.RateLimits;
+import io.restante.web.route.RouteNames;
 import jakarta.annotation.Priority;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;

@@ -1,8 +1,14 @@
-package io.restante.outbox;
+package io.restante.deadletter;
 
 import io.restante.database.BoundedSweep;
 import io.restante.database.FailureLog;
+import io.restante.job.MaintenanceTask;
+import io.restante.outbox.Broker;
+import io.restante.outbox.DeadLetterReference;
+import io.restante.outbox.EventMessages;
+import io.restante.outbox.RedriveService;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
@@ -45,7 +51,12 @@ class StaleReferences {
   @Inject private RedriveService deadLetters;
   @Inject private Clock clock;
 
-  synchronized void remove() {
+  @Produces
+  MaintenanceTask task() {
+    return MaintenanceTask.at("52", "remove stale references", this::remove);
+  }
+
+  private synchronized void remove() {
     try (JMSContext session = broker.connect(JMSContext.SESSION_TRANSACTED)) {
       for (String kind : KINDS) {
         Queue queue = session.createQueue(EventMessages.queueOfDead(kind));

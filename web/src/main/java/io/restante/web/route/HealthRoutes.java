@@ -1,4 +1,4 @@
-package io.restante.web.request;
+package io.restante.web.route;
 
 import jakarta.ws.rs.container.ContainerRequestContext;
 
@@ -11,7 +11,7 @@ public final class HealthRoutes {
 
   private HealthRoutes() {}
 
-  static boolean contain(ContainerRequestContext request) {
+  public static boolean contain(ContainerRequestContext request) {
     return contain(request.getUriInfo().getPath());
   }
 

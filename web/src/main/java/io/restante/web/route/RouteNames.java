@@ -1,4 +1,4 @@
-package io.restante.web.request;
+package io.restante.web.route;
 
 import jakarta.ws.rs.HttpMethod;
 import jakarta.ws.rs.Path;

@@ -1,0 +1,2 @@
+/** The names of routes, and which of them are for load balancers. Uses no other package. */
+package io.restante.web.route;
