@@ -48,7 +48,8 @@ groups:
         expr: |
           sum by (job, instance, code) (
             rate(restante_http_refusals_total{code=~"UNAVAILABLE|UNKNOWN_OUTCOME|OVERLOADED|INTERNAL"}[5m]))
-          / on (job, instance) group_left sum by (job, instance) (rate(restante_http_requests_total[5m])) > 0.01
+          / on (job, instance) group_left
+          sum by (job, instance) (rate(restante_http_requests_total{route!~"/health/.*"}[5m])) > 0.01
         for: 5m
         labels: {severity: critical}
         annotations:
@@ -152,6 +153,7 @@ groups:
         expr: |
           max by (job, domain, name) (restante_queue_oldest_ready_seconds) > 300
           unless max by (job, domain, name) (restante_queue_paused) == 1
+          unless on (job) restante_dispatch_paused == 1
         for: 2m
         labels: {severity: warning}
         annotations:
@@ -168,11 +170,14 @@ groups:
           summary: "The queue {{ $labels.domain }}/{{ $labels.name }} has been paused for an hour."
           description: Resume it when the reason has ended.
           runbook: on-call.md#symptoms
+      # The part after "or" is for a queue whose series is new. The total keeps its old dead letters from counting.
       - alert: RestanteQueueDeadLettersRise
         expr: |
           max by (job, domain, name) (
             restante_queue_dead_letter_messages > min_over_time(restante_queue_dead_letter_messages[15m])
-            or (restante_queue_dead_letter_messages > 0 unless restante_queue_dead_letter_messages offset 15m))
+            or (restante_queue_dead_letter_messages > 0 unless restante_queue_dead_letter_messages offset 15m)
+              and on (job, instance)
+              restante_queues_dead_letter_messages > min_over_time(restante_queues_dead_letter_messages[15m]))
         for: 1m
         labels: {severity: warning}
         annotations:
@@ -209,7 +214,9 @@ groups:
         expr: |
           max by (job, domain, topic, name) (
             restante_group_dead_letter_events > min_over_time(restante_group_dead_letter_events[15m])
-            or (restante_group_dead_letter_events > 0 unless restante_group_dead_letter_events offset 15m))
+            or (restante_group_dead_letter_events > 0 unless restante_group_dead_letter_events offset 15m)
+              and on (job, instance)
+              restante_groups_dead_letter_events > min_over_time(restante_groups_dead_letter_events[15m]))
         for: 1m
         labels: {severity: warning}
         annotations:

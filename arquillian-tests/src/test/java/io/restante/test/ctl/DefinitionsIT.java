@@ -169,6 +169,21 @@ class DefinitionsIT {
   }
 
   @Test
+  void exportRefusesToLeaveOutWhatTheGrantsHide() {
+    file("queues: {orders: , hidden: }").ok("apply -");
+    Ctl weak =
+        ctl.with(
+            "RESTANTE_TOKEN", domain.principal(domain.grant("queue:manage", "queues/o*")).token());
+    String export = "export --domain " + domain.domain();
+
+    Ctl.Result refused = weak.run(export).expect(4);
+
+    assertThat(refused.out()).isEmpty();
+    assertThat(refused.err()).contains("queue:manage on queues/*", "--visible");
+    assertThat(weak.ok(export + " --visible")).contains("orders").doesNotContain("hidden");
+  }
+
+  @Test
   void exportReplacesAFileOnlyWithTheOption() throws IOException {
     Path file = Files.writeString(directory.resolve("shop.yaml"), "# mine");
     String export = "export -o shop.yaml --domain " + domain.domain();

@@ -152,6 +152,10 @@ class MessageCommandsIT {
     assertThat(ctl.ok("dead-letters list")).containsPattern("queues/hello +NO_STOCK +2");
     assertThat(ctl.ok("dead-letters list hello")).hasLineCount(4).contains("bad\\n\\u001b[2J");
     ctl.run("dead-letters redrive hello").expect(2);
+    assertThat(ctl.run("dead-letters redrive hello --id z").expect(4).err())
+        .contains("has no message z");
+    assertThat(ctl.run("dead-letters redrive hello --reason NO_STOK").expect(0).err())
+        .contains("No dead letter has this reason");
     assertThat(ctl.ok("dead-letters redrive hello --all --dry-run")).startsWith("Would redrive 3");
     assertThat(ctl.ok("dead-letters redrive hello --id a")).startsWith("Redrove 1 dead letter ");
     assertThat(ctl.json("dead-letters redrive hello --reason NO_STOCK").path("redriven").asInt())

@@ -53,7 +53,7 @@ class MonitoringIT {
   /** Everything in a query that is not the name of a metric. */
   private static final Pattern NO_METRIC =
       Pattern.compile(
-          "\\{[^}]*}|\\[[^]]*]|\\b(by|on) \\([^)]*\\)|\\b(sum|max|or|unless|group_left|offset)\\b|\\w+\\(|\\b\\d\\w*");
+          "\\{[^}]*}|\\[[^]]*]|\\b(by|on) \\([^)]*\\)|\\b(sum|max|and|or|unless|group_left|offset)\\b|\\w+\\(|\\b\\d\\w*");
 
   @TempDir private static Path directory;
 
@@ -169,7 +169,10 @@ class MonitoringIT {
     RestQueue target = RestQueue.in(domain, Map.of("maxStoredMessages", 1));
     Map<String, ?> forward = Map.of("domain", target.domain(), "queue", target.name());
     source.caller().put(source.path() + "/forward", forward).expect(201);
-    awaitAlerts(filling);
+    scrape();
+    await()
+        .atMost(LIMIT)
+        .until(() -> !prometheus.query("restante_queues_dead_letter_messages == 0").isEmpty());
 
     filling.enqueueAll(List.of("1", "2"));
     failing.enqueue("1").expect(201);

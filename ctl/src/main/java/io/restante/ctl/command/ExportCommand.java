@@ -2,6 +2,7 @@ package io.restante.ctl.command;
 
 import io.restante.ctl.definition.DefinitionReader;
 import io.restante.ctl.definition.Export;
+import io.restante.ctl.definition.Visibility;
 import io.restante.ctl.terminal.ExitCode;
 import io.restante.ctl.terminal.Failure;
 import io.restante.ctl.terminal.Json;
@@ -34,6 +35,11 @@ final class ExportCommand implements Action {
   @Option(names = "--overwrite", description = "Replace the file, with its comments and items.")
   boolean overwrite;
 
+  @Option(
+      names = "--visible",
+      description = "Write only the part of --domain that your grants show.")
+  boolean visible;
+
   @Override
   public ExitCode run(Session session) {
     Terminal terminal = session.terminal();
@@ -46,6 +52,10 @@ final class ExportCommand implements Action {
                   + " exists, and may have items that no export has. To"
                   + " replace it, add --overwrite.");
     }
+    session
+        .chosenDomain()
+        .filter(domain -> !visible)
+        .ifPresent(domain -> requireAllVisible(session, domain));
     Map<String, Object> document =
         Export.document(session.api(), terminal, session.chosenDomain().orElse(null));
     List<String> lines =
@@ -60,6 +70,19 @@ final class ExportCommand implements Action {
       terminal.note("The export is too large for apply. Split it, or export each --domain.");
     }
     return ExitCode.OK;
+  }
+
+  private static void requireAllVisible(Session session, String domain) {
+    List<String> missing = Visibility.missingGrants(session.api(), domain);
+    if (!missing.isEmpty()) {
+      throw new Failure(
+          ExitCode.REFUSED,
+          List.of(
+              "Your grants may hide a part of the domain %s, and apply --prune would delete what a file lacks."
+                  .formatted(domain),
+              "You lack: " + String.join(", ", missing) + ".",
+              "To export only what you see, add --visible."));
+    }
   }
 
   /** The file gets its name when it is complete, because a part of it would prune the rest. */

@@ -89,11 +89,23 @@ final class RedriveCommand implements Action {
                 skipped == 0
                     ? ""
                     : " Skipped " + skipped + ". To see why, redrive one with --id."));
+    if (reason != null && result.number("redriven") + skipped == 0) {
+      session
+          .terminal()
+          .note("No dead letter has this reason. See: restantectl dead-letters list " + source);
+    }
     return !dryRun && (skipped > 0 || result.flag("stopped")) ? ExitCode.PARTLY : ExitCode.OK;
   }
 
   private JsonObject one(Address queue, Api api) {
-    JsonObject message = api.call(queue.get("/messages/{}", id));
+    JsonObject message =
+        api.find(queue.get("/messages/{}", id))
+            .orElseThrow(
+                () ->
+                    new Failure(
+                        ExitCode.REFUSED,
+                        "NOT_FOUND: The %s has no message %s, or you cannot see it. See: restantectl dead-letters list %s"
+                            .formatted(queue, id, source)));
     if (!Set.of("DEAD_LETTERED", "PENDING_DEAD_LETTER").contains(message.text("state"))) {
       throw new Failure(
           ExitCode.REFUSED, id + " is no dead letter. It is " + message.text("state") + ".");
