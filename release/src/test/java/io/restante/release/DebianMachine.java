@@ -10,8 +10,9 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * An empty Debian with a JRE, from the folder that {@code .ci/debian-root} makes. An overlay takes
- * its changes. It has its own processes, and a network with only the loopback interface. So the
- * usual ports are free, and nothing outlasts the test.
+ * its changes, or a copy if the file system allows no overlay. It has its own processes, and a
+ * network with only the loopback interface. So the usual ports are free, and nothing outlasts the
+ * test.
  */
 final class DebianMachine {
 
@@ -21,7 +22,8 @@ final class DebianMachine {
   private static final String BOOT =
       """
       mkdir changes work root
-      mount -t overlay overlay -o "lowerdir=$1,upperdir=$PWD/changes,workdir=$PWD/work" root
+      mount -t overlay overlay -o "lowerdir=$1,upperdir=$PWD/changes,workdir=$PWD/work" root ||
+        { cp -a "$1/." root && mount --bind root root; }
       mount -t proc proc root/proc
       ip link set lo up
       echo debian > /proc/sys/kernel/hostname

@@ -41,7 +41,10 @@ final class DeclaredRoutes {
         new URLClassLoader(
             new URL[] {scratch.toUri().toURL()}, DeclaredRoutes.class.getClassLoader())) {
       for (String name : names) {
-        addRoutes(routes, Class.forName(name, false, classes));
+        // No resource is a nested class, and one of these needs a library that only traces have.
+        if (!name.contains("$")) {
+          addRoutes(routes, Class.forName(name, false, classes));
+        }
       }
     }
     return routes;
