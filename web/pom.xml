@@ -64,6 +64,12 @@
       <artifactId>resteasy-core-spi</artifactId>
       <scope>provided</scope>
     </dependency>
+    <!-- Its implementation, whose servlet the package io.restante.web.servlet extends (ADR 49). -->
+    <dependency>
+      <groupId>org.jboss.resteasy</groupId>
+      <artifactId>resteasy-core</artifactId>
+      <scope>provided</scope>
+    </dependency>
     <!-- The server's Undertow, which tells whether the client of a waiting request has disconnected (ADR 21). -->
     <dependency>
       <groupId>io.undertow</groupId>

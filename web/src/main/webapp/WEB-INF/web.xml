@@ -12,6 +12,11 @@
     <param-name>resteasy.preferJacksonOverJsonB</param-name>
     <param-value>true</param-value>
   </context-param>
+  <!-- No bean has the scope of a request or a session. This pattern matches no path, so Weld starts no such context. -->
+  <context-param>
+    <param-name>org.jboss.weld.context.mapping</param-name>
+    <param-value>none</param-value>
+  </context-param>
   <!-- If the server refuses a request before JAX-RS sees it, the response is a problem document, too. -->
   <error-page>
     <location>/problem</location>

@@ -13,6 +13,9 @@ import java.util.concurrent.RejectedExecutionException;
  * threads. Requests that must wait for locks also run on other threads.
  */
 final class PipelineWorker<Q, R> implements Runnable {
+  /** Small answers share a task, because waking a thread costs more than sending one of them. */
+  private static final int UNITS_OF_A_TASK = 32;
+
   private final Admission admission;
   private final BatchRunner<Q, R> runner;
   private final PipelineResources resources;
@@ -72,14 +75,23 @@ final class PipelineWorker<Q, R> implements Runnable {
   private void settle(List<Ticket<Q, R>> batch, List<Decision<R>> decisions) {
     Map<Ticket<Q, R>, ResourceId> contended = new LinkedHashMap<>();
     List<Ticket<Q, R>> done = new ArrayList<>(batch.size());
+    List<Runnable> answers = new ArrayList<>();
+    int units = 0;
     for (int i = 0; i < batch.size(); i++) {
       Ticket<Q, R> ticket = batch.get(i);
-      if (decisions.get(i).isContended()) {
-        contended.put(ticket, decisions.get(i).lockedByOthers());
+      Decision<R> decision = decisions.get(i);
+      if (decision.isContended()) {
+        contended.put(ticket, decision.lockedByOthers());
         admission.enter(ticket.home(), ticket.size().bytes());
       } else {
         done.add(ticket);
-        send(ticket, decisions.get(i));
+        answers.add(() -> ticket.settle(decision));
+        units += ticket.size().units();
+      }
+      if (!answers.isEmpty() && (units >= UNITS_OF_A_TASK || i == batch.size() - 1)) {
+        send(answers);
+        answers = new ArrayList<>();
+        units = 0;
       }
     }
     backlog.finish(done);
@@ -96,18 +108,18 @@ final class PipelineWorker<Q, R> implements Runnable {
     }
   }
 
-  private void send(Ticket<Q, R> ticket, Decision<R> decision) {
+  private void send(List<Runnable> answers) {
     addUnsentAnswers(1);
     try {
-      resources.executor().execute(() -> answer(ticket, decision));
+      resources.executor().execute(() -> answer(answers));
     } catch (RejectedExecutionException stopping) {
-      answer(ticket, decision);
+      answer(answers);
     }
   }
 
-  private void answer(Ticket<Q, R> ticket, Decision<R> decision) {
+  private void answer(List<Runnable> answers) {
     try {
-      ticket.settle(decision);
+      answers.forEach(Runnable::run);
     } finally {
       addUnsentAnswers(-1);
     }

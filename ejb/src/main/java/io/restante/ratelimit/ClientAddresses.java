@@ -38,11 +38,14 @@ public class ClientAddresses {
    * @param headers returns the values of a header of the request, in their order
    */
   public String of(String peer, Function<String, List<String>> headers) {
-    ProxyConfig proxies = config.get();
     return AddressRange.address(withoutZone(peer))
-        .map(address -> client(proxies, address, headers))
-        .map(address -> AddressRange.ofClient(address).toString())
+        .map(address -> of(address, headers))
         .orElse(peer);
+  }
+
+  /** Returns the same for an address that needs no parsing. */
+  public String of(InetAddress peer, Function<String, List<String>> headers) {
+    return AddressRange.ofClient(client(config.get(), peer, headers)).toString();
   }
 
   /** Returns the current settings, for the log. */

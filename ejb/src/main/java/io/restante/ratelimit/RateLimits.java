@@ -97,6 +97,11 @@ public class RateLimits {
     return config.get().toString();
   }
 
+  /** Returns true if {@link #require} would refuse. */
+  public boolean isExceeded(RateLimit limit, String caller) {
+    return rate(limit).flatMap(rate -> buckets.get(limit).waitFor(caller, rate)).isPresent();
+  }
+
   private Optional<Rate> rate(RateLimit limit) {
     return config.get().of(limit);
   }

@@ -36,6 +36,7 @@ import jakarta.ejb.Startup;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TimerService;
 import jakarta.ejb.TransactionAttribute;
+import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.persistence.Entity;
 import jakarta.transaction.Transactional;
 import jakarta.transaction.UserTransaction;
@@ -226,6 +227,25 @@ class ArchitectureTest {
                   (JavaCall<?> call) ->
                       call.getName().equals("find")
                           && call.getTargetOwner().getSimpleName().equals("EntityManager")));
+
+  @ArchTest
+  static final ArchRule onlyTheServletUsesTheImplementationOfResteasy =
+      noClasses()
+          .that()
+          .resideOutsideOfPackage("io.restante.web.servlet")
+          .should()
+          .dependOnClassesThat(
+              resideInAPackage("org.jboss.resteasy..")
+                  .and(resideOutsideOfPackages("org.jboss.resteasy.spi..")));
+
+  /** Requests have no context of CDI, and the servlet keeps one instance of each resource. */
+  @ArchTest
+  static final ArchRule resourcesAreApplicationScoped =
+      classes()
+          .that()
+          .areAnnotatedWith(Path.class)
+          .should()
+          .beAnnotatedWith(ApplicationScoped.class);
 
   @ArchTest
   static final ArchRule webDoesNotUsePersistence =

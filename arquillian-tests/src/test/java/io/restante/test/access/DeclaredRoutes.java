@@ -41,8 +41,8 @@ final class DeclaredRoutes {
         new URLClassLoader(
             new URL[] {scratch.toUri().toURL()}, DeclaredRoutes.class.getClassLoader())) {
       for (String name : names) {
-        // No resource is a nested class, and one of these needs a library that only traces have.
-        if (!name.contains("$")) {
+        // Nested classes and the servlet have no routes, and need libraries that tests lack.
+        if (!name.contains("$") && !name.startsWith("io.restante.web.servlet.")) {
           addRoutes(routes, Class.forName(name, false, classes));
         }
       }

@@ -63,6 +63,20 @@ class IdentifierIT {
     Refusals.require(fixture.admin().get("/domains/" + upper + "/mailboxes/m"), 404, "NOT_FOUND");
   }
 
+  /** The second request of each form has a remembered route. */
+  @ParameterizedTest
+  @ValueSource(strings = {"envelopes", "mailboxes", "v1"})
+  void nameMayBeAWordOfARoute(String name) {
+    RestMailbox mailbox = fixture.mailboxNamed(name);
+    mailbox.put(Map.of()).expect(201);
+    mailbox.submit("first").expect(201);
+    mailbox.submit("second").expect(201);
+
+    assertThat(List.of(mailbox.get(), mailbox.get()))
+        .allMatch(got -> got.text("mailbox").equals(name));
+    assertThat(mailbox.pendingIds()).containsExactly("first", "second");
+  }
+
   @Test
   void everyAllowedCharacterIsAcceptedInBodyAndPath() {
     String name = "AZaz09._-:@+~";

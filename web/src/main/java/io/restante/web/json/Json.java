@@ -2,6 +2,7 @@ package io.restante.web.json;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
@@ -25,6 +26,7 @@ import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.io.PushbackInputStream;
 import java.io.Reader;
+import java.io.SequenceInputStream;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Type;
 import java.nio.charset.StandardCharsets;
@@ -52,6 +54,11 @@ public final class Json {
   private static final int MAX_DEPTH = 1_000;
 
   private static final int MAX_TEXT = 8 << 20;
+
+  private static final int SHORT_TEXT = 16 << 10;
+
+  /** The character that {@code new String} has for malformed bytes. */
+  private static final char REPLACEMENT = '\ufffd';
 
   private static final byte[] BYTE_ORDER_MARK = {(byte) 0xef, (byte) 0xbb, (byte) 0xbf};
 
@@ -159,8 +166,7 @@ public final class Json {
 
   /** Returns the value, or nothing if the stream has only white space. */
   private static Optional<Object> parse(InputStream stream, Type type, boolean hasPlaces) {
-    try (BoundedParser json =
-        new BoundedParser(MAPPER.createParser(utf8Reader(stream)), hasPlaces)) {
+    try (BoundedParser json = new BoundedParser(parser(stream), hasPlaces)) {
       try {
         return json.nextToken() == null ? Optional.empty() : Optional.of(value(json, type));
       } catch (IOException failure) {
@@ -216,6 +222,20 @@ public final class Json {
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("Every JDK has SHA-256.", e);
     }
+  }
+
+  /** Decodes a short text at once, which needs no buffers and is much faster. */
+  private static JsonParser parser(InputStream stream) throws IOException {
+    byte[] first = new byte[Math.min(stream.available(), SHORT_TEXT) + 1];
+    int length = stream.readNBytes(first, 0, first.length);
+    if (length < first.length) {
+      String text = new String(first, 0, length, StandardCharsets.UTF_8);
+      if (text.indexOf(REPLACEMENT) < 0) {
+        return MAPPER.createParser(text);
+      }
+    }
+    return MAPPER.createParser(
+        utf8Reader(new SequenceInputStream(new ByteArrayInputStream(first, 0, length), stream)));
   }
 
   /**

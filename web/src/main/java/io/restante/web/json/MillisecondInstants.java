@@ -23,7 +23,12 @@ import java.time.temporal.ChronoUnit;
 final class MillisecondInstants extends SimpleModule {
   private static final long serialVersionUID = 1L;
   private static final DateTimeFormatter FORMAT =
-      DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS'Z'").withZone(ZoneOffset.UTC);
+      DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.").withZone(ZoneOffset.UTC);
+
+  /** The times of a page are in few seconds. Threads share the entries, which never change. */
+  private static final Second[] RECENT = new Second[64];
+
+  private record Second(long number, String text) {}
 
   MillisecondInstants() {
     addSerializer(new Serializer());
@@ -40,7 +45,15 @@ final class MillisecondInstants extends SimpleModule {
     @Override
     public void serialize(Instant instant, JsonGenerator json, SerializerProvider provider)
         throws IOException {
-      json.writeString(FORMAT.format(instant));
+      long second = instant.getEpochSecond();
+      int slot = (int) (second & (RECENT.length - 1));
+      Second recent = RECENT[slot];
+      if (recent == null || recent.number() != second) {
+        recent = new Second(second, FORMAT.format(instant));
+        RECENT[slot] = recent;
+      }
+      String millis = Integer.toString(1_000 + instant.getNano() / 1_000_000);
+      json.writeString(recent.text() + millis.substring(1) + "Z");
     }
   }
 

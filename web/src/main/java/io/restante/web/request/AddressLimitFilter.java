@@ -4,14 +4,15 @@ import io.restante.ratelimit.ClientAddresses;
 import io.restante.ratelimit.RateLimit;
 import io.restante.ratelimit.RateLimits;
 import io.restante.web.route.HealthRoutes;
+import io.undertow.servlet.handlers.ServletRequestContext;
 import jakarta.inject.Inject;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerRequestFilter;
 import jakarta.ws.rs.container.PreMatching;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.ext.Provider;
+import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * The filter for the rate limit of client addresses. It runs before the token is checked. Requests
@@ -21,7 +22,6 @@ import java.util.List;
 @Provider
 @PreMatching
 public class AddressLimitFilter implements ContainerRequestFilter {
-  @Context private HttpServletRequest servletRequest;
   @Inject private ClientAddresses addresses;
   @Inject private RateLimits limits;
 
@@ -30,11 +30,16 @@ public class AddressLimitFilter implements ContainerRequestFilter {
     if (HealthRoutes.contain(request)) {
       return;
     }
+    ServletRequestContext context = ServletRequestContext.requireCurrent();
+    InetSocketAddress peer = context.getExchange().getSourceAddress();
+    Function<String, List<String>> headers =
+        name -> request.getHeaders().getOrDefault(name, List.of());
+    // If the server takes the address from a header, it has only the text.
     String address =
-        addresses.of(
-            servletRequest.getRemoteAddr(),
-            header -> request.getHeaders().getOrDefault(header, List.of()));
-    RequestFacts.attachAddress(servletRequest, address);
+        peer.isUnresolved()
+            ? addresses.of(peer.getHostString(), headers)
+            : addresses.of(peer.getAddress(), headers);
+    RequestFacts.attachAddress(context.getOriginalRequest(), address);
     limits.take(RateLimit.ADDRESS, address);
   }
 }

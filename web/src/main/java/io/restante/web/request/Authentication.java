@@ -39,7 +39,8 @@ public class Authentication {
    */
   Caller caller(String address, String authorization) {
     Optional<String> token = token(authorization);
-    if (token.filter(access::isProven).isEmpty()) {
+    if (limits.isExceeded(RateLimit.UNAUTHENTICATED, address)
+        && token.filter(access::isProven).isEmpty()) {
       limits.require(RateLimit.UNAUTHENTICATED, address);
     }
     return token

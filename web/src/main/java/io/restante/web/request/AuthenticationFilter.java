@@ -5,59 +5,76 @@ import io.restante.error.ValidationFailedException;
 import io.restante.ratelimit.RateLimit;
 import io.restante.ratelimit.RateLimits;
 import io.restante.web.route.RouteNames;
-import jakarta.annotation.Priority;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.HttpMethod;
 import jakarta.ws.rs.Priorities;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerRequestFilter;
+import jakarta.ws.rs.container.DynamicFeature;
 import jakarta.ws.rs.container.ResourceInfo;
-import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.FeatureContext;
 import jakarta.ws.rs.core.HttpHeaders;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.ext.Provider;
 import java.lang.reflect.Method;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
- * The filter that checks the token and the rate limit of its principal, before the body is read.
+ * Gives each route that is not public a filter, which checks the token and the rate limit of its
+ * principal before the body is read.
  */
 @Provider
-@Priority(Priorities.AUTHENTICATION)
-public class AuthenticationFilter implements ContainerRequestFilter {
+public class AuthenticationFilter implements DynamicFeature {
   private static final String IDEMPOTENCY_KEY = "Idempotency-Key";
   private static final Set<String> READS = Set.of(HttpMethod.GET, HttpMethod.HEAD);
 
-  @Context private ResourceInfo route;
-  @Context private HttpServletRequest servletRequest;
   @Inject private Authentication authentication;
   @Inject private RateLimits limits;
 
   @Override
-  public void filter(ContainerRequestContext request) {
-    if (route.getResourceClass().isAnnotationPresent(PublicRoute.class)) {
-      return;
+  public void configure(ResourceInfo route, FeatureContext filters) {
+    if (!route.getResourceClass().isAnnotationPresent(PublicRoute.class)) {
+      filters.register(new OfRoute(route.getResourceMethod()), Priorities.AUTHENTICATION);
     }
-    Caller caller =
-        authentication.caller(
-            RequestFacts.address(servletRequest),
-            request.getHeaderString(HttpHeaders.AUTHORIZATION));
-    Method method = route.getResourceMethod();
-    if (!limited(method).map(Limited::countsItself).orElse(false)) {
-      limits.take(rateLimit(request.getMethod(), method), caller.principalId());
+  }
+
+  /** The filter of one route. JAX-RS needs a public class. */
+  public final class OfRoute implements ContainerRequestFilter {
+    private final String template;
+
+    /** Null if the route counts its requests itself. */
+    private final RateLimit limit;
+
+    OfRoute(Method route) {
+      template = RouteNames.template(route);
+      limit =
+          limited(route).map(Limited::countsItself).orElse(false)
+              ? null
+              : rateLimit(RouteNames.httpMethod(route), route);
     }
-    new RequestFacts(
-            RequestFacts.requestId(servletRequest),
-            caller,
-            request.getMethod() + " " + RouteNames.template(method),
-            parameters(request),
-            idempotencyKey(request.getHeaders()))
-        .attachTo(servletRequest);
+
+    @Override
+    public void filter(ContainerRequestContext request) {
+      HttpServletRequest http = RequestFacts.currentRequest();
+      Caller caller =
+          authentication.caller(
+              RequestFacts.address(http), request.getHeaderString(HttpHeaders.AUTHORIZATION));
+      if (limit != null) {
+        limits.take(limit, caller.principalId());
+      }
+      new RequestFacts(
+              RequestFacts.requestId(http),
+              caller,
+              request.getMethod() + " " + template,
+              parameters(request),
+              idempotencyKey(request.getHeaders().get(IDEMPOTENCY_KEY)))
+          .attachTo(http);
+    }
   }
 
   /** Returns the rate limit for which the requests of a route count. */
@@ -73,12 +90,15 @@ public class AuthenticationFilter implements ContainerRequestFilter {
   }
 
   private static Map<String, String> parameters(ContainerRequestContext request) {
-    return request.getUriInfo().getPathParameters().entrySet().stream()
-        .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, e -> e.getValue().get(0)));
+    Map<String, String> values = new HashMap<>();
+    request.getUriInfo().getPathParameters().forEach((name, all) -> values.put(name, all.get(0)));
+    return Collections.unmodifiableMap(values);
   }
 
-  private static Optional<String> idempotencyKey(MultivaluedMap<String, String> headers) {
-    List<String> keys = headers.getOrDefault(IDEMPOTENCY_KEY, List.of());
+  private static Optional<String> idempotencyKey(List<String> keys) {
+    if (keys == null) {
+      return Optional.empty();
+    }
     if (keys.stream().distinct().count() > 1) {
       throw new ValidationFailedException(IDEMPOTENCY_KEY, "must have only one value");
     }

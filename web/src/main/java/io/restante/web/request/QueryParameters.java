@@ -53,7 +53,9 @@ public class QueryParameters implements DynamicFeature {
 
     @Override
     public void filter(ContainerRequestContext request) {
-      request.getUriInfo().getQueryParameters().forEach(this::require);
+      if (RequestFacts.currentRequest().getQueryString() != null) {
+        request.getUriInfo().getQueryParameters().forEach(this::require);
+      }
     }
 
     private void require(String name, List<String> values) {

@@ -2,6 +2,7 @@ package io.restante.web.request;
 
 import io.restante.access.Caller;
 import io.restante.web.error.ProblemMapper;
+import io.undertow.servlet.handlers.ServletRequestContext;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.Map;
 import java.util.Optional;
@@ -29,6 +30,11 @@ public record RequestFacts(
   /** Makes these the facts of a request. */
   public void attachTo(HttpServletRequest request) {
     request.setAttribute(ATTRIBUTE, this);
+  }
+
+  /** Returns the request that this thread handles. Unlike an injected one, it is no proxy. */
+  static HttpServletRequest currentRequest() {
+    return ServletRequestContext.requireCurrent().getOriginalRequest();
   }
 
   static void attachAddress(HttpServletRequest request, String address) {
