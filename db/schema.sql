@@ -118,6 +118,12 @@ CREATE TABLE `envelope` (
   CONSTRAINT `envelope_expiry` CHECK (`expires_at` is null or `expires_at` > `accepted_at`)
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
 
+CREATE TABLE `feature` (
+  `name` varchar(32) CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,
+  `enabled_at` datetime(3) NOT NULL,
+  PRIMARY KEY (`name`)
+) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
+
 CREATE TABLE `idempotency_record` (
   `key_hash` binary(32) NOT NULL,
   `fingerprint` binary(32) NOT NULL,
@@ -824,6 +830,7 @@ CREATE TABLE `topic_delivery` (
   `number` bigint(20) NOT NULL,
   `redrives` int(11) NOT NULL,
   `first_at` datetime(3) NOT NULL,
+  `events` tinyint(4) NOT NULL DEFAULT 1,
   PRIMARY KEY (`group_id`,`position`),
   KEY `topic_delivery_due` (`group_id`,`due_at`,`event_key`,`position`),
   CONSTRAINT `topic_delivery_group` FOREIGN KEY (`group_id`) REFERENCES `topic_group` (`id`) ON DELETE CASCADE,

@@ -8,7 +8,6 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.Objects;
 import org.mariadb.jdbc.Configuration;
-import org.mariadb.jdbc.Driver;
 
 /** One address of a URL. It may lead to another server at any time. */
 final class Host {
@@ -49,7 +48,7 @@ final class Host {
   Login open() throws SQLException {
     Connection connection = null;
     try {
-      connection = Driver.connect(configuration);
+      connection = PooledConnection.open(configuration);
       return identify(connection);
     } catch (SQLException e) {
       failedAt = System.nanoTime();

@@ -43,6 +43,15 @@ public record BulkInsert<T>(String sql, Binder<T> binder) {
         binder);
   }
 
+  /**
+   * Returns the same insert, which does not wait for the database if it has a single row. Its
+   * failure is then that of the next statement. So the caller must send a further one before it
+   * returns. Only the driver {@code restante} reads the comment.
+   */
+  public BulkInsert<T> ahead() {
+    return new BulkInsert<>(sql + " /* ahead */", binder);
+  }
+
   /** Sets the parameters of one row. */
   public interface Binder<T> {
     void bind(T row, PreparedStatement parameters) throws SQLException;

@@ -52,6 +52,11 @@ public class MixedVersions {
     return earlier;
   }
 
+  /** Returns true if each running node has a migration. */
+  public boolean allHave(int migration) {
+    return earlier.stream().allMatch(build -> build.lastMigration() >= migration);
+  }
+
   /**
    * Requires that each running node has a migration.
    *

@@ -3,6 +3,7 @@ package io.restante.notification;
 import io.restante.database.DatabaseErrors;
 import io.restante.database.FailureLog;
 import io.restante.resource.ResourceId;
+import io.restante.resource.ResourceKind;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
 import jakarta.annotation.Resource;
@@ -10,7 +11,8 @@ import jakarta.enterprise.concurrent.ManagedThreadFactory;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
-import java.util.Collections;
+import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.Map;
@@ -28,9 +30,9 @@ import org.jboss.logging.Logger;
  * no connection.
  *
  * <p>A commit on this node notifies at once. For commits of other nodes, this node reads the
- * sequences of all resources that consumers wait for, in one query every 50 ms, and notifies those
- * consumers that have seen an earlier one. So each transaction that makes something available must
- * raise the sequence of its resource. Nothing is read while no consumer waits.
+ * sequences of all resources that consumers wait for, every 50 ms, and notifies those consumers
+ * that have seen an earlier one. So each transaction that makes something available must raise the
+ * sequence of its resource. Nothing is read while no consumer waits.
  */
 @ApplicationScoped
 public class Arrivals {
@@ -38,14 +40,14 @@ public class Arrivals {
   private static final Duration INTERVAL = Duration.ofMillis(50);
   private static final Duration AFTER_FAILURE = Duration.ofSeconds(1);
 
-  /** The greatest number in one query. The next queries read the others. */
+  /** The greatest number of one kind in a comparison. The next comparisons read the others. */
   private static final int RESOURCES = 1_000;
 
   @Resource private ManagedThreadFactory threadFactory;
 
   private ArrivalReader reader;
-  private final Map<ResourceId, Set<Waiter>> waiting = new ConcurrentHashMap<>();
-  private Iterator<ResourceId> unread = Collections.emptyIterator();
+  private final Map<ResourceKind, Map<ResourceId, Set<Waiter>>> waiting = new ConcurrentHashMap<>();
+  private final Map<ResourceKind, Iterator<ResourceId>> unread = new EnumMap<>(ResourceKind.class);
   private ExecutorService thread;
 
   /** For the container. */
@@ -77,19 +79,20 @@ public class Arrivals {
    */
   public Waiter listen(ResourceId resource) {
     Waiter waiter = new Waiter(resource);
-    waiting.compute(
-        resource,
-        (key, waiters) -> {
-          Set<Waiter> present = waiters == null ? ConcurrentHashMap.newKeySet() : waiters;
-          present.add(waiter);
-          return present;
-        });
+    waiting(resource.kind())
+        .compute(
+            resource,
+            (key, waiters) -> {
+              Set<Waiter> present = waiters == null ? ConcurrentHashMap.newKeySet() : waiters;
+              present.add(waiter);
+              return present;
+            });
     return waiter;
   }
 
   /** Notifies the consumers of this node after a commit. Does not block. */
   public void committed(ResourceId resource) {
-    waiting.getOrDefault(resource, Set.of()).forEach(Waiter::complete);
+    waiting(resource.kind()).getOrDefault(resource, Set.of()).forEach(Waiter::complete);
   }
 
   private void compareIn(Duration delay) {
@@ -99,9 +102,11 @@ public class Arrivals {
 
   private void compare() {
     Duration pause = AFTER_FAILURE;
+    long begun = System.nanoTime();
     try {
       notifyOfOtherNodes();
-      pause = INTERVAL;
+      // Slow queries get at least half of the interval between them.
+      pause = INTERVAL.minusNanos(Math.min(System.nanoTime() - begun, INTERVAL.toNanos() / 2));
     } catch (RuntimeException failure) {
       // During an undeployment, the reader stops before this bean. This is no error.
       if (DatabaseErrors.isOfDatabase(failure)) {
@@ -114,30 +119,43 @@ public class Arrivals {
     }
   }
 
-  /** Notifies consumers of commits on other nodes. */
+  /**
+   * Notifies consumers of commits on other nodes. Each kind has its own query, the smallest first.
+   * So many waiting groups do not delay the news of their topic.
+   */
   void notifyOfOtherNodes() {
-    Set<ResourceId> resources = next();
-    if (resources.isEmpty()) {
-      return;
-    }
+    waiting.keySet().stream()
+        .map(this::next)
+        .filter(resources -> !resources.isEmpty())
+        .sorted(Comparator.comparingInt(Set::size))
+        .forEach(this::notifyOfChanges);
+  }
+
+  private void notifyOfChanges(Set<ResourceId> resources) {
     reader
         .sequences(resources)
         .forEach(
             (resource, sequence) ->
-                waiting.getOrDefault(resource, Set.of()).stream()
+                waiting(resource.kind()).getOrDefault(resource, Set.of()).stream()
                     .filter(waiter -> waiter.seen < sequence)
                     .forEach(Waiter::complete));
   }
 
-  private Set<ResourceId> next() {
-    if (!unread.hasNext()) {
-      unread = waiting.keySet().iterator();
-    }
+  private Set<ResourceId> next(ResourceKind kind) {
+    Iterator<ResourceId> rest =
+        unread.compute(
+            kind,
+            (key, left) ->
+                left != null && left.hasNext() ? left : waiting(kind).keySet().iterator());
     Set<ResourceId> next = new HashSet<>();
-    while (next.size() < RESOURCES && unread.hasNext()) {
-      next.add(unread.next());
+    while (next.size() < RESOURCES && rest.hasNext()) {
+      next.add(rest.next());
     }
     return next;
+  }
+
+  private Map<ResourceId, Set<Waiter>> waiting(ResourceKind kind) {
+    return waiting.computeIfAbsent(kind, key -> new ConcurrentHashMap<>());
   }
 
   /** One consumer that waits. */
@@ -167,12 +185,13 @@ public class Arrivals {
 
     /** Stops listening. */
     public void leave() {
-      waiting.computeIfPresent(
-          resource,
-          (key, waiters) -> {
-            waiters.remove(this);
-            return waiters.isEmpty() ? null : waiters;
-          });
+      waiting(resource.kind())
+          .computeIfPresent(
+              resource,
+              (key, waiters) -> {
+                waiters.remove(this);
+                return waiters.isEmpty() ? null : waiters;
+              });
     }
 
     private void complete() {

@@ -1,6 +1,7 @@
 package io.restante.notification;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.restante.resource.ResourceId;
 import io.restante.resource.ResourceKind;
@@ -10,6 +11,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -57,7 +59,7 @@ class ArrivalsTest {
   }
 
   @Test
-  void oneQueryServesAllConsumersAndNoneIsSentWithoutThem() {
+  void oneQueryServesAllConsumersOfAKindAndNoneIsSentWithoutThem() {
     List<Arrivals.Waiter> waiters =
         IntStream.range(0, 300)
             .mapToObj(i -> arrivals.listen(i % 2 == 0 ? MAILBOX : QUEUE))
@@ -67,8 +69,7 @@ class ArrivalsTest {
     waiters.forEach(Arrivals.Waiter::leave);
     arrivals.notifyOfOtherNodes();
 
-    assertThat(database.queries).hasSize(1);
-    assertThat(database.queries.get(0)).containsExactlyInAnyOrder(MAILBOX, QUEUE);
+    assertThat(database.queries).containsExactlyInAnyOrder(Set.of(MAILBOX), Set.of(QUEUE));
   }
 
   @Test
@@ -79,6 +80,17 @@ class ArrivalsTest {
 
     assertThat(database.queries).extracting(Collection::size).containsExactly(1_000, 1_000, 500);
     assertThat(database.queries.stream().flatMap(Collection::stream)).doesNotHaveDuplicates();
+  }
+
+  @Test
+  void topicIsReadFirstInEachComparisonBesideManyGroups() {
+    ResourceId topic = ResourceKind.TOPIC.resource(7);
+    IntStream.range(0, 1_500).forEach(i -> arrivals.listen(ResourceKind.GROUP.resource(i)));
+    arrivals.listen(topic);
+
+    IntStream.range(0, 2).forEach(comparison -> arrivals.notifyOfOtherNodes());
+
+    assertThat(database.queries).extracting(Collection::size).containsExactly(1, 1_000, 1, 500);
   }
 
   private CompletableFuture<Void> await(ResourceId resource, long seen) {

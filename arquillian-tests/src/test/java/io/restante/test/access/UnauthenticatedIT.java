@@ -14,6 +14,7 @@ import io.restante.test.route.ApiCalls;
 import io.restante.test.route.Route;
 import java.net.URI;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -40,27 +41,29 @@ class UnauthenticatedIT {
     mailbox.submit("kept").expect(201);
     TestPrincipal victim = fixture.sender();
     parameters =
-        Map.of(
-            "domain",
-            fixture.domain(),
-            "mailbox",
-            mailbox.name(),
-            "principal",
-            victim.id(),
-            "epoch",
-            "2",
-            "token",
-            victim.tokenId(),
-            "sender",
-            RestClient.admin().get("/whoami").text("principalId"),
-            "messageId",
-            "kept",
-            "change",
-            "none",
-            "event",
-            "1",
-            "scope",
-            "orders");
+        new HashMap<>(
+            Map.of(
+                "domain",
+                fixture.domain(),
+                "mailbox",
+                mailbox.name(),
+                "principal",
+                victim.id(),
+                "epoch",
+                "2",
+                "token",
+                victim.tokenId(),
+                "sender",
+                RestClient.admin().get("/whoami").text("principalId"),
+                "messageId",
+                "kept",
+                "change",
+                "none",
+                "event",
+                "1",
+                "scope",
+                "orders"));
+    parameters.put("feature", "event-ranges");
     String token = victim.token();
     callers = new LinkedHashMap<>();
     callers.put("no token", RestClient.anonymous());

@@ -143,7 +143,7 @@ record GroupContractsIT(TestDomain domain) implements CountersContract, Encrypti
     @Override
     public void requireRightCounters() {
       long key = rows().key();
-      String deliveries = "SELECT COUNT(*) FROM topic_delivery WHERE group_id = ?";
+      String deliveries = "SELECT COALESCE(SUM(events), 0) FROM topic_delivery WHERE group_id = ?";
       String deadLetters = "SELECT COUNT(*) FROM topic_dead_letter WHERE group_id = ?";
       assertThat(group.counter("unfinished")).isEqualTo(Rows.count(deliveries, key));
       assertThat(group.counter("deadLetters"))

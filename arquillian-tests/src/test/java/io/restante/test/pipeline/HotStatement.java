@@ -39,7 +39,7 @@ record HotStatement(String text, String sql, List<Step> plan) {
   private static final Pattern VALUE =
       Pattern.compile(
           "(?s)(?:TIMESTAMP)?'[^'\\\\]*+(?:(?:\\\\.|'')[^'\\\\]*+)*+'"
-              + "|(?<=[=<>(, ])\\d+\\b|\\bNULL\\b(?=[,)])|(?<== )NULL\\b");
+              + "|(?<=[=<>(, ])-?\\d+\\b|\\bNULL\\b(?=[,)])|(?<== )NULL\\b");
 
   /** Must match the whole value, because the bytes of a digest may begin like a path. */
   private static final Pattern PATH_INTO_JSON = Pattern.compile("'\\$(?:\\[(?:\\*|\\d+)])*'");

@@ -48,6 +48,8 @@ public final class AdministrationCalls {
           new Sample("GET", "/restante/v1/admin/dispatch", ADMINISTRATOR, null),
           new Sample("POST", PAUSE.template(), ADMINISTRATOR, null),
           new Sample("POST", "/restante/v1/admin/dispatch/resume", ADMINISTRATOR, null),
+          new Sample("GET", "/restante/v1/admin/features", ADMINISTRATOR, null),
+          new Sample("POST", "/restante/v1/admin/features/{feature}/enable", ADMINISTRATOR, null),
           new Sample("GET", "/restante/v1/admin/nodes", ADMINISTRATOR, null),
           new Sample("GET", "/restante/v1/admin/audit", ADMINISTRATOR, null),
           new Sample("GET", "/restante/v1/admin/encryption", ADMINISTRATOR, null),
@@ -95,6 +97,7 @@ public final class AdministrationCalls {
     parameters.put("home", fixture.domain());
     parameters.put("change", previewed.text("id"));
     parameters.put("confirmation", previewed.text("confirmationToken"));
+    parameters.put("feature", "event-ranges");
     parameters.put("event", String.valueOf(DeadEvent.store()));
     return parameters;
   }

@@ -121,6 +121,7 @@ final class StoredRows {
           "resource = (SELECT CONCAT('mailboxes/', name) FROM mailbox WHERE id = %d)"
               .formatted(mailboxId);
       case "encryption_key_use" -> "table_name = 'envelope'";
+      case "feature" -> "TRUE";
       case "installation" -> "slot = 1";
       case "node" -> "name = '" + domain + "'";
       case "outbox" -> "subject_type = 'queue' AND subject_id = " + queueId;

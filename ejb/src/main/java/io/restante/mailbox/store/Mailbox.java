@@ -3,7 +3,6 @@ package io.restante.mailbox.store;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.restante.command.Mark;
-import io.restante.database.JsonList;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
@@ -15,7 +14,6 @@ import io.restante.mailbox.Retention;
 import io.restante.mailbox.Submission;
 import io.restante.outbox.EventType;
 import io.restante.outbox.OutboxIntent;
-import jakarta.json.stream.JsonGenerator;
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EnumType;
@@ -27,7 +25,9 @@ import jakarta.persistence.Table;
 import jakarta.persistence.Transient;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.UUID;
 
 /**
@@ -331,9 +331,9 @@ public class Mailbox {
   }
 
   /** Writes the values for {@link MailboxStore#saveCounters}. */
-  void writeCountersTo(JsonGenerator json) {
-    json.writeStartArray().write(id).write(nextSequence).write(pendingCount).write(pendingBytes);
-    JsonList.write(json, lastAcceptedAt).write(firstSequence).writeEnd();
+  List<?> counterValues() {
+    return Arrays.asList(
+        id, nextSequence, pendingCount, pendingBytes, lastAcceptedAt, firstSequence);
   }
 
   public MailboxSettings settings() {

@@ -1,8 +1,8 @@
 package io.restante.mailbox.store;
 
+import io.restante.database.BulkUpdate;
 import io.restante.database.Entities;
 import io.restante.database.JsonList;
-import io.restante.database.Sql;
 import io.restante.error.NotFoundException;
 import io.restante.mailbox.MailboxAddress;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -37,20 +37,16 @@ public class MailboxStore {
 
   private static final String LOCK_IF_FREE = LOCK + " SKIP LOCKED";
 
-  private static final Sql SAVE_COUNTERS =
-      new Sql(
+  private static final BulkUpdate SAVE_COUNTERS =
+      new BulkUpdate(
+          "mailbox m",
           """
-          UPDATE JSON_TABLE(?, '$[*]' COLUMNS (
-            id BIGINT PATH '$[0]',
-            next_sequence BIGINT PATH '$[1]',
-            pending_count BIGINT PATH '$[2]',
-            pending_bytes BIGINT PATH '$[3]',
-            last_accepted_at DATETIME(3) PATH '$[4]',
-            first_sequence BIGINT PATH '$[5]')) k
-            STRAIGHT_JOIN mailbox m FORCE INDEX (PRIMARY) ON m.id = k.id
-            SET m.next_sequence = k.next_sequence, m.pending_count = k.pending_count,
-              m.pending_bytes = k.pending_bytes, m.last_accepted_at = k.last_accepted_at,
-              m.first_sequence = k.first_sequence
+          id BIGINT
+          next_sequence BIGINT
+          pending_count BIGINT
+          pending_bytes BIGINT
+          last_accepted_at DATETIME(3)
+          first_sequence BIGINT
           """);
 
   @PersistenceContext private EntityManager entities;
@@ -63,9 +59,7 @@ public class MailboxStore {
 
   /** Writes the counters and the next sequences of locked mailboxes. */
   public void saveCounters(Collection<Mailbox> changed) {
-    if (!changed.isEmpty()) {
-      SAVE_COUNTERS.execute(entities, JsonList.of(changed, Mailbox::writeCountersTo));
-    }
+    SAVE_COUNTERS.run(entities, changed, Mailbox::counterValues);
   }
 
   /** Returns the entry of a mailbox, read without a lock. */

@@ -1,13 +1,13 @@
 package io.restante.queue.message;
 
-import io.restante.database.JsonList;
 import io.restante.database.Row;
 import io.restante.queue.MessageState;
 import io.restante.queue.QueueBacklog;
-import jakarta.json.stream.JsonGenerator;
 import jakarta.persistence.Column;
 import jakarta.persistence.Embeddable;
 import java.sql.SQLException;
+import java.util.Arrays;
+import java.util.List;
 
 /**
  * The numbers of ready and scheduled messages of a queue. Earlier builds do not update them, so
@@ -59,8 +59,8 @@ public class BacklogCounts {
     scheduled = other.scheduled;
   }
 
-  void writeTo(JsonGenerator json) {
-    JsonList.write(json.write(ready).write(scheduled), countedStamp);
+  List<?> values() {
+    return Arrays.asList(ready, scheduled, countedStamp);
   }
 
   private boolean isFor(long stamp) {

@@ -8,7 +8,6 @@ import io.restante.queue.MessageState;
 import io.restante.queue.QueueBacklog;
 import io.restante.queue.QueueCounters;
 import io.restante.queue.QueuePolicy;
-import jakarta.json.stream.JsonGenerator;
 import jakarta.persistence.Column;
 import jakarta.persistence.Embedded;
 import jakarta.persistence.Entity;
@@ -17,6 +16,7 @@ import jakarta.persistence.Table;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 
@@ -215,22 +215,25 @@ public class QueueCounterRow {
     backlog.add(after, 1);
   }
 
-  public void writeTo(JsonGenerator json) {
-    json.writeStartArray()
-        .write(queueId)
-        .write(stamp)
-        .write(storedMessages)
-        .write(storedBytes)
-        .write(inFlightMessages)
-        .write(inFlightBytes)
-        .write(deadLetterMessages)
-        .write(deadLetterBytes)
-        .write(nextSequence)
-        .write(nextFence)
-        .write(arrivals);
-    starts.writeTo(json);
-    backlog.writeTo(json);
-    json.write(sentMessages).write(parkedMessages).writeEnd();
+  public List<?> counterValues() {
+    List<Object> values =
+        new ArrayList<>(
+            List.of(
+                queueId,
+                stamp,
+                storedMessages,
+                storedBytes,
+                inFlightMessages,
+                inFlightBytes,
+                deadLetterMessages,
+                deadLetterBytes,
+                nextSequence,
+                nextFence,
+                arrivals));
+    values.addAll(starts.values());
+    values.addAll(backlog.values());
+    values.addAll(List.of(sentMessages, parkedMessages));
+    return values;
   }
 
   public boolean isEmpty() {

@@ -1,12 +1,12 @@
 package io.restante.queue.message;
 
-import io.restante.database.JsonList;
 import io.restante.database.Row;
-import jakarta.json.stream.JsonGenerator;
 import jakarta.persistence.Column;
 import jakarta.persistence.Embeddable;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
 
 /**
  * Where receives, timers and retention begin to search the messages of a queue. They find nothing
@@ -54,11 +54,8 @@ public class SearchStarts {
   }
 
   /** Writes the values of the columns, in their order. */
-  void writeTo(JsonGenerator json) {
-    json.write(nextUnread);
-    JsonList.write(json, firstReady);
-    JsonList.write(json, firstTimer).write(firstRetained);
-    JsonList.write(json, retainedSince);
+  List<?> values() {
+    return Arrays.asList(nextUnread, firstReady, firstTimer, firstRetained, retainedSince);
   }
 
   public long nextUnread() {

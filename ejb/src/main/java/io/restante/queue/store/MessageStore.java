@@ -117,17 +117,18 @@ public class MessageStore {
               + " ON b.queue_id = k.queue_id AND b.sequence = k.sequence");
 
   private static final BulkInsert<QueueMessage> INSERT_MESSAGES =
-      BulkInsert.into("queue_message", COLUMN_NAMES, MessageStore::bind);
+      BulkInsert.into("queue_message", COLUMN_NAMES, MessageStore::bind).ahead();
 
   private static final BulkInsert<Map.Entry<MessageKey, EncryptedBody>> INSERT_BODIES =
-      new BulkInsert<>(
-          "INSERT INTO queue_body (queue_id, sequence, encryption_key, body) VALUES (?, ?, ?, ?)",
-          (body, row) -> {
-            row.setLong(1, body.getKey().queueId());
-            row.setLong(2, body.getKey().sequence());
-            row.setLong(3, body.getValue().encryptionKey());
-            row.setBytes(4, body.getValue().bytes());
-          });
+      new BulkInsert<Map.Entry<MessageKey, EncryptedBody>>(
+              "INSERT INTO queue_body (queue_id, sequence, encryption_key, body) VALUES (?, ?, ?, ?)",
+              (body, row) -> {
+                row.setLong(1, body.getKey().queueId());
+                row.setLong(2, body.getKey().sequence());
+                row.setLong(3, body.getValue().encryptionKey());
+                row.setBytes(4, body.getValue().bytes());
+              })
+          .ahead();
 
   private static final Sql UPDATE =
       new Sql(

@@ -1,7 +1,7 @@
 package io.restante.queue.store;
 
+import io.restante.database.BulkUpdate;
 import io.restante.database.Entities;
-import io.restante.database.JsonList;
 import io.restante.database.Row;
 import io.restante.database.RowLock;
 import io.restante.database.Sql;
@@ -63,41 +63,31 @@ public class QueueStore {
               + " counted_stamp = IF(counted_stamp = stamp, ?1, NULL), stamp = ?1"
               + " WHERE queue_id = ?2");
 
-  private static final Sql SAVE_COUNTERS =
-      new Sql(
+  private static final BulkUpdate SAVE_COUNTERS =
+      new BulkUpdate(
+          "queue_counter c",
           """
-          UPDATE JSON_TABLE(?, '$[*]' COLUMNS (
-            queue_id BIGINT PATH '$[0]',
-            stamp BIGINT PATH '$[1]',
-            stored_messages BIGINT PATH '$[2]',
-            stored_bytes BIGINT PATH '$[3]',
-            in_flight_messages BIGINT PATH '$[4]',
-            in_flight_bytes BIGINT PATH '$[5]',
-            dead_letter_messages BIGINT PATH '$[6]',
-            dead_letter_bytes BIGINT PATH '$[7]',
-            next_sequence BIGINT PATH '$[8]',
-            next_fence BIGINT PATH '$[9]',
-            arrivals BIGINT PATH '$[10]',
-            next_unread BIGINT PATH '$[11]',
-            first_ready BIGINT PATH '$[12]',
-            first_timer DATETIME(3) PATH '$[13]',
-            first_retained BIGINT PATH '$[14]',
-            retained_since DATETIME(3) PATH '$[15]',
-            ready_messages BIGINT PATH '$[16]', scheduled_messages BIGINT PATH '$[17]',
-            counted_stamp BIGINT PATH '$[18]',
-            sent_messages BIGINT PATH '$[19]', parked_messages BIGINT PATH '$[20]')) k
-            STRAIGHT_JOIN queue_counter c FORCE INDEX (PRIMARY) ON c.queue_id = k.queue_id
-            SET c.stored_messages = k.stored_messages, c.stored_bytes = k.stored_bytes,
-              c.stamp = k.stamp,
-              c.in_flight_messages = k.in_flight_messages, c.in_flight_bytes = k.in_flight_bytes,
-              c.dead_letter_messages = k.dead_letter_messages,
-              c.dead_letter_bytes = k.dead_letter_bytes, c.next_sequence = k.next_sequence,
-              c.next_fence = k.next_fence, c.arrivals = k.arrivals, c.next_unread = k.next_unread,
-              c.first_ready = k.first_ready, c.first_timer = k.first_timer,
-              c.first_retained = k.first_retained, c.retained_since = k.retained_since,
-            c.ready_messages = k.ready_messages, c.scheduled_messages = k.scheduled_messages,
-            c.counted_stamp = k.counted_stamp,
-            c.sent_messages = k.sent_messages, c.parked_messages = k.parked_messages
+          queue_id BIGINT
+          stamp BIGINT
+          stored_messages BIGINT
+          stored_bytes BIGINT
+          in_flight_messages BIGINT
+          in_flight_bytes BIGINT
+          dead_letter_messages BIGINT
+          dead_letter_bytes BIGINT
+          next_sequence BIGINT
+          next_fence BIGINT
+          arrivals BIGINT
+          next_unread BIGINT
+          first_ready BIGINT
+          first_timer DATETIME(3)
+          first_retained BIGINT
+          retained_since DATETIME(3)
+          ready_messages BIGINT
+          scheduled_messages BIGINT
+          counted_stamp BIGINT
+          sent_messages BIGINT
+          parked_messages BIGINT
           """);
 
   private static final List<String> CONTENT =
@@ -230,9 +220,7 @@ public class QueueStore {
   }
 
   public void saveCounters(Collection<QueueCounterRow> changed) {
-    if (!changed.isEmpty()) {
-      SAVE_COUNTERS.execute(entities, JsonList.of(changed, QueueCounterRow::writeTo));
-    }
+    SAVE_COUNTERS.run(entities, changed, QueueCounterRow::counterValues);
   }
 
   /** Deletes a locked queue with its messages. */

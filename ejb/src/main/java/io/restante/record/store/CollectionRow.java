@@ -2,15 +2,15 @@ package io.restante.record.store;
 
 import io.restante.access.Protection;
 import io.restante.body.ProtectionColumn;
-import io.restante.database.JsonList;
 import io.restante.database.Row;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
-import jakarta.json.stream.JsonGenerator;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
 
 /**
  * A collection with its counters. It is immutable: each transition returns the changed row.
@@ -124,12 +124,8 @@ public record CollectionRow(
         id, name, settings, counters, expiry, inconsistent, createdAt, protection);
   }
 
-  void writeTo(JsonGenerator json) {
-    json.writeStartArray()
-        .write(id)
-        .write(totals.recordCount())
-        .write(totals.recordBytes())
-        .write(totals.nextRevision());
-    JsonList.write(json, firstExpiry).writeEnd();
+  List<?> counterValues() {
+    return Arrays.asList(
+        id, totals.recordCount(), totals.recordBytes(), totals.nextRevision(), firstExpiry);
   }
 }

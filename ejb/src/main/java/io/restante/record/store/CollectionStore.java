@@ -1,8 +1,8 @@
 package io.restante.record.store;
 
 import io.restante.access.Protection;
+import io.restante.database.BulkUpdate;
 import io.restante.database.Entities;
-import io.restante.database.JsonList;
 import io.restante.database.Row;
 import io.restante.database.RowLock;
 import io.restante.database.Sql;
@@ -35,18 +35,15 @@ public class CollectionStore {
       new Sql(
           "SELECT id FROM collection WHERE id > ? AND first_expiry <= ?"
               + " AND inconsistent_since IS NULL ORDER BY id LIMIT ?");
-  private static final Sql SAVE =
-      new Sql(
+  private static final BulkUpdate SAVE =
+      new BulkUpdate(
+          "collection c",
           """
-          UPDATE JSON_TABLE(?, '$[*]' COLUMNS (
-            id BIGINT PATH '$[0]',
-            record_count BIGINT PATH '$[1]',
-            record_bytes BIGINT PATH '$[2]',
-            next_revision BIGINT PATH '$[3]',
-            first_expiry DATETIME(3) PATH '$[4]')) k
-            STRAIGHT_JOIN collection c FORCE INDEX (PRIMARY) ON c.id = k.id
-            SET c.record_count = k.record_count, c.record_bytes = k.record_bytes,
-              c.next_revision = k.next_revision, c.first_expiry = k.first_expiry
+          id BIGINT
+          record_count BIGINT
+          record_bytes BIGINT
+          next_revision BIGINT
+          first_expiry DATETIME(3)
           """);
   private static final Sql DELETE_RECORDS = new Sql("DELETE FROM record WHERE collection_id = ?");
 
@@ -98,9 +95,7 @@ public class CollectionStore {
 
   /** Stores the counters of locked collections. */
   public void save(Collection<CollectionRow> changed) {
-    if (!changed.isEmpty()) {
-      SAVE.execute(entities, JsonList.of(changed, CollectionRow::writeTo));
-    }
+    SAVE.run(entities, changed, CollectionRow::counterValues);
   }
 
   /** Deletes a locked collection and its records. */

@@ -1,13 +1,14 @@
 package io.restante.topic.group;
 
 import io.restante.topic.group.store.DeadEvent;
+import io.restante.topic.group.store.EventRange;
 import io.restante.topic.group.store.UnfinishedEvent;
 import java.util.ArrayList;
 import java.util.List;
 
 /** The changes of unfinished events and dead letters that a transaction has to store. */
 record Changes(
-    List<UnfinishedEvent> added,
+    List<EventRange> added,
     List<UnfinishedEvent> changed,
     List<UnfinishedEvent.Key> removed,
     List<DeadEvent> parked,

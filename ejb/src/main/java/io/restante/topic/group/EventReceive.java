@@ -79,6 +79,9 @@ final class EventReceive {
       leaseChosen();
       limit = Math.min(4 * limit, EXAMINED_AT_ONCE);
     }
+    if (leased.size() > 1 && groups.hasRanges()) {
+      group.events().join(leased);
+    }
     if (postponed && leased.isEmpty()) {
       return Page.POSTPONED;
     }

@@ -2,6 +2,7 @@ package io.restante.topic.group;
 
 import io.restante.failure.FailureDetails;
 import io.restante.idempotency.StoredReceiveStore;
+import io.restante.installation.FeatureStore;
 import io.restante.topic.group.store.BusyKeyStore;
 import io.restante.topic.group.store.DeadEventStore;
 import io.restante.topic.group.store.GroupStore;
@@ -20,4 +21,5 @@ record GroupStores(
     EventStore events,
     FailureDetails failures,
     EventEncryption encryption,
+    FeatureStore features,
     RandomGenerator random) {}

@@ -4,6 +4,7 @@ import io.restante.command.Mark;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.topic.group.store.DeadEvent;
+import io.restante.topic.group.store.EventRange;
 import io.restante.topic.group.store.GroupProgress;
 import io.restante.topic.group.store.UnfinishedEvent;
 import io.restante.topic.group.store.UnfinishedStore;
@@ -11,9 +12,13 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.LongPredicate;
 
 /** The unfinished events and dead letters of a group that a transaction has read or changed. */
 final class KnownEvents {
@@ -22,10 +27,13 @@ final class KnownEvents {
   private final long groupId;
 
   /** The unfinished events, by position. */
-  private final Map<Long, UnfinishedEvent> events = new TreeMap<>();
+  private final NavigableMap<Long, UnfinishedEvent> events = new TreeMap<>();
 
-  /** The rows of these events as they are stored. */
-  private final Map<Long, UnfinishedEvent> stored = new HashMap<>();
+  /** The rows of these events as they are stored, by their first position. */
+  private final Map<Long, EventRange> stored = new HashMap<>();
+
+  /** The positions whose events may share a row with the event before them. */
+  private final Set<Long> joinable = new HashSet<>();
 
   /** The changed dead letters, by position. The value is null if the dead letter is removed. */
   private final Map<Long, DeadEvent> parked = new TreeMap<>();
@@ -51,10 +59,18 @@ final class KnownEvents {
 
   /** Reads the next events that can be leased again. All changes must be stored before. */
   void readDue(UnfinishedStore store, Instant now) {
-    List<UnfinishedEvent> due = store.due(groupId, unreadFrom, now, DUE_AT_ONCE);
-    due.forEach(this::track);
-    knowsAllDue = due.size() < DUE_AT_ONCE;
-    unreadFrom = knowsAllDue ? now : due.get(due.size() - 1).dueAt();
+    int read = 0;
+    for (EventRange due : store.due(groupId, unreadFrom, now, DUE_AT_ONCE)) {
+      track(due);
+      read += due.size();
+      if (read >= DUE_AT_ONCE) {
+        knowsAllDue = false;
+        unreadFrom = due.first().dueAt();
+        return;
+      }
+    }
+    knowsAllDue = true;
+    unreadFrom = now;
   }
 
   /** Returns a time before which no event of the group is due. */
@@ -83,11 +99,19 @@ final class KnownEvents {
     mark.keep(finished);
   }
 
-  /** Adds an event as it was read, unless this transaction knows it already. */
-  void track(UnfinishedEvent read) {
+  /** Adds the events of a row as it was read, unless this transaction knows it already. */
+  void track(EventRange read) {
     if (stored.putIfAbsent(read.position(), read) == null) {
-      events.putIfAbsent(read.position(), read);
+      read.events().forEach(event -> events.putIfAbsent(event.position(), event));
     }
+  }
+
+  /**
+   * Lets the events of one receive share rows. Those of different receives do not, because they are
+   * settled at different times.
+   */
+  void join(List<LeasedEvent> page) {
+    page.stream().skip(1).forEach(leased -> joinable.add(leased.lease().position()));
   }
 
   /** Returns the unfinished event at a position, or null. */
@@ -138,23 +162,15 @@ final class KnownEvents {
 
   /** Adds the changes that are not stored yet, and regards them as stored. */
   void moveChangesTo(Changes changes) {
-    events.forEach(
-        (position, event) -> {
-          UnfinishedEvent before = stored.get(position);
-          if (before == null) {
-            changes.added().add(event);
-          } else if (!before.equals(event)) {
-            changes.changed().add(event);
-          }
-        });
-    stored.forEach(
-        (position, event) -> {
-          if (!events.containsKey(position)) {
-            changes.removed().add(event.key());
-          }
-        });
-    stored.clear();
-    stored.putAll(events);
+    NavigableMap<Long, UnfinishedEvent> withoutRow = new TreeMap<>(events);
+    for (EventRange before : List.copyOf(stored.values())) {
+      updateOrRemove(before, withoutRow.subMap(before.position(), before.end()).values(), changes);
+    }
+    for (EventRange added : ranges(withoutRow.values(), joinable::contains)) {
+      changes.added().add(added);
+      stored.put(added.position(), added);
+    }
+    joinable.clear();
     parked.forEach(
         (position, dead) -> {
           if (dead == null) {
@@ -164,5 +180,38 @@ final class KnownEvents {
           }
         });
     parked.clear();
+  }
+
+  /**
+   * Keeps a row if all its events have changed alike, and then empties the collection. Otherwise
+   * the events that are left get new rows, so that later changes of single ones are cheap.
+   */
+  private void updateOrRemove(
+      EventRange before, Collection<UnfinishedEvent> left, Changes changes) {
+    List<EventRange> after = ranges(left, position -> true);
+    if (after.size() == 1 && after.get(0).size() == before.size()) {
+      if (!after.get(0).equals(before)) {
+        changes.changed().add(after.get(0).first());
+        stored.put(before.position(), after.get(0));
+      }
+      left.clear();
+    } else {
+      changes.removed().add(before.first().key());
+      stored.remove(before.position());
+    }
+  }
+
+  private static List<EventRange> ranges(
+      Collection<UnfinishedEvent> ascending, LongPredicate mayJoin) {
+    List<EventRange> ranges = new ArrayList<>();
+    for (UnfinishedEvent event : ascending) {
+      int last = ranges.size() - 1;
+      if (last >= 0 && mayJoin.test(event.position()) && ranges.get(last).isFollowedBy(event)) {
+        ranges.set(last, ranges.get(last).extended());
+      } else {
+        ranges.add(EventRange.of(event));
+      }
+    }
+    return ranges;
   }
 }

@@ -11,6 +11,7 @@ import io.restante.queue.Settlement;
 import io.restante.topic.GroupSettings;
 import io.restante.topic.ParkedEvent;
 import io.restante.topic.group.store.DeadEvent;
+import io.restante.topic.group.store.EventRange;
 import io.restante.topic.group.store.GroupProgress;
 import io.restante.topic.group.store.GroupProgress.Pause;
 import io.restante.topic.group.store.StoredGroup;
@@ -238,9 +239,9 @@ public final class LockedGroup {
 
   /** Parks up to {@code limit} events whose last lease has expired. Returns how many were due. */
   public int expire(int limit) {
-    List<UnfinishedEvent> due =
-        stores.unfinished().exhausted(id(), now, settings.maxAttempts(), limit);
-    due.forEach(events::track);
+    List<EventRange> rows = stores.unfinished().exhausted(id(), now, settings.maxAttempts(), limit);
+    rows.forEach(events::track);
+    List<UnfinishedEvent> due = EventRange.events(rows, limit);
     due.stream()
         .map(event -> events.find(event.position()))
         .filter(event -> event != null && event.isAvailable(now))
@@ -335,7 +336,7 @@ public final class LockedGroup {
 
   /** Makes an event available that has waited for its key. */
   private void makeReady(UnfinishedEvent waiting) {
-    events.track(waiting);
+    events.track(EventRange.of(waiting));
     change(waiting.ready(now));
     notifyConsumers();
   }

@@ -7,9 +7,11 @@ import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.failure.FailureChanges;
 import io.restante.idempotency.StoredReceives;
+import io.restante.installation.Feature;
 import io.restante.resource.ResourceKind;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.group.store.DeadEvent;
+import io.restante.topic.group.store.EventRange;
 import io.restante.topic.group.store.GroupEntry;
 import io.restante.topic.group.store.StoredGroup;
 import io.restante.topic.group.store.UnfinishedEvent;
@@ -39,6 +41,7 @@ public final class LockedGroups implements Participant {
   private final Set<UnfinishedEvent.Key> expectedEvents = new HashSet<>();
   private final StoredReceives storedReceives;
   private List<StoredGroup> locked = List.of();
+  private Boolean hasRanges;
 
   LockedGroups(GroupStores stores, UnitOfWork work) {
     this.stores = stores;
@@ -81,9 +84,10 @@ public final class LockedGroups implements Participant {
 
   /** Reads unfinished events, unless this transaction knows them already. */
   void track(Set<UnfinishedEvent.Key> keys) {
-    stores.unfinished().find(keys).stream()
-        .filter(event -> groups.containsKey(event.key().groupId()))
-        .forEach(event -> groups.get(event.key().groupId()).events().track(event));
+    for (EventRange row : stores.unfinished().find(keys)) {
+      Optional.ofNullable(groups.get(row.first().key().groupId()))
+          .ifPresent(group -> group.events().track(row));
+    }
   }
 
   /**
@@ -100,6 +104,14 @@ public final class LockedGroups implements Participant {
     group.stored().progress().requireConsistent();
     addresses.put(entry.id(), entry.address());
     return group;
+  }
+
+  /** Returns true if several events may share a row. Only the first call sends a statement. */
+  boolean hasRanges() {
+    if (hasRanges == null) {
+      hasRanges = stores.features().isUsable(Feature.EVENT_RANGES);
+    }
+    return hasRanges;
   }
 
   EventCache cache() {

@@ -4,6 +4,7 @@ import io.restante.command.ParticipantFactory;
 import io.restante.command.UnitOfWork;
 import io.restante.failure.FailureDetails;
 import io.restante.idempotency.StoredReceiveStore;
+import io.restante.installation.FeatureStore;
 import io.restante.resource.ResourceKind;
 import io.restante.topic.group.store.BusyKeyStore;
 import io.restante.topic.group.store.DeadEventStore;
@@ -27,6 +28,7 @@ class LockedGroupsFactory implements ParticipantFactory {
   @Inject private EventStore events;
   @Inject private FailureDetails.OfGroups failures;
   @Inject private EventEncryption encryption;
+  @Inject private FeatureStore features;
   private GroupStores stores;
 
   @PostConstruct
@@ -41,6 +43,7 @@ class LockedGroupsFactory implements ParticipantFactory {
             events,
             failures,
             encryption,
+            features,
             new SecureRandom());
   }
 

@@ -67,7 +67,7 @@ record ReceiveEventsCommand(
 
   @Override
   public RequestSize size() {
-    return new RequestSize(request.maxMessages(), 0);
+    return new RequestSize(SettlePageCommand.units(request.maxMessages()), 0);
   }
 
   @Override

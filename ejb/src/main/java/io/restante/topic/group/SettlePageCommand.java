@@ -19,6 +19,7 @@ import java.util.Set;
 record SettlePageCommand(SettleEventsCommand deliveries, Optional<StoredReplay<Integer>> replay)
     implements Command<Integer> {
 
+  private static final int EVENTS_OF_A_UNIT = 4;
   private static final Set<ErrorCode> NOT_HELD =
       Set.of(ErrorCode.STALE_LEASE, ErrorCode.LEASE_EXPIRED);
 
@@ -34,7 +35,12 @@ record SettlePageCommand(SettleEventsCommand deliveries, Optional<StoredReplay<I
 
   @Override
   public RequestSize size() {
-    return deliveries.size();
+    return new RequestSize(units(deliveries.items().size()), deliveries.size().bytes());
+  }
+
+  /** Returns the units of work of a page. Its events are much less work than as many writes. */
+  static int units(int events) {
+    return (events + EVENTS_OF_A_UNIT - 1) / EVENTS_OF_A_UNIT;
   }
 
   @Override

@@ -108,6 +108,11 @@ public class EventStore {
               + " STRAIGHT_JOIN topic_body b FORCE INDEX (PRIMARY)"
               + " ON b.topic_id = ? AND b.position = k.position");
 
+  private static final Sql CONSECUTIVE_BODIES =
+      new Sql(
+          "SELECT b.position, b.encryption_key, b.body FROM topic_body b FORCE INDEX (PRIMARY)"
+              + " WHERE b.topic_id = ? AND b.position >= ? AND b.position <= ?");
+
   private static final Sql AT =
       new Sql(
           EVENTS
@@ -292,16 +297,18 @@ public class EventStore {
 
   /** Returns the bodies that exist, by their positions. */
   public Map<Long, EncryptedBody> bodies(long topicId, Collection<Long> positions) {
-    return positions.isEmpty()
-        ? Map.of()
-        : BODIES
-            .list(
-                entities,
-                row -> Map.entry(row.number(), EncryptedBody.of(row)),
-                JsonList.of(positions, (position, json) -> json.write(position)),
-                topicId)
-            .stream()
-            .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    if (positions.isEmpty()) {
+      return Map.of();
+    }
+    Sql.Reader<Map.Entry<Long, EncryptedBody>> reader =
+        row -> Map.entry(row.number(), EncryptedBody.of(row));
+    long first = Collections.min(positions);
+    long last = Collections.max(positions);
+    List<Map.Entry<Long, EncryptedBody>> found =
+        last - first + 1 == positions.size()
+            ? CONSECUTIVE_BODIES.list(entities, reader, topicId, first, last)
+            : BODIES.list(entities, reader, JsonList.ofIds(positions), topicId);
+    return found.stream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
   }
 
   /** Returns the first event at a position or after it. */

@@ -1,15 +1,14 @@
 package io.restante.topic.store;
 
-import io.restante.database.JsonList;
 import io.restante.database.Row;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
 import io.restante.topic.TopicSettings;
-import jakarta.json.stream.JsonGenerator;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -69,20 +68,19 @@ public record TopicCounters(
   }
 
   /** Writes the columns that publishes and cuts change. */
-  void writeTo(JsonGenerator json) {
-    json.writeStartArray()
-        .write(topicId)
-        .write(firstPosition)
-        .write(nextPosition)
-        .write(totalEvents)
-        .write(totalBytes)
-        .write(removedEvents)
-        .write(removedBytes);
-    JsonList.write(json, lastPublishedAt)
-        .write(generation)
-        .write(latest.events())
-        .write(latest.bytes())
-        .writeEnd();
+  List<?> counterValues() {
+    return Arrays.asList(
+        topicId,
+        firstPosition,
+        nextPosition,
+        totalEvents,
+        totalBytes,
+        removedEvents,
+        removedBytes,
+        lastPublishedAt,
+        generation,
+        latest.events(),
+        latest.bytes());
   }
 
   public long storedEvents() {

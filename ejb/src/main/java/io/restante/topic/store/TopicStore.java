@@ -1,7 +1,7 @@
 package io.restante.topic.store;
 
+import io.restante.database.BulkUpdate;
 import io.restante.database.Entities;
-import io.restante.database.JsonList;
 import io.restante.database.RowLock;
 import io.restante.database.Sql;
 import io.restante.topic.EventFilter;
@@ -55,27 +55,21 @@ public class TopicStore {
               + " bodies_from, events_from, latest_events, latest_bytes)"
               + " VALUES (?, 1, 1, 1, 0, 0, 0, 0, ?, 1, 1, 0, 0)");
 
-  private static final Sql SAVE_COUNTERS =
-      new Sql(
+  private static final BulkUpdate SAVE_COUNTERS =
+      new BulkUpdate(
+          "topic_counter c",
           """
-          UPDATE JSON_TABLE(?, '$[*]' COLUMNS (
-            topic_id BIGINT PATH '$[0]',
-            first_position BIGINT PATH '$[1]',
-            next_position BIGINT PATH '$[2]',
-            total_events BIGINT PATH '$[3]',
-            total_bytes BIGINT PATH '$[4]',
-            removed_events BIGINT PATH '$[5]',
-            removed_bytes BIGINT PATH '$[6]',
-            last_published_at DATETIME(3) PATH '$[7]',
-            generation BIGINT PATH '$[8]',
-            latest_events BIGINT PATH '$[9]',
-            latest_bytes BIGINT PATH '$[10]')) k
-            STRAIGHT_JOIN topic_counter c FORCE INDEX (PRIMARY) ON c.topic_id = k.topic_id
-            SET c.first_position = k.first_position, c.next_position = k.next_position,
-              c.total_events = k.total_events, c.total_bytes = k.total_bytes,
-              c.removed_events = k.removed_events, c.removed_bytes = k.removed_bytes,
-              c.last_published_at = k.last_published_at, c.generation = k.generation,
-              c.latest_events = k.latest_events, c.latest_bytes = k.latest_bytes
+          topic_id BIGINT
+          first_position BIGINT
+          next_position BIGINT
+          total_events BIGINT
+          total_bytes BIGINT
+          removed_events BIGINT
+          removed_bytes BIGINT
+          last_published_at DATETIME(3)
+          generation BIGINT
+          latest_events BIGINT
+          latest_bytes BIGINT
           """);
 
   @PersistenceContext private EntityManager entities;
@@ -158,9 +152,7 @@ public class TopicStore {
   }
 
   public void save(Collection<TopicCounters> changed) {
-    if (!changed.isEmpty()) {
-      SAVE_COUNTERS.execute(entities, JsonList.of(changed, TopicCounters::writeTo));
-    }
+    SAVE_COUNTERS.run(entities, changed, TopicCounters::counterValues);
   }
 
   /**

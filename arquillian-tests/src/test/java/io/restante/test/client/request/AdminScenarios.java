@@ -56,6 +56,8 @@ record AdminScenarios(RestanteClient client, TestDomain fixture) {
     assertThat(admin.ready().objects("checks")).isNotEmpty();
     assertThat(admin.domains()).contains(admin.putDomain(fixture.domain()));
     assertThat(admin.audit().pageSize(1).page().items()).hasSize(1);
+    admin.enableFeature("event-ranges");
+    assertThat(admin.features().objects("features").get(0).instant("enabledAt")).isNotNull();
     assertThat(admin.encryption().objects("keys")).isNotEmpty();
     assertThat(admin.outbox().names()).contains("counts");
   }

@@ -108,6 +108,16 @@ public final class AdminRequests {
     transport.send(Request.post("/admin/dispatch/resume"));
   }
 
+  /** Returns the {@code features} that an operator switches on after an upgrade. */
+  public JsonObject features() {
+    return transport.send(Request.get("/admin/features")).body();
+  }
+
+  /** Switches a feature on. No earlier build of the server may start afterwards. */
+  public void enableFeature(String name) {
+    transport.send(Request.post("/admin/features/{}/enable", name));
+  }
+
   /**
    * Prepares all resources for use after a restore or a failover. Fields: {@code skip}, {@code
    * resume}.

@@ -34,13 +34,14 @@ class GroupCountStore extends CountStore<GroupTotals> {
           """
           SELECT d.name, CONCAT(t.name, '/groups/', g.name), p.inconsistent_since,
             p.unfinished, p.dead_letters, p.next_fence,
-            (SELECT COUNT(*) FROM topic_delivery x WHERE x.group_id = p.group_id),
+            (SELECT COALESCE(SUM(x.events), 0) FROM topic_delivery x WHERE x.group_id = p.group_id),
             (SELECT COUNT(*) FROM topic_dead_letter x WHERE x.group_id = p.group_id),
-            (SELECT COALESCE(MAX(x.fence) + 1, 1) FROM topic_delivery x WHERE x.group_id = p.group_id),
+            (SELECT COALESCE(MAX(x.fence + x.events), 1) FROM topic_delivery x WHERE x.group_id = p.group_id),
             %s + 1 >= (SELECT c.first_position FROM topic_counter c WHERE c.topic_id = p.topic_id) AND (
               COALESCE((SELECT MIN(x.position) FROM topic_delivery x
                 WHERE x.group_id = p.group_id AND x.number > 0), p.issued + 1) <> p.checkpoint + 1
-              OR (SELECT COUNT(*) FROM topic_delivery x WHERE x.group_id = p.group_id AND x.number > 0) <> p.occupied
+              OR (SELECT COALESCE(SUM(x.events), 0) FROM topic_delivery x
+                WHERE x.group_id = p.group_id AND x.number > 0) <> p.occupied
               OR (SELECT COUNT(x.event_key) FROM topic_delivery x WHERE x.group_id = p.group_id)
                 <> (SELECT COALESCE(SUM(b.waiting + 1), 0) FROM topic_busy_key b WHERE b.group_id = p.group_id)
               OR EXISTS (SELECT 1 FROM topic_delivery x LEFT JOIN topic_busy_key b

@@ -12,6 +12,7 @@ import io.restante.topic.TopicAddress;
 import io.restante.topic.group.store.BusyKey;
 import io.restante.topic.group.store.BusyKeyStore;
 import io.restante.topic.group.store.DeadEventStore;
+import io.restante.topic.group.store.EventRange;
 import io.restante.topic.group.store.GroupProgress;
 import io.restante.topic.group.store.StoredGroup;
 import io.restante.topic.group.store.UnfinishedEvent;
@@ -74,7 +75,7 @@ class GroupDiagnosis {
     GroupProgress progress = stored.progress();
     Optional<StoredEvent> again =
         unfinished.due(progress.groupId(), progress.firstDue(), clock.instant(), EXAMINED).stream()
-            .map(UnfinishedEvent::position)
+            .map(EventRange::position)
             .min(Comparator.naturalOrder())
             .flatMap(position -> event(progress, position));
     EventStore.Range unread =
@@ -230,7 +231,8 @@ class GroupDiagnosis {
 
   private Optional<UnfinishedEvent> row(GroupProgress progress, long position) {
     return unfinished.find(List.of(new UnfinishedEvent.Key(progress.groupId(), position))).stream()
-        .findFirst();
+        .findFirst()
+        .map(range -> range.at(position));
   }
 
   private Optional<StoredEvent> event(GroupProgress progress, long position) {

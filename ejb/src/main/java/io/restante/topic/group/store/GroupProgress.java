@@ -1,20 +1,19 @@
 package io.restante.topic.group.store;
 
-import io.restante.database.JsonList;
 import io.restante.database.Row;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
-import jakarta.json.stream.JsonGenerator;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 
 /**
  * The row of a group in table {@code topic_progress}: how far the group has come. It changes only
  * under the lock of its row, in the transaction that changes the unfinished events.
  *
- * @param unfinished the number of rows in {@code topic_delivery}
+ * @param unfinished the number of events in {@code topic_delivery}
  * @param firstDue no unfinished event is due earlier
  * @param arrivals rises when an event can be leased again
  * @param receivedAt the time of the last receive, or of the creation of the group
@@ -153,20 +152,24 @@ public record GroupProgress(
     return window.checkpoint();
   }
 
-  void writeTo(JsonGenerator json) {
-    json.writeStartArray().write(groupId).write(generation);
-    JsonList.write(json, pause == null ? null : pause.name())
-        .write(window.checkpoint())
-        .write(window.issued())
-        .write(unfinished)
-        .write(window.delivered())
-        .write(window.oldestNumber())
-        .write(nextFence);
-    JsonList.write(json, firstDue).write(deadLetters).write(arrivals).write(window.replayFrom());
-    JsonList.write(json, receivedAt)
-        .write(window.occupied())
-        .write(finishedEvents)
-        .write(parkedEvents)
-        .writeEnd();
+  List<?> counterValues() {
+    return Arrays.asList(
+        groupId,
+        generation,
+        pause == null ? null : pause.name(),
+        window.checkpoint(),
+        window.issued(),
+        unfinished,
+        window.delivered(),
+        window.oldestNumber(),
+        nextFence,
+        firstDue,
+        deadLetters,
+        arrivals,
+        window.replayFrom(),
+        receivedAt,
+        window.occupied(),
+        finishedEvents,
+        parkedEvents);
   }
 }

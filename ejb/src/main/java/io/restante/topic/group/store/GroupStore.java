@@ -1,7 +1,7 @@
 package io.restante.topic.group.store;
 
+import io.restante.database.BulkUpdate;
 import io.restante.database.Entities;
-import io.restante.database.JsonList;
 import io.restante.database.Row;
 import io.restante.database.RowLock;
 import io.restante.database.Sql;
@@ -57,34 +57,27 @@ public class GroupStore {
               + " arrivals, replay_from, occupied, received_at)"
               + " VALUES (?, ?, 1, ?, ?, 0, 0, 0, 1, ?, 0, 0, 0, 0, ?)");
 
-  private static final Sql SAVE =
-      new Sql(
+  private static final BulkUpdate SAVE =
+      new BulkUpdate(
+          "topic_progress p",
           """
-          UPDATE JSON_TABLE(?, '$[*]' COLUMNS (
-            group_id BIGINT PATH '$[0]',
-            generation BIGINT PATH '$[1]',
-            pause VARCHAR(16) CHARACTER SET ascii PATH '$[2]',
-            checkpoint BIGINT PATH '$[3]',
-            issued BIGINT PATH '$[4]',
-            unfinished BIGINT PATH '$[5]',
-            delivered BIGINT PATH '$[6]',
-            oldest_number BIGINT PATH '$[7]',
-            next_fence BIGINT PATH '$[8]',
-            first_due DATETIME(3) PATH '$[9]',
-            dead_letters BIGINT PATH '$[10]',
-            arrivals BIGINT PATH '$[11]',
-            replay_from BIGINT PATH '$[12]',
-            received_at DATETIME(3) PATH '$[13]',
-            occupied BIGINT PATH '$[14]',
-            finished_events BIGINT PATH '$[15]',
-            parked_events BIGINT PATH '$[16]')) k
-            STRAIGHT_JOIN topic_progress p FORCE INDEX (PRIMARY) ON p.group_id = k.group_id
-            SET p.generation = k.generation, p.pause = k.pause, p.checkpoint = k.checkpoint,
-              p.issued = k.issued, p.unfinished = k.unfinished, p.delivered = k.delivered,
-              p.oldest_number = k.oldest_number, p.next_fence = k.next_fence,
-              p.first_due = k.first_due, p.dead_letters = k.dead_letters, p.arrivals = k.arrivals,
-              p.replay_from = k.replay_from, p.received_at = k.received_at, p.occupied = k.occupied,
-              p.finished_events = k.finished_events, p.parked_events = k.parked_events
+          group_id BIGINT
+          generation BIGINT
+          pause VARCHAR(16) CHARACTER SET ascii
+          checkpoint BIGINT
+          issued BIGINT
+          unfinished BIGINT
+          delivered BIGINT
+          oldest_number BIGINT
+          next_fence BIGINT
+          first_due DATETIME(3)
+          dead_letters BIGINT
+          arrivals BIGINT
+          replay_from BIGINT
+          received_at DATETIME(3)
+          occupied BIGINT
+          finished_events BIGINT
+          parked_events BIGINT
           """);
 
   /** {@link Window#needsAfter} of a progress {@code p}. */
@@ -204,9 +197,7 @@ public class GroupStore {
   }
 
   public void save(Collection<GroupProgress> changed) {
-    if (!changed.isEmpty()) {
-      SAVE.execute(entities, JsonList.of(changed, GroupProgress::writeTo));
-    }
+    SAVE.run(entities, changed, GroupProgress::counterValues);
   }
 
   /**

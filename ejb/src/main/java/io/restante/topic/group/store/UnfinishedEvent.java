@@ -11,7 +11,7 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * A row of table {@code topic_delivery}: an event that a group has leased and not finished.
+ * An event that a group has leased and not finished. An {@link EventRange} stores it.
  *
  * @param eventKey the key of the event, or null if it has none or the group has no strict order
  * @param state the stored state. An event whose lease or delay is over can be leased again,
@@ -163,6 +163,21 @@ public record UnfinishedEvent(
   /** Makes an event available that has waited for its key. */
   public UnfinishedEvent ready(Instant now) {
     return with(State.READY, attempts, now);
+  }
+
+  /** Returns the event that is some places after this one in a range. */
+  UnfinishedEvent shifted(long places) {
+    return new UnfinishedEvent(
+        new Key(key.groupId(), position() + places),
+        eventKey,
+        state,
+        fence + places,
+        attempts,
+        holder,
+        dueAt,
+        number + places,
+        redrives,
+        firstAt);
   }
 
   private UnfinishedEvent with(State newState, int newAttempts, Instant due) {

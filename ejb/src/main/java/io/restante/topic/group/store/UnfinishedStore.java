@@ -8,9 +8,15 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Table {@code topic_delivery}. Transactions read and write it after they have locked the group
@@ -18,7 +24,7 @@ import java.util.Optional;
  */
 @ApplicationScoped
 public class UnfinishedStore {
-  private static final String EVENTS = "SELECT " + Sql.columns("d", UnfinishedEvent.COLUMNS);
+  private static final String EVENTS = "SELECT " + Sql.columns("d", EventRange.COLUMNS);
 
   private static final String KEYS =
       """
@@ -29,6 +35,15 @@ public class UnfinishedStore {
       """;
 
   private static final Sql FIND = new Sql(EVENTS + " FROM " + KEYS);
+
+  private static final Sql RANGES =
+      new Sql(
+          EVENTS
+              + " FROM topic_delivery d FORCE INDEX (PRIMARY)"
+              + " WHERE d.group_id = ? AND d.position > ? AND d.position < ? AND d.events > 1");
+
+  /** One statement searches the ranges for this many positions. */
+  private static final int SEARCHED = 1_000;
 
   private static final Sql DUE =
       new Sql(
@@ -78,8 +93,8 @@ public class UnfinishedStore {
   private static final Sql SCHEDULED =
       new Sql(BY_DUE + " AND d.due_at > ? AND d.state = 0 ORDER BY d.due_at LIMIT 1");
 
-  private static final BulkInsert<UnfinishedEvent> INSERT =
-      BulkInsert.into("topic_delivery", UnfinishedEvent.COLUMNS, UnfinishedEvent::bindTo);
+  private static final BulkInsert<EventRange> INSERT =
+      BulkInsert.into("topic_delivery", EventRange.COLUMNS, EventRange::bindTo);
 
   private static final Sql UPDATE =
       new Sql(
@@ -105,16 +120,49 @@ public class UnfinishedStore {
 
   @PersistenceContext private EntityManager entities;
 
-  public List<UnfinishedEvent> find(Collection<UnfinishedEvent.Key> keys) {
-    return keys.isEmpty()
-        ? List.of()
-        : FIND.list(
-            entities, UnfinishedEvent::read, JsonList.of(keys, UnfinishedEvent.Key::writeTo));
+  /** Returns the rows that have these events. */
+  public List<EventRange> find(Collection<UnfinishedEvent.Key> keys) {
+    if (keys.isEmpty()) {
+      return List.of();
+    }
+    List<EventRange> found =
+        new ArrayList<>(
+            FIND.list(entities, EventRange::read, JsonList.of(keys, UnfinishedEvent.Key::writeTo)));
+    Map<Long, NavigableSet<Long>> missing = new HashMap<>();
+    keys.forEach(
+        key -> missing.computeIfAbsent(key.groupId(), id -> new TreeSet<>()).add(key.position()));
+    found.forEach(
+        range ->
+            missing
+                .get(range.first().key().groupId())
+                .subSet(range.position(), range.end())
+                .clear());
+    missing.forEach((groupId, positions) -> found.addAll(rangesAround(groupId, positions)));
+    return found;
   }
 
-  /** Returns events that can be leased again, the earliest first. */
-  public List<UnfinishedEvent> due(long groupId, Instant from, Instant now, int limit) {
-    return DUE.list(entities, UnfinishedEvent::read, groupId, from, now, limit);
+  /** Returns the ranges that have some positions, but begin before them. Empties the set. */
+  private List<EventRange> rangesAround(long groupId, NavigableSet<Long> positions) {
+    List<EventRange> found = new ArrayList<>();
+    while (!positions.isEmpty()) {
+      long last = positions.floor(positions.first() + SEARCHED);
+      for (EventRange range :
+          RANGES.list(
+              entities, EventRange::read, groupId, positions.first() - EventRange.MAX_SIZE, last)) {
+        Set<Long> inside = positions.subSet(range.position(), range.end());
+        if (!inside.isEmpty()) {
+          found.add(range);
+          inside.clear();
+        }
+      }
+      positions.headSet(last, true).clear();
+    }
+    return found;
+  }
+
+  /** Returns up to {@code limit} rows with events that can be leased again, the earliest first. */
+  public List<EventRange> due(long groupId, Instant from, Instant now, int limit) {
+    return DUE.list(entities, EventRange::read, groupId, from, now, limit);
   }
 
   /** Returns groups with events that have failed for good, because their last lease has expired. */
@@ -122,10 +170,9 @@ public class UnfinishedStore {
     return EXHAUSTED.list(entities, Row::number, now, now);
   }
 
-  /** Returns events whose last lease has expired. */
-  public List<UnfinishedEvent> exhausted(long groupId, Instant now, int maxAttempts, int limit) {
-    return EXHAUSTED_OF_GROUP.list(
-        entities, UnfinishedEvent::read, groupId, now, maxAttempts, limit);
+  /** Returns up to {@code limit} rows with events whose last lease has expired. */
+  public List<EventRange> exhausted(long groupId, Instant now, int maxAttempts, int limit) {
+    return EXHAUSTED_OF_GROUP.list(entities, EventRange::read, groupId, now, maxAttempts, limit);
   }
 
   /** Returns when the next event can be leased again that cannot be leased now. */
@@ -158,10 +205,11 @@ public class UnfinishedStore {
     return first(PAUSING, groupId);
   }
 
-  public void insert(Collection<UnfinishedEvent> events) {
-    INSERT.run(entities, events);
+  public void insert(Collection<EventRange> rows) {
+    INSERT.run(entities, rows);
   }
 
+  /** Changes rows, each to the state of its first event. */
   public void update(Collection<UnfinishedEvent> events) {
     if (!events.isEmpty()) {
       UPDATE.execute(entities, JsonList.of(events, UnfinishedEvent::writeTo));

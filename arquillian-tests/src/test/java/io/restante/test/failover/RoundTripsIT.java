@@ -1,0 +1,144 @@
+package io.restante.test.failover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.restante.driver.PrimaryDriver;
+import io.restante.test.harness.TestServer;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Properties;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.mariadb.jdbc.Configuration;
+
+/** The driver saves round trips, and its users see the same results as without that. */
+class RoundTripsIT {
+  private static final String INSERT = "INSERT INTO round_trip VALUES (?) /* ahead */";
+  private static final int DUPLICATE = 1062;
+
+  private Connection connection;
+  private PreparedStatement insert;
+
+  @BeforeEach
+  void connect() throws SQLException {
+    Properties options = new Properties();
+    options.setProperty("useServerPrepStmts", "true");
+    try (Connection plain = TestServer.openDatabase()) {
+      Configuration server = plain.unwrap(org.mariadb.jdbc.Connection.class).getContext().getConf();
+      options.setProperty("user", server.user());
+      options.setProperty("password", server.password());
+      connection =
+          new PrimaryDriver()
+              .connect(
+                  "jdbc:mariadb://127.0.0.1:%d/%s"
+                      .formatted(server.addresses().get(0).port, server.database()),
+                  options);
+    }
+    execute("CREATE TEMPORARY TABLE round_trip (id INT PRIMARY KEY) ENGINE = InnoDB");
+    insert = connection.prepareStatement(INSERT);
+    connection.setAutoCommit(false);
+    // The first use of a statement prepares it, and always waits.
+    insert(1);
+  }
+
+  @AfterEach
+  void close() throws SQLException {
+    connection.close();
+  }
+
+  @Test
+  void autoCommitBetweenTwoTransactionsIsNotSent() throws SQLException {
+    long before = number("SHOW SESSION STATUS LIKE 'Com_set_option'", 2);
+    connection.commit();
+    connection.setAutoCommit(true);
+    assertThat(connection.getAutoCommit()).isTrue();
+    connection.setAutoCommit(false);
+    insert(2);
+    connection.rollback();
+
+    assertThat(number("SHOW SESSION STATUS LIKE 'Com_set_option'", 2)).isEqualTo(before);
+    assertThat(rows()).isEqualTo(1);
+  }
+
+  @Test
+  void statementAfterAutoCommitWasSwitchedOnIsCommitted() throws SQLException {
+    connection.commit();
+    connection.setAutoCommit(true);
+    insert(2);
+
+    assertThat(number("SELECT @@in_transaction", 1)).isZero();
+    execute("ROLLBACK");
+    assertThat(rows()).isEqualTo(2);
+  }
+
+  @Test
+  void autoCommitInATransactionCommitsAtOnce() throws SQLException {
+    insert(2);
+    connection.setAutoCommit(true);
+    execute("ROLLBACK");
+
+    assertThat(rows()).isEqualTo(2);
+  }
+
+  @Test
+  void failureOfAnInsertThatWentAheadIsThatOfTheNextStatement() throws SQLException {
+    insert(1);
+    insert(2);
+
+    requireDuplicate(this::rows);
+    assertThat(rows()).isEqualTo(2);
+  }
+
+  @Test
+  void commitIsNotSentAfterAnInsertThatFailed() throws SQLException {
+    insert(1);
+
+    requireDuplicate(connection::commit);
+    connection.rollback();
+    assertThat(rows()).isZero();
+  }
+
+  @Test
+  void rollbackTakesNoNoticeOfAnInsertThatFailed() throws SQLException {
+    insert(1);
+    connection.rollback();
+
+    assertThat(rows()).isZero();
+  }
+
+  private static void requireDuplicate(ThrowingCallable call) {
+    assertThatThrownBy(call)
+        .isInstanceOfSatisfying(
+            SQLException.class, failure -> assertThat(failure.getErrorCode()).isEqualTo(DUPLICATE));
+  }
+
+  private void insert(int id) throws SQLException {
+    insert.setInt(1, id);
+    insert.addBatch();
+    insert.executeBatch();
+  }
+
+  private void execute(String sql) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      statement.execute(sql);
+    }
+  }
+
+  private long rows() throws SQLException {
+    return number("SELECT COUNT(*) FROM round_trip", 1);
+  }
+
+  private long number(String query, int column) throws SQLException {
+    try (Statement statement = connection.createStatement();
+        ResultSet row = statement.executeQuery(query)) {
+      row.next();
+      return row.getLong(column);
+    }
+  }
+}

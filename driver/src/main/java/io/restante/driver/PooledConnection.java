@@ -1,0 +1,70 @@
+package io.restante.driver;
+
+import java.sql.SQLException;
+import org.mariadb.jdbc.Configuration;
+import org.mariadb.jdbc.Connection;
+import org.mariadb.jdbc.Driver;
+import org.mariadb.jdbc.client.util.ClosableLock;
+import org.mariadb.jdbc.util.constants.ServerStatus;
+
+/**
+ * A connection that saves two round trips of each transaction. The server's pool switches
+ * auto-commit on after each commit, and off again for the next transaction. This connection tells
+ * the database only if a statement comes between the two. Its users see no difference.
+ */
+final class PooledConnection extends Connection {
+  private final SparingClient client;
+
+  private PooledConnection(Configuration host, ClosableLock lock, SparingClient client) {
+    super(host, lock, client);
+    this.client = client;
+  }
+
+  /**
+   * The option {@code disablePipeline} asks for a plain connection. So does {@code
+   * transactionReplay}, which a node refuses.
+   */
+  static Connection open(Configuration host) throws SQLException {
+    if (host.disablePipeline() || host.transactionReplay()) {
+      return Driver.connect(host);
+    }
+    ClosableLock lock = new ClosableLock();
+    return new PooledConnection(host, lock, new SparingClient(host, lock));
+  }
+
+  @Override
+  public void commit() throws SQLException {
+    client.awaitReplies();
+    boolean open = (getContext().getServerStatus() & ServerStatus.IN_TRANSACTION) != 0;
+    super.commit();
+    if (open) {
+      client.committed();
+    }
+  }
+
+  @Override
+  public void rollback() throws SQLException {
+    try {
+      client.awaitReplies();
+    } catch (SQLException undone) {
+      // The statement is rolled back. If the connection is broken, the rollback fails too.
+    }
+    super.rollback();
+  }
+
+  @Override
+  public boolean getAutoCommit() throws SQLException {
+    return super.getAutoCommit() || client.owesAutoCommit();
+  }
+
+  /** Right after a commit, the session holds nothing that auto-commit would release. */
+  @Override
+  public void setAutoCommit(boolean on) throws SQLException {
+    if (client.hasJustCommitted() && !super.getAutoCommit()) {
+      client.oweAutoCommit(on);
+    } else {
+      client.awaitReplies();
+      super.setAutoCommit(on);
+    }
+  }
+}
