@@ -80,6 +80,7 @@
         <bench.jvm />
         <!-- The EAR of an earlier build, for the forms builds and metrics. -->
         <bench.earlier />
+        <bench.earlier-url />
         <!-- Other sizes than those of the form, for example for a short trial. -->
         <bench.rounds />
         <bench.round />
@@ -128,6 +129,7 @@
                     <argument>-Drestante.ear=${maven.multiModuleProjectDirectory}/ear/target/restante.ear</argument>
                     <argument>-Dbench.form=${bench.form}</argument>
                     <argument>-Dbench.earlier=${bench.earlier}</argument>
+                    <argument>-Dbench.earlier-url=${bench.earlier-url}</argument>
                     <argument>-Dbench.rounds=${bench.rounds}</argument>
                     <argument>-Dbench.round=${bench.round}</argument>
                     <argument>-Dbench.warm-up=${bench.warm-up}</argument>

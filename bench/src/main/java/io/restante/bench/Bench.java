@@ -12,6 +12,7 @@ import io.restante.bench.transfer.TransferBench;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
 
@@ -43,7 +44,9 @@ public final class Bench {
       new BuildComparison(form, figures)
           .run(directory, Path.of(System.getProperty("bench.earlier")));
     } else if (form.isForMetrics()) {
-      new MetricsBench(form, figures).run(directory, Path.of(System.getProperty("bench.earlier")));
+      new MetricsBench(form, figures).run(directory);
+    } else if (form.isForStart()) {
+      new StartBench(form, figures).run(directory.resolve("servers"));
     } else if (form.isForGrowth()) {
       new QueueGrowth(form, figures).run(directory.resolve("servers"));
     } else {
@@ -82,7 +85,8 @@ public final class Bench {
     try (ElasticMqSystem elasticMq = ElasticMqSystem.in(directory.resolve("elasticmq"))) {
       if (form.isForQueues()) {
         try (QueuePeers peers = new QueuePeers(directory, servers, elasticMq, figures)) {
-          new QueueBench(form, servers.queues(), peers, new Costs(servers, figures), figures).run();
+          new QueueBench(form, servers.queues(), peers, new Costs(servers, figures), figures)
+              .run(directory);
         }
       } else {
         new Bench(form, servers, elasticMq, figures).run();
@@ -126,8 +130,13 @@ public final class Bench {
     rest.makeMailboxes("webhook-", form.mailboxes());
     try (WebhookReceiver receiver = new WebhookReceiver()) {
       rest.registerWebhooks("webhook-", form.mailboxes(), receiver.url());
-      submit("quiet-", form.mailboxes(), form.warmUp().dividedBy(2));
-      submit("webhook-", form.mailboxes(), form.warmUp().dividedBy(2));
+      for (String prefix : List.of("quiet-", "webhook-")) {
+        new WarmUp(figures)
+            .load(
+                "submit." + prefix,
+                form.warmUp().dividedBy(2),
+                () -> submit(prefix, form.mailboxes(), form.round()));
+      }
       long before = receiver.awaitQuiet();
       costs.measure("submit.quiet", () -> submit("quiet-", form.mailboxes(), form.round()));
       double submits = 0;
@@ -167,12 +176,19 @@ public final class Bench {
   }
 
   private void warmUp() {
+    WarmUp warmUp = new WarmUp(figures);
     Duration each = form.warmUp().dividedBy(5);
-    submit("rest-", form.mailboxes(), each.multipliedBy(3));
-    batch(each);
-    Load.closed(form.connections(), each.dividedBy(2), i -> rest.life("life-rest-" + i, 100));
-    Load.closed(form.connections(), each.dividedBy(4), i -> elasticMq.sender());
-    Load.closed(form.connections(), each.dividedBy(4), jdbcSubmitters("jdbc-", form.mailboxes()));
+    warmUp.load(
+        "submit.single.restante",
+        each.multipliedBy(3),
+        () -> submit("rest-", form.mailboxes(), form.round()));
+    warmUp.load("submit.batch.restante", each, () -> batch(form.round()));
+    warmUp.load("life.restante", each, () -> closed(i -> rest.life("life-rest-" + i, 100)));
+    warmUp.load("submit.single.elasticmq", each, () -> closed(i -> elasticMq.sender()));
+    warmUp.load(
+        "submit.single.jdbc",
+        Duration.ZERO,
+        () -> closed(jdbcSubmitters("jdbc-", form.mailboxes())));
   }
 
   private void singleSubmits(int round) {

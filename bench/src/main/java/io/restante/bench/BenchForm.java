@@ -12,8 +12,7 @@ import java.util.stream.Stream;
  * @param name the value of the system property {@code bench.form}
  * @param rounds the number of rounds of each scenario, whose median is the result
  * @param round the duration of a round
- * @param warmUp the duration of the load before the first measurement. On two cores, the JIT
- *     compiler needs two to three minutes
+ * @param warmUp how long Restante is under load at least, before its {@link WarmUp} can end
  * @param connections the number of clients
  * @param mailboxes the number of mailboxes
  * @param stored the numbers of envelopes, messages, events or records that the scenarios store, in
@@ -50,7 +49,17 @@ public record BenchForm(
 
   /** Returns true if queues are measured instead of mailboxes. */
   boolean isForQueues() {
-    return name.contains("queues");
+    return name.contains("queues") || isForOneClient();
+  }
+
+  /** Returns true if queues are measured with a single client. */
+  public boolean isForOneClient() {
+    return name.equals("one-client");
+  }
+
+  /** Returns true if the speed after a start is measured. */
+  boolean isForStart() {
+    return name.equals("start");
   }
 
   /** Returns true if topics are measured instead of mailboxes. */
@@ -109,7 +118,7 @@ public record BenchForm(
   }
 
   /** Returns the names that {@code bench.cases} has, or all of them. */
-  List<String> select(List<String> all) {
+  public List<String> select(List<String> all) {
     List<String> names = text("bench.cases").map(text -> List.of(text.split(","))).orElse(all);
     if (!all.containsAll(names)) {
       throw new IllegalArgumentException("bench.cases takes these names: " + all);
@@ -136,10 +145,6 @@ public record BenchForm(
   /** Returns true if the cost of queues is measured as the work grows. */
   boolean isForGrowth() {
     return name.equals("growth");
-  }
-
-  BenchForm withRound(Duration other) {
-    return new BenchForm(name, rounds, other, warmUp, connections, mailboxes, stored);
   }
 
   /**
@@ -201,7 +206,7 @@ public record BenchForm(
               "queues",
               5,
               Duration.ofSeconds(5),
-              Duration.ofSeconds(480),
+              Duration.ofSeconds(120),
               64,
               0,
               0,
@@ -209,7 +214,11 @@ public record BenchForm(
               1_000_000);
       case "topics" ->
           new BenchForm(
-              "topics", 10, Duration.ofSeconds(5), Duration.ofSeconds(480), 64, 0, 100_000);
+              "topics", 10, Duration.ofSeconds(5), Duration.ofSeconds(180), 64, 0, 100_000);
+      case "one-client" ->
+          new BenchForm("one-client", 7, Duration.ofSeconds(3), Duration.ofSeconds(120), 1, 0, 0);
+      case "start" ->
+          new BenchForm("start", 3, Duration.ofSeconds(10), Duration.ofSeconds(150), 64, 0, 0);
       case "commands" ->
           new BenchForm(
               "commands", 10, Duration.ofSeconds(2), Duration.ofSeconds(140), 64, 0, 1_000_000);
@@ -264,7 +273,8 @@ public record BenchForm(
               10_000_000);
       default ->
           throw new IllegalArgumentException(
-              "bench.form is quick, full, builds, growth, webhooks, queues, topics, topic-growth,"
+              "bench.form is quick, full, builds, growth, webhooks, queues, one-client, start,"
+                  + " topics, topic-growth,"
                   + " commands, schedules, transfers, client, console, metrics, profile,"
                   + " profile-batch, profile-queues-enqueue or profile-queues-receive");
     };

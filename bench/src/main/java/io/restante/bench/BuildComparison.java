@@ -4,6 +4,7 @@ import io.restante.bench.queue.QueueClient;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 
 /**
  * A comparison of an earlier build of Restante with the current one. Each round measures both
@@ -14,7 +15,9 @@ import java.util.concurrent.CompletableFuture;
  *       together
  *   <li>{@code envelopes}: the life of one envelope, with three requests
  *   <li>{@code queues}: the life of one message, with three requests
+ *   <li>{@code lives}: the same in one queue, with the acknowledgement in the next receive
  *   <li>{@code sends}: one send of a message
+ *   <li>{@code one-client}: the same, by a single client
  *   <li>{@code both}: {@code mailboxes} and {@code queues} at the same time
  * </ul>
  */
@@ -24,7 +27,7 @@ final class BuildComparison {
   private static final int QUEUES = 8;
   private static final String FILLED = "filled-";
   private static final List<String> SCENARIOS =
-      List.of("mailboxes", "envelopes", "queues", "sends", "both");
+      List.of("mailboxes", "envelopes", "queues", "lives", "sends", "one-client", "both");
 
   private final BenchForm form;
   private final Figures figures;
@@ -42,12 +45,19 @@ final class BuildComparison {
    * @param earlierEar the EAR of the earlier build
    */
   void run(Path directory, Path earlierEar) {
-    try (Servers earlier = new Servers(directory.resolve("earlier"), earlierEar);
+    try (Servers earlier =
+            new Servers(
+                directory.resolve("earlier"),
+                earlierEar,
+                System.getProperty("bench.earlier-url", ""),
+                UnaryOperator.identity());
         Servers present = new Servers(directory.resolve("servers"))) {
-      prepare(earlier);
-      prepare(present);
-      form.alternate(() -> measure("earlier", earlier), () -> measure("present", present));
+      prepare("earlier", earlier);
+      prepare("present", present);
       for (String scenario : scenarios) {
+        form.alternate(
+            () -> measure(scenario + ".earlier", scenario, earlier),
+            () -> measure(scenario + ".present", scenario, present));
         for (String figure : List.of("perSecond", "cpuMicrosServer", "cpuMicrosDatabase")) {
           String name = scenario + ".%s." + figure;
           figures.ratio(
@@ -55,10 +65,6 @@ final class BuildComparison {
         }
       }
     }
-  }
-
-  private void measure(String build, Servers servers) {
-    scenarios.forEach(scenario -> measure(scenario + "." + build, scenario, servers));
   }
 
   private void measure(String figure, String scenario, Servers servers) {
@@ -70,12 +76,17 @@ final class BuildComparison {
     figures.add(figure + ".cpuMicrosDatabase", cpu.database().toNanos() / 1e3 / lives.count());
   }
 
-  private void prepare(Servers servers) {
+  private void prepare(String build, Servers servers) {
     servers.rest().makeMailboxes(MAILBOX, form.connections());
     servers.queues().make(QUEUE, QUEUES);
     servers.queues().make(FILLED, QUEUES);
-    BenchForm warmUp = form.withRound(form.warmUp().dividedBy(scenarios.size()));
-    scenarios.forEach(scenario -> lives(scenario, servers, warmUp));
+    for (String scenario : scenarios) {
+      new WarmUp(figures)
+          .rounds(
+              form.warmUp().dividedBy(scenarios.size()),
+              dropped ->
+                  dropped.add(scenario + "." + build, lives(scenario, servers, form).perSecond()));
+    }
   }
 
   private static Lives lives(String scenario, Servers servers, BenchForm form) {
@@ -84,18 +95,28 @@ final class BuildComparison {
       case "mailboxes" -> envelopes(servers, form, form.connections(), 100);
       case "envelopes" -> envelopes(servers, form, form.connections(), 1);
       case "queues" -> queues(servers, form, form.connections());
-      case "sends" ->
+      case "lives" ->
           Lives.of(
               Load.closed(
                   form.connections(),
                   form.round(),
-                  i -> QueueClient.enqueuer(servers.queues().open(FILLED + i % QUEUES))));
+                  i -> QueueClient.life(servers.queues().openWithAcks(QUEUE + 0))));
+      case "sends" -> sends(servers, form, form.connections());
+      case "one-client" -> sends(servers, form, 1);
       default -> {
         CompletableFuture<Lives> queues =
             CompletableFuture.supplyAsync(() -> queues(servers, form, half));
         yield envelopes(servers, form, half, 100).plus(queues.join());
       }
     };
+  }
+
+  private static Lives sends(Servers servers, BenchForm form, int clients) {
+    return Lives.of(
+        Load.closed(
+            clients,
+            form.round(),
+            i -> QueueClient.enqueuer(servers.queues().open(FILLED + i % QUEUES))));
   }
 
   private static Lives envelopes(Servers servers, BenchForm form, int clients, int together) {

@@ -57,7 +57,7 @@ final class ConsoleBench {
   void run() {
     queues.make(QUEUE, QUEUES);
     new StoredMessages(servers.jdbc()).add(form.stored()[0] / QUEUES);
-    besideTabs(form.warmUp());
+    new WarmUp(figures).load("life.besideTabs", form.warmUp(), () -> besideTabs(form.round()));
     form.alternate(
         () -> figures.add("life.alone", lives(form.round()).perSecond()),
         () -> figures.add("life.besideTabs", besideTabs(form.round()).perSecond()));

@@ -43,7 +43,7 @@ public final class Figures {
     System.out.printf("[bench] %s: %.2f%n", name, ratio);
   }
 
-  double median(String name) {
+  public double median(String name) {
     return median(samples.get(name).stream());
   }
 
@@ -59,6 +59,11 @@ public final class Figures {
   double max(String name) {
     List<Double> sorted = sorted(name);
     return sorted.get(sorted.size() - 1);
+  }
+
+  /** Returns the samples of a figure, in the order of the rounds. */
+  List<Double> samples(String name) {
+    return List.copyOf(samples.get(name));
   }
 
   List<String> names() {

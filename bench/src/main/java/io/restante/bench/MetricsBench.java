@@ -8,121 +8,136 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /**
- * Measures what metrics and traces cost with 10,000 queues. Three installations take turns:
+ * Measures what metrics and traces cost with 10,000 queues. Three sides take turns:
  *
  * <ul>
- *   <li>{@code plain}: a build without gauges of resources and metrics of requests, with WildFly's
- *       statistics off, and without scrapes
- *   <li>{@code metrics}: this build, with a scrape and a reading of the gauges in each round
- *   <li>{@code traces}: the same, with a span for each request
+ *   <li>{@code quiet}: a node that reads no gauges, and that nothing scrapes
+ *   <li>{@code metrics}: the same node, with a reading and a scrape in each round
+ *   <li>{@code traces}: a second installation, which is quiet but has a span for each request
  * </ul>
  */
 final class MetricsBench {
   private static final String QUEUE = "queue-";
   private static final int QUEUES = 10_000;
+  private static final int REPEATS = 3;
 
   private final BenchForm form;
   private final Figures figures;
 
   /**
-   * @param gauges controls the timer that reads the gauges; null in the plain build
+   * @param gauges controls the timer that reads the gauges
    */
-  private record Side(String name, Servers servers, Consumer<String> gauges) {}
+  private record Node(Servers servers, Consumer<String> gauges) {}
 
   MetricsBench(BenchForm form, Figures figures) {
     this.form = form;
     this.figures = figures;
   }
 
-  void run(Path directory, Path plainEar) throws IOException {
-    Path ear = Path.of(System.getProperty("restante.ear"));
-    HttpServer collector = startCollector();
-    try (Servers plain =
-            new Servers(
-                directory.resolve("earlier"),
-                plainEar,
-                node ->
-                    node.property("wildfly.undertow.statistics-enabled", "false")
-                        .property("wildfly.ejb3.statistics-enabled", "false"));
-        Servers metrics = new Servers(directory.resolve("servers"));
-        Servers traces =
-            new Servers(
-                directory.resolve("traces"),
-                ear,
-                node ->
-                    node.alsoConfiguredBy("91-traces")
-                        .environment(
-                            "RESTANTE_OTLP_ENDPOINT",
-                            "http://127.0.0.1:" + collector.getAddress().getPort()))) {
-      Side observed = observed("metrics", metrics);
-      List<Side> sides =
-          List.of(new Side("plain", plain, null), observed, observed("traces", traces));
-      sides.forEach(this::prepare);
-      form.alternate(
-          sides.stream().<Runnable>map(side -> () -> measure(side)).toArray(Runnable[]::new));
-      for (String figure : List.of("perSecond", "cpuMicros")) {
-        figures.ratio("metricsVsPlain." + figure, "metrics." + figure, "plain." + figure);
-        figures.ratio("tracesVsMetrics." + figure, "traces." + figure, "metrics." + figure);
+  void run(Path directory) throws IOException {
+    List<String> cases = form.select(List.of("metrics", "traces"));
+    try (Servers servers = new Servers(directory.resolve("servers"))) {
+      Node node = prepare("metrics", servers);
+      if (cases.contains("metrics")) {
+        measureAtRest(node);
+        form.alternate(() -> measure("quiet", node, false), () -> measure("metrics", node, true));
+        ratios("metrics", "quiet");
       }
-      measureAtRest(observed);
+      if (cases.contains("traces")) {
+        compareTraces(directory, node);
+      }
+    }
+  }
+
+  private void compareTraces(Path directory, Node plain) throws IOException {
+    HttpServer collector = startCollector();
+    try (Servers servers =
+        new Servers(
+            directory.resolve("traces"),
+            node ->
+                node.alsoConfiguredBy("91-traces")
+                    .environment(
+                        "RESTANTE_OTLP_ENDPOINT",
+                        "http://127.0.0.1:" + collector.getAddress().getPort()))) {
+      Node traced = prepare("traces", servers);
+      form.alternate(
+          () -> measure("noTraces", plain, false), () -> measure("traces", traced, false));
+      ratios("traces", "noTraces");
     } finally {
       collector.stop(0);
     }
   }
 
-  /** Stops the timer, which would take time from the other sides. Each round runs it once. */
-  private static Side observed(String name, Servers servers) {
-    Side side = new Side(name, servers, servers.management().timer("read the gauges of resources"));
-    side.gauges().accept("suspend");
-    return side;
+  private void ratios(String side, String other) {
+    for (String figure : List.of(".perSecond", ".cpuMicros")) {
+      figures.ratio(side + figure + ".vs." + other, side + figure, other + figure);
+    }
   }
 
-  private void prepare(Side side) {
-    side.servers().queues().make(QUEUE, QUEUES);
-    new StoredMessages(side.servers().jdbc()).add(form.stored()[0] / QUEUES);
-    Load.repeatFor(form.warmUp(), () -> round(side));
+  /** Stops the timer of the gauges, so that it runs only in the rounds that trigger it. */
+  private Node prepare(String name, Servers servers) {
+    Node node = new Node(servers, servers.management().timer("read the gauges of resources"));
+    node.gauges().accept("suspend");
+    servers.queues().make(QUEUE, QUEUES);
+    new StoredMessages(servers.jdbc()).add(form.stored()[0] / QUEUES);
+    new WarmUp(figures).load(name, form.warmUp(), () -> round(node, true, new Figures()));
+    return node;
   }
 
-  private void measure(Side side) {
-    Servers.Cpu before = side.servers().cpu();
-    Load load = round(side);
-    Servers.Cpu cpu = side.servers().cpu().since(before);
-    figures.add(side.name() + ".perSecond", load.perSecond());
+  private void measure(String side, Node node, boolean observed) {
+    Servers.Cpu before = node.servers().cpu();
+    Load load = round(node, observed, figures);
+    Servers.Cpu cpu = node.servers().cpu().since(before);
+    figures.add(side + ".perSecond", load.perSecond());
     figures.add(
-        side.name() + ".cpuMicros",
-        cpu.server().plus(cpu.database()).toNanos() / 1e3 / load.messages());
+        side + ".cpuMicros", cpu.server().plus(cpu.database()).toNanos() / 1e3 / load.messages());
   }
 
   /** A round is as long as the interval of the timer. */
-  private Load round(Side side) {
+  private Load round(Node node, boolean observed, Figures into) {
     CompletableFuture<Void> observing =
         CompletableFuture.runAsync(
             () -> {
-              if (side.gauges() != null) {
-                side.gauges().accept("trigger");
-                time(side.name() + ".scrapeUnderLoad", side.servers().management()::scrape);
+              if (observed) {
+                node.gauges().accept("trigger");
+                time(into, "scrapeUnderLoad", node.servers().management()::scrape);
               }
             },
             CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS));
+    int seed = ThreadLocalRandom.current().nextInt();
     Load load =
         Load.closed(
             form.connections(),
             form.round(),
-            i -> QueueClient.life(side.servers().queues().openAny(QUEUE, QUEUES, i)));
+            i -> QueueClient.life(node.servers().queues().openAny(QUEUE, QUEUES, seed + i)));
     observing.join();
     return load;
   }
 
-  private void measureAtRest(Side side) {
-    ManagementPort port = side.servers().management();
+  /** Repeats the work, because the processor time of a process has steps of 10 ms. */
+  private void measureAtRest(Node node) {
+    ManagementPort port = node.servers().management();
+    Map<String, Runnable> works =
+        new TreeMap<>(
+            Map.of("reading", () -> node.gauges().accept("trigger"), "scrape", port::scrape));
     for (int round = 0; round < form.rounds(); round++) {
-      time("reading", () -> side.gauges().accept("trigger"));
-      time("scrape", port::scrape);
+      works.forEach(
+          (name, work) -> {
+            Servers.Cpu before = node.servers().cpu();
+            IntStream.range(0, REPEATS).forEach(i -> time(figures, name, work));
+            Servers.Cpu cpu = node.servers().cpu().since(before);
+            figures.add(name + ".cpuMillisServer", cpu.server().toNanos() / 1e6 / REPEATS);
+            figures.add(name + ".cpuMillisDatabase", cpu.database().toNanos() / 1e6 / REPEATS);
+          });
     }
     String scrape = port.scrape();
     figures.add(
@@ -130,10 +145,10 @@ final class MetricsBench {
     figures.add("scrape.kibibytes", scrape.length() / 1024.0);
   }
 
-  private void time(String name, Runnable work) {
+  private static void time(Figures into, String name, Runnable work) {
     long start = System.nanoTime();
     work.run();
-    figures.add(name + ".millis", (System.nanoTime() - start) / 1e6);
+    into.add(name + ".millis", (System.nanoTime() - start) / 1e6);
   }
 
   private static HttpServer startCollector() throws IOException {

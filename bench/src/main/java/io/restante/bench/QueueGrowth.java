@@ -27,7 +27,11 @@ final class QueueGrowth {
     for (int queues : BenchForm.numbers("bench.queues").orElse(new int[] {1, 10_000})) {
       try (Servers servers = new Servers(directory)) {
         servers.queues().make(QUEUE, queues);
-        load(servers.queues(), queues, form.connections(), form.withRound(form.warmUp()));
+        new WarmUp(figures)
+            .load(
+                "growth.queues" + queues,
+                form.warmUp(),
+                () -> load(servers.queues(), queues, form.connections(), form));
         grow(servers, queues);
         servers.delete();
       }

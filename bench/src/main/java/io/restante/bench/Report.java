@@ -60,7 +60,7 @@ final class Report {
     Measured %s with `./mvnw -Pbench%s` on %d cores, %s %s, Java %s. WildFly, MariaDB and the
     benchmark ran on one machine. MariaDB flushed each commit (innodb_flush_log_at_trx_commit=1)
     and had a buffer pool of 4 GiB. There were %d connections, %sbodies of %d bytes, and %d rounds
-    of %d s after %d s of warm-up. Figures are messages per second unless the name says otherwise.
+    of %d s after at least %d s of warm-up. Figures are messages per second unless the name says otherwise.
     """
         .formatted(
             Clock.systemUTC().instant().truncatedTo(ChronoUnit.MINUTES),

@@ -10,10 +10,14 @@ import io.restante.server.EmbeddedMariaDb;
 import io.restante.server.Unlimited;
 import io.restante.server.WildFlyHome;
 import io.restante.server.WildFlyServer;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.OptionalDouble;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** The servers of the benchmark: a MariaDB that all systems share, and a WildFly with the EAR. */
 public final class Servers implements AutoCloseable {
@@ -21,22 +25,28 @@ public final class Servers implements AutoCloseable {
 
   private final Path directory;
   private final Path ear;
+  private final String urlOptions;
   private final UnaryOperator<WildFlyServer.Builder> options;
   private final EmbeddedMariaDb database;
   private final WildFlyServer server;
 
   Servers(Path directory) {
-    this(directory, Path.of(System.getProperty("restante.ear")));
-  }
-
-  Servers(Path directory, Path ear) {
-    this(directory, ear, UnaryOperator.identity());
+    this(directory, UnaryOperator.identity());
   }
 
   /**
    * @param options changes the configuration of each node
    */
-  Servers(Path directory, Path ear, UnaryOperator<WildFlyServer.Builder> options) {
+  Servers(Path directory, UnaryOperator<WildFlyServer.Builder> options) {
+    this(directory, Path.of(System.getProperty("restante.ear")), "", options);
+  }
+
+  /**
+   * @param urlOptions options for the URL of the database, or nothing
+   */
+  Servers(
+      Path directory, Path ear, String urlOptions, UnaryOperator<WildFlyServer.Builder> options) {
+    this.urlOptions = urlOptions;
     this.options = options;
     this.directory = directory;
     this.ear = ear;
@@ -56,6 +66,8 @@ public final class Servers implements AutoCloseable {
         .fresh()
         .ear(ear)
         .database(database)
+        .environment(
+            "RESTANTE_DB_URL", database.jdbcUrl() + (urlOptions.isEmpty() ? "" : "?" + urlOptions))
         .environment("RESTANTE_ADMIN_TOKEN", TOKEN)
         .environment("RESTANTE_KEYS_FILE", directory.resolve("keys.json").toString())
         .environment("RESTANTE_KEYS_CREATE", "true")
@@ -63,6 +75,7 @@ public final class Servers implements AutoCloseable {
         .environment("RESTANTE_WEBHOOK_ALLOWED_HOSTS", "127.0.0.1")
         .environment("JAVA_TOOL_OPTIONS", System.getProperty("bench.jvm", ""))
         .heap("2g")
+        .longLived()
         .build()
         .start()
         .awaitReady();
@@ -120,6 +133,19 @@ public final class Servers implements AutoCloseable {
     return ProcessHandle.of(pid)
         .flatMap(process -> process.info().totalCpuDuration())
         .orElse(Duration.ZERO);
+  }
+
+  /** Returns the resident memory of WildFly in MiB, or nothing if this is not Linux. */
+  OptionalDouble residentMebibytes() {
+    try (Stream<String> lines =
+        Files.lines(Path.of("/proc", Long.toString(server.pid()), "status"))) {
+      return lines
+          .filter(line -> line.startsWith("VmRSS:"))
+          .mapToDouble(line -> Long.parseLong(line.replaceAll("\\D", "")) / 1024.0)
+          .findFirst();
+    } catch (IOException notLinux) {
+      return OptionalDouble.empty();
+    }
   }
 
   /** Kills the servers, and deletes their data and logs. */

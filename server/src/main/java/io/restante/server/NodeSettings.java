@@ -74,15 +74,15 @@ final class NodeSettings {
 
   /** Returns the options of WildFly's JVM. Those of the operator are the last, so they win. */
   List<String> javaOptions() {
-    List<String> options = new ArrayList<>(words(value("JBOSS_JAVA_SIZING", "-Xms1g -Xmx1g")));
+    List<String> options =
+        new ArrayList<>(JavaOptions.words(value("JBOSS_JAVA_SIZING", "-Xms1g -Xmx1g")));
     // After this error, threads may be missing. A new process is the only safe state.
     options.add("-XX:+ExitOnOutOfMemoryError");
-    // Otherwise the classes of the start would cause several full collections.
-    options.add("-XX:MetaspaceSize=256m");
+    options.addAll(JavaOptions.longLived());
     options.add("-Djdk.serialFilter=" + SERIAL_FILTER);
     options.add("-Dorg.jboss.logmanager.nocolor=true");
     options.add("-Djava.net.preferIPv4Stack=" + listeners().stream().noneMatch(Listener::isIpv6));
-    options.addAll(words(value("RESTANTE_JAVA_OPTS", "")));
+    options.addAll(JavaOptions.words(value("RESTANTE_JAVA_OPTS", "")));
     return options;
   }
 
@@ -132,9 +132,5 @@ final class NodeSettings {
 
   private static String absolute(String path) {
     return Path.of(path).toAbsolutePath().normalize().toString();
-  }
-
-  private static List<String> words(String text) {
-    return Stream.of(text.split("\\s+", -1)).filter(word -> !word.isEmpty()).toList();
   }
 }

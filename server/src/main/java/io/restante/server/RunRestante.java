@@ -125,8 +125,9 @@ public final class RunRestante {
     server =
         WildFlyServer.in(WildFlyHome.of(options.distribution()), file("wildfly"))
             .ear(options.ear())
-            .shortLived()
+            .longLived()
             .jvmOptions(QUICK_START)
+            .jvmOptions(JavaOptions.words(System.getenv().getOrDefault("RESTANTE_JAVA_OPTS", "")))
             .database(database)
             .httpPort(options.freeHttpPort())
             .environment(switchesOfScripts())

@@ -381,6 +381,11 @@ public final class WildFlyServer implements AutoCloseable {
       return jvmOptions(WildFlyHome.SHORT_LIVED);
     }
 
+    /** Uses the JVM options of a node in production. */
+    public Builder longLived() {
+      return jvmOptions(JavaOptions.longLived());
+    }
+
     Builder jvmOptions(List<String> options) {
       jvmOptions.addAll(options);
       return this;

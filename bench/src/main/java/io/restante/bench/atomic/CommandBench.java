@@ -6,6 +6,7 @@ import io.restante.bench.Costs;
 import io.restante.bench.Figures;
 import io.restante.bench.Load;
 import io.restante.bench.Servers;
+import io.restante.bench.WarmUp;
 import io.restante.bench.queue.JdbcQueues;
 import io.restante.bench.queue.QueueClient;
 import java.time.Duration;
@@ -56,13 +57,14 @@ public final class CommandBench {
     cases.put("stored", this::stored);
     List<Runnable> selected = form.select(cases);
     makeResources();
-    Load.repeatFor(
-        form.warmUp(),
-        () -> {
-          queues.move(rest::atomicWorker);
-          queues.move(rest::separateWorker);
-          put(any("many-", COLLECTIONS));
-        });
+    new WarmUp(figures)
+        .rounds(
+            form.warmUp(),
+            dropped -> {
+              dropped.add("complete.atomic", queues.move(rest::atomicWorker).perSecond());
+              dropped.add("complete.separate", queues.move(rest::separateWorker).perSecond());
+              dropped.add("put", put(any("many-", COLLECTIONS)).perSecond());
+            });
     selected.forEach(Runnable::run);
   }
 

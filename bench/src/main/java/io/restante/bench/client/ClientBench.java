@@ -6,6 +6,7 @@ import io.restante.bench.JdbcSystem;
 import io.restante.bench.Load;
 import io.restante.bench.Servers;
 import io.restante.bench.Texts;
+import io.restante.bench.WarmUp;
 import io.restante.bench.queue.QueueClient;
 import io.restante.bench.queue.RestQueues;
 import io.restante.client.RestanteClient;
@@ -96,7 +97,7 @@ public final class ClientBench {
   }
 
   private void measure(Duration warmUp, List<Consumer<Figures>> sides) {
-    Load.repeatFor(warmUp, () -> sides.forEach(side -> side.accept(new Figures())));
+    new WarmUp(figures).rounds(warmUp, dropped -> sides.forEach(side -> side.accept(dropped)));
     form.alternate(
         sides.stream().<Runnable>map(side -> () -> side.accept(figures)).toArray(Runnable[]::new));
   }

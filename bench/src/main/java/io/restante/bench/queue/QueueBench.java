@@ -5,7 +5,10 @@ import io.restante.bench.Client;
 import io.restante.bench.Costs;
 import io.restante.bench.Figures;
 import io.restante.bench.Load;
+import io.restante.bench.WarmUp;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +35,9 @@ public final class QueueBench {
   private static final int KEYS = 10_000;
   private static final int BATCHERS = 8;
   private static final int GROWTH_ROUNDS = 3;
+  private static final int WARMERS = 64;
+  private static final Duration LEAST_WARM_UP = Duration.ofSeconds(15);
+  private static final List<String> CASES = List.of("life", "steps", "pages", "growth");
 
   private final BenchForm form;
   private final RestQueues rest;
@@ -48,28 +54,123 @@ public final class QueueBench {
     this.figures = figures;
   }
 
-  public void run() {
+  /**
+   * @param directory gets the chart
+   */
+  public void run(Path directory) {
     peers.awaitReady(List.of(STOCK, LIFE));
     makeQueues();
-    warmUp();
     if (form.isForProfiler()) {
       forProfiler();
       return;
     }
-    for (int round = 0; round < form.rounds(); round++) {
-      enqueue(round);
-      receiveAck(round);
-      life();
-      pages();
-      manyQueues();
+    List<String> cases = form.select(form.isForOneClient() ? CASES.subList(0, 2) : CASES);
+    // With a single client, the JIT compiler would need much longer.
+    Load.closed(
+        WARMERS,
+        form.warmUp(),
+        i -> QueueClient.life(i % 2 == 0 ? rest.open(LIFE) : rest.openWithAcks(LIFE)));
+    if (cases.contains("life")) {
+      compareLives();
+      Chart.write(directory.resolve("queues.svg"), figures, peers.byName().keySet());
     }
+    if (cases.contains("steps")) {
+      compareSteps();
+    }
+    if (cases.contains("pages")) {
+      new WarmUp(figures).rounds(Duration.ZERO, this::pages);
+      form.alternate(() -> pages(figures), this::manyQueues);
+    }
+    if (cases.contains("growth")) {
+      growth();
+    }
+  }
+
+  private void compareLives() {
+    List<Side> sides = new ArrayList<>();
+    sides.add(ours("queue.life", () -> QueueClient.life(rest.open(LIFE))));
+    sides.add(ours("queue.lifeWithAck", () -> QueueClient.life(rest.openWithAcks(LIFE))));
+    peers
+        .byName()
+        .forEach(
+            (name, peer) ->
+                sides.add(
+                    theirs(
+                        "queue.life." + name,
+                        peer,
+                        system -> QueueClient.life(system.open(LIFE)))));
+    compare(sides);
     for (String peer : peers.byName().keySet()) {
-      ratio("enqueue", peer, "enqueue");
-      ratio("receiveAck", peer, "receiveAck");
       ratio("life", peer, "life");
       ratio("lifeWithAck", peer, "life");
     }
-    growth();
+  }
+
+  /** Each system receives the messages that it has just sent. */
+  private void compareSteps() {
+    List<Side> sides = new ArrayList<>();
+    sides.add(
+        ours("queue.enqueue", () -> QueueClient.enqueuer(rest.open(STOCK)))
+            .then(ours("queue.receiveAck", () -> QueueClient.consumer(rest.open(STOCK), 1))));
+    peers
+        .byName()
+        .forEach(
+            (name, peer) ->
+                sides.add(
+                    theirs(
+                            "queue.enqueue." + name,
+                            peer,
+                            system -> QueueClient.enqueuer(system.open(STOCK)))
+                        .then(
+                            theirs(
+                                "queue.receiveAck." + name,
+                                peer,
+                                system -> QueueClient.consumer(system.open(STOCK), 1)))));
+    if (form.isForOneClient()) {
+      OneInsert inserts = new OneInsert(costs.servers().jdbc());
+      sides.add(
+          into ->
+              into.figures()
+                  .add("queue.enqueue.jdbcOneInsert", load(i -> inserts.client()).perSecond()));
+    }
+    compare(sides);
+    for (String peer : peers.byName().keySet()) {
+      ratio("enqueue", peer, "enqueue");
+      ratio("receiveAck", peer, "receiveAck");
+    }
+    if (form.isForOneClient()) {
+      ratio("enqueue", "jdbcOneInsert", "enqueue");
+    }
+  }
+
+  /** One round of one system. */
+  private interface Side {
+    void measure(Costs into);
+
+    default Side then(Side next) {
+      return into -> {
+        measure(into);
+        next.measure(into);
+      };
+    }
+  }
+
+  private Side ours(String figure, Supplier<Client> client) {
+    return into -> into.measure(figure, () -> load(i -> client.get()));
+  }
+
+  private Side theirs(String figure, QueuePeers.Peer peer, Function<QueueSystem, Client> client) {
+    return into ->
+        into.measureOther(figure, peer.cpu(), () -> load(i -> client.apply(peer.system())));
+  }
+
+  private void compare(List<Side> sides) {
+    for (Side side : sides) {
+      new WarmUp(figures)
+          .rounds(LEAST_WARM_UP, dropped -> side.measure(new Costs(costs.servers(), dropped)));
+    }
+    form.alternate(
+        sides.stream().<Runnable>map(side -> () -> side.measure(costs)).toArray(Runnable[]::new));
   }
 
   /**
@@ -94,21 +195,8 @@ public final class QueueBench {
     rest.make(MANY, QUEUES);
   }
 
-  /** Runs each scenario. Most of the time is for Restante, which has the most code to compile. */
-  private void warmUp() {
-    Duration each = form.warmUp().dividedBy(17);
-    load(each.multipliedBy(3), i -> QueueClient.enqueuer(rest.open(STOCK)));
-    load(each.multipliedBy(3), i -> QueueClient.consumer(rest.open(STOCK), 1));
-    load(each.multipliedBy(2), i -> QueueClient.life(rest.open(LIFE)));
-    load(each, i -> QueueClient.life(rest.openWithAcks(LIFE)));
-    load(each, i -> QueueClient.enqueuer(rest.open(PAGES)));
-    load(each, i -> QueueClient.consumer(rest.open(PAGES), 10));
-    for (QueuePeers.Peer peer : peers.byName().values()) {
-      load(each, i -> QueueClient.life(peer.system().open(LIFE)));
-    }
-  }
-
   private void forProfiler() {
+    load(form.warmUp(), i -> QueueClient.life(rest.open(LIFE)));
     if (form.isForReceiveProfiler()) {
       fill(form.stored()[0], () -> rest.batchEnqueuer(STOCK));
     }
@@ -122,45 +210,11 @@ public final class QueueBench {
     }
   }
 
-  private void enqueue(int round) {
-    Load ours =
-        costs.measure("queue.enqueue", () -> load(i -> QueueClient.enqueuer(rest.open(STOCK))));
-    figures.note("queue.enqueue.restante ms, round " + round, ours.percentiles());
-    each("queue.enqueue", system -> QueueClient.enqueuer(system.open(STOCK)));
-  }
-
-  private void receiveAck(int round) {
-    Load ours =
-        costs.measure(
-            "queue.receiveAck", () -> load(i -> QueueClient.consumer(rest.open(STOCK), 1)));
-    figures.note("queue.receiveAck.restante ms, round " + round, ours.percentiles());
-    each("queue.receiveAck", system -> QueueClient.consumer(system.open(STOCK), 1));
-  }
-
-  private void life() {
-    costs.measure("queue.life", () -> load(i -> QueueClient.life(rest.open(LIFE))));
-    costs.measure("queue.lifeWithAck", () -> load(i -> QueueClient.life(rest.openWithAcks(LIFE))));
-    each("queue.life", system -> QueueClient.life(system.open(LIFE)));
-  }
-
-  /**
-   * Measures the load for each of the other systems, and the processor time of its server for each
-   * message.
-   */
-  private void each(String figure, Function<QueueSystem, Client> client) {
-    peers
-        .byName()
-        .forEach(
-            (name, peer) ->
-                costs.measureOther(
-                    figure + "." + name, peer.cpu(), () -> load(i -> client.apply(peer.system()))));
-  }
-
   /** Measures requests with many messages. There is no comparison with other systems. */
-  private void pages() {
+  private void pages(Figures into) {
     for (int page : new int[] {10, 100}) {
-      figures.add("queue.enqueue.batchesOf100", batches().perSecond());
-      figures.add(
+      into.add("queue.enqueue.batchesOf100", batches().perSecond());
+      into.add(
           "queue.receiveAck.pagesOf" + page,
           load(i -> QueueClient.consumer(rest.open(PAGES), page)).perSecond());
     }
@@ -170,7 +224,7 @@ public final class QueueBench {
     return Load.closed(BATCHERS, form.round(), i -> rest.batchEnqueuer(PAGES));
   }
 
-  /** Measures the same as {@link #life}, in several queues at the same time. */
+  /** Measures lives in several queues at the same time. */
   private void manyQueues() {
     figures.add(
         "queue.life.queues" + QUEUES,

@@ -6,6 +6,7 @@ import io.restante.bench.Costs;
 import io.restante.bench.Figures;
 import io.restante.bench.Load;
 import io.restante.bench.Servers;
+import io.restante.bench.WarmUp;
 import io.restante.bench.queue.QueueClient;
 import io.restante.bench.queue.RestQueues;
 import java.time.Clock;
@@ -54,12 +55,14 @@ public final class ScheduleBench {
     queues.make("load");
     queues.make("batch-", MASS_QUEUES);
     make(BURST, DAILY);
-    Load.repeatFor(
-        form.warmUp(),
-        () -> {
-          burst();
-          sendBatches(5_000);
-        });
+    new WarmUp(figures)
+        .load(
+            "batches",
+            form.warmUp(),
+            () -> {
+              burst();
+              return sendBatches(5_000);
+            });
     idle("idle.without");
     make(mass, DAILY);
     idle("idle.with");

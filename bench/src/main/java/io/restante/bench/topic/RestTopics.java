@@ -142,12 +142,12 @@ public final class RestTopics {
   Client consumer(Group group, int page) {
     return client(
         session -> {
-          List<String> tokens = session.receive(group, page, "");
-          if (tokens.isEmpty()) {
+          int received = session.receive(group, page, "").size();
+          if (received == 0) {
             return Client.NOTHING_LEFT;
           }
-          session.acknowledge(group, tokens);
-          return tokens.size();
+          session.acknowledgePage(group, received);
+          return received;
         });
   }
 
@@ -186,6 +186,7 @@ public final class RestTopics {
   /** A connection to the server. Not thread-safe. */
   final class Session implements AutoCloseable {
     private final HttpConnection connection = new HttpConnection(server, token);
+    private String pageToken;
 
     void publish(String topic, String more) {
       send(201, "POST", path(topic) + "/events", event() + more);
@@ -194,7 +195,9 @@ public final class RestTopics {
     /** Receives events. Returns their tokens. */
     List<String> receive(Group group, int limit, String more) {
       send(200, "POST", group.path() + "/receive", "\"maxEvents\":" + limit + more);
-      JsonNode deliveries = answer().path("deliveries");
+      JsonNode answer = answer();
+      pageToken = answer.path("pageToken").asText();
+      JsonNode deliveries = answer.path("deliveries");
       deliveries.forEach(RestTopics::requireWhole);
       return deliveries.findValuesAsText("token");
     }
@@ -211,6 +214,14 @@ public final class RestTopics {
               .collect(Collectors.joining(",", "\"items\":[", "]"));
       send(200, "POST", group.path() + "/deliveries/ack", items);
       if (Collections.frequency(answer().findValuesAsText("result"), "ACKED") != tokens.size()) {
+        throw new IllegalStateException("Not all events were acknowledged: " + answer());
+      }
+    }
+
+    /** Acknowledges all events of the last receive with their common token. */
+    void acknowledgePage(Group group, int events) {
+      send(200, "POST", group.path() + "/deliveries/ack", "\"pageToken\":\"" + pageToken + "\"");
+      if (answer().path("settled").asInt() != events) {
         throw new IllegalStateException("Not all events were acknowledged: " + answer());
       }
     }

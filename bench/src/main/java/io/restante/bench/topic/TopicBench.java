@@ -9,6 +9,7 @@ import io.restante.bench.Load;
 import io.restante.bench.RestSystem;
 import io.restante.bench.Servers;
 import io.restante.bench.Texts;
+import io.restante.bench.WarmUp;
 import io.restante.bench.topic.RestTopics.Group;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -184,7 +185,7 @@ public final class TopicBench {
 
   /** Runs rounds for the warm-up, whose figures are dropped, and then the measured ones. */
   private void rounds(Consumer<Costs> round) {
-    Load.repeatFor(warmUpOfCase, () -> round.accept(new Costs(servers, new Figures())));
+    new WarmUp(figures).rounds(warmUpOfCase, dropped -> round.accept(new Costs(servers, dropped)));
     for (int i = 0; i < form.rounds(); i++) {
       round.accept(new Costs(servers, figures));
     }

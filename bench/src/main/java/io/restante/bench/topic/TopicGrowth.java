@@ -6,6 +6,7 @@ import io.restante.bench.Costs;
 import io.restante.bench.Figures;
 import io.restante.bench.Load;
 import io.restante.bench.Servers;
+import io.restante.bench.WarmUp;
 import io.restante.bench.topic.RestTopics.Group;
 import io.restante.bench.topic.RestTopics.Session;
 import java.sql.Connection;
@@ -181,7 +182,7 @@ public final class TopicGrowth {
   }
 
   private void keepBusy(RestTopics node, Group group, Duration time) {
-    Load.repeatFor(time, () -> measure(node, group, "dropped", new Figures()));
+    new WarmUp(figures).rounds(time, dropped -> measure(node, group, "warmUp", dropped));
   }
 
   private void measure(RestTopics node, Group group, String name, Figures results) {

@@ -8,6 +8,7 @@ import io.restante.bench.HttpConnection;
 import io.restante.bench.Load;
 import io.restante.bench.Servers;
 import io.restante.bench.Texts;
+import io.restante.bench.WarmUp;
 import io.restante.bench.queue.RestQueues;
 import java.time.Duration;
 import java.util.List;
@@ -47,14 +48,15 @@ public final class TransferBench {
     List.of(PLAIN, BACKLOG, SINGLE).forEach(sources::make);
     List.of(BACKLOG, SINGLE).forEach(targets::make);
     putForward(SINGLE);
-    Load.repeatFor(
-        form.warmUp(),
-        () -> {
-          sources.fill(BACKLOG, messages);
-          forwardBacklog();
-          consume(targets, BACKLOG);
-          Load.times(1, PAGE, i -> singleSender());
-        });
+    new WarmUp(figures)
+        .rounds(
+            form.warmUp(),
+            dropped -> {
+              sources.fill(BACKLOG, messages);
+              dropped.add("forward", forwardBacklog().perSecond());
+              consume(targets, BACKLOG);
+              Load.times(1, PAGE, i -> singleSender());
+            });
     form.alternate(
         () -> {
           sources.fill(BACKLOG, messages);

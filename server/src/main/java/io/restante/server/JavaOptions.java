@@ -1,0 +1,41 @@
+package io.restante.server;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Options of WildFly's JVM. */
+final class JavaOptions {
+  /** With this many processors, the JVM has more than six compiler threads by itself. */
+  private static final int MANY_PROCESSORS = 16;
+
+  private JavaOptions() {}
+
+  /**
+   * Returns the options with which a node under load reaches its speed in a minute (ADR 49). More
+   * compiler threads get a larger share of busy processors, and less inlining makes their work
+   * shorter. The size of the metaspace saves the full collections that the classes would cause.
+   */
+  static List<String> longLived(int processors) {
+    List<String> options =
+        new ArrayList<>(
+            List.of(
+                "-XX:MetaspaceSize=256m",
+                "-XX:MaxInlineLevel=6",
+                "-XX:InlineSmallCode=1000",
+                "-XX:FreqInlineSize=150"));
+    if (processors < MANY_PROCESSORS) {
+      options.add("-XX:CICompilerCount=6");
+    }
+    return options;
+  }
+
+  static List<String> longLived() {
+    return longLived(Runtime.getRuntime().availableProcessors());
+  }
+
+  /** Returns the options of a text, in which white space separates them. */
+  static List<String> words(String text) {
+    return Stream.of(text.split("\\s+", -1)).filter(word -> !word.isEmpty()).toList();
+  }
+}
