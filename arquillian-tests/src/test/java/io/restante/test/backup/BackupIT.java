@@ -61,7 +61,11 @@ class BackupIT {
    */
   private static final int ROUNDS = 8;
 
-  private static final double MOST = 1.25;
+  /**
+   * An index may grow from two levels to three, depending on the rows of other tests. A search that
+   * passes the deleted entries reads many times as many pages.
+   */
+  private static final double MOST = 1.5;
 
   private final TestDomain domain = TestDomain.newDomain();
   private final RestMailbox mailbox = domain.mailbox();
