@@ -46,7 +46,7 @@ class InjectedFailureIT {
           "INSERT INTO envelope",
           "INSERT INTO tombstone",
           "DELETE e FROM",
-          "SET m.next_sequence",
+          "UPDATE mailbox m SET next_sequence",
           "INSERT INTO idempotency_record",
           "insert into audit_record");
 

@@ -45,7 +45,7 @@ class QueueFailureIT {
           "SET m.state = k.state",
           "DELETE b FROM",
           "INSERT INTO queue_timer",
-          "SET c.stored_messages",
+          "queue_counter c SET stamp",
           "INSERT INTO queue_receipt",
           "INSERT INTO idempotency_record");
 
@@ -112,7 +112,7 @@ class QueueFailureIT {
   }
 
   static Stream<String> statements() {
-    return Stream.of("FORCE INDEX (queue_message_id)", "INSERT INTO queue_body", "SET c.stored");
+    return Stream.of("FORCE INDEX (queue_message_id)", "INSERT INTO queue_body", "SET stamp");
   }
 
   @Test
