@@ -9,6 +9,7 @@ import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.Reply;
 import io.restante.test.request.Refusals;
 import io.restante.test.request.Rows;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -123,6 +124,29 @@ class MoveIT {
     domain.replaceGrants(operator, domain.grant("admin", "*"));
     requireResult(source.awaitRedrive(job), 2, 0);
     assertThat(target.drain()).containsExactly("m1", "m3");
+  }
+
+  @Test
+  @Tag("slow")
+  void jobSkipsNothingIfItLosesAGrantDuringABatch() throws SQLException {
+    source.enqueueAll(List.of("m1", "m2"));
+    source.parkAll();
+    TestPrincipal operator = domain.principalWith("admin");
+    String job;
+    try (HeldQueue held = new HeldQueue(target)) {
+      job = start(source.as(operator), all);
+      held.awaitWaiting(1);
+      domain.replaceGrants(operator, domain.grant("deadletter:redrive", "*"));
+    }
+    String decided =
+        "SELECT COUNT(*) FROM queue_redrive"
+            + " WHERE redrive_id = ? AND COALESCE(refused_at, finished_at) IS NOT NULL";
+    await().atMost(Duration.ofMinutes(1)).until(() -> Rows.count(decided, job) == 1);
+    requireResult(source.redrive(job), 0, 0);
+
+    domain.replaceGrants(operator, domain.grant("admin", "*"));
+    requireResult(source.awaitRedrive(job), 2, 0);
+    assertThat(target.drain()).containsExactly("m1", "m2");
   }
 
   private static Reply move(RestQueue from, String id, String to) {

@@ -12,16 +12,21 @@ final class MoveBatch implements Function<QueueMessage, Outcome> {
   private static final int MAX_BYTES = 4 << 20;
 
   private final Move move;
+  private final Runnable requireGrants;
   private long bytes;
 
-  MoveBatch(Move move) {
+  /**
+   * @param requireGrants throws if the principal of the job has lost a grant
+   */
+  MoveBatch(Move move, Runnable requireGrants) {
     this.move = move;
+    this.requireGrants = requireGrants;
   }
 
   /**
    * Moves a message. Skips it if the target will not accept it later either.
    *
-   * @throws RestanteException if the job must wait, and this batch has nothing to commit
+   * @throws RestanteException if the job must wait. The batch is then rolled back
    */
   @Override
   public Outcome apply(QueueMessage message) {
@@ -35,6 +40,10 @@ final class MoveBatch implements Function<QueueMessage, Outcome> {
         throw refusal;
       }
       return Outcome.LATER;
+    }
+    if (refusal != null) {
+      // The target also refuses a message if a grant was revoked after the batch began.
+      requireGrants.run();
     }
     bytes += message.bytes();
     return refusal == null ? Outcome.REDRIVEN : Outcome.SKIPPED;

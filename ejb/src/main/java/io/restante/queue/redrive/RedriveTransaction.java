@@ -97,10 +97,7 @@ public class RedriveTransaction {
     Caller caller = new Caller(due.principalId());
     QueueAddress to =
         due.to() == null ? null : new QueueAddress(entry.address().domain(), due.to());
-    if (!changes.mayRedrive(caller, entry, to)) {
-      throw new RestanteException(
-          ErrorCode.FORBIDDEN, "The principal of the job has lost a grant.");
-    }
+    requireGrants(caller, entry, to);
     Optional<QueueEntry> target = Optional.ofNullable(to).flatMap(queues::find);
     if (target.isPresent()) {
       return commands.runWithCaller(
@@ -115,7 +112,7 @@ public class RedriveTransaction {
                       move.source().now(),
                       next -> {
                         move.prepare(next);
-                        return new MoveBatch(move);
+                        return new MoveBatch(move, () -> requireGrants(caller, entry, to));
                       })));
     }
     // If the target was deleted, the job skips its messages.
@@ -132,6 +129,13 @@ public class RedriveTransaction {
                             to == null && queue.redrive(read)
                                 ? Outcome.REDRIVEN
                                 : Outcome.SKIPPED)));
+  }
+
+  private void requireGrants(Caller caller, QueueEntry source, QueueAddress to) {
+    if (!changes.mayRedrive(caller, source, to)) {
+      throw new RestanteException(
+          ErrorCode.FORBIDDEN, "The principal of the job has lost a grant.");
+    }
   }
 
   /** Returns the function that redrives each message of a batch. */
