@@ -30,14 +30,14 @@ import org.jboss.logging.Logger;
  * no connection.
  *
  * <p>A commit on this node notifies at once. For commits of other nodes, this node reads the
- * sequences of all resources that consumers wait for, every 50 ms, and notifies those consumers
+ * sequences of all resources that consumers wait for, every 40 ms, and notifies those consumers
  * that have seen an earlier one. So each transaction that makes something available must raise the
  * sequence of its resource. Nothing is read while no consumer waits.
  */
 @ApplicationScoped
 public class Arrivals {
   private static final Logger LOG = Logger.getLogger(Arrivals.class);
-  private static final Duration INTERVAL = Duration.ofMillis(50);
+  private static final Duration INTERVAL = Duration.ofMillis(40);
   private static final Duration AFTER_FAILURE = Duration.ofSeconds(1);
 
   /** The greatest number of one kind in a comparison. The next comparisons read the others. */
