@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.restante.queue.administration.QueueSamples;
 import io.restante.test.contract.OwnResources;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.group.RestGroup;
@@ -16,6 +17,8 @@ import io.restante.test.request.Refusals;
 import io.restante.test.request.Rows;
 import io.restante.test.start.Timers;
 import io.restante.test.topic.RestTopic;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -138,6 +141,31 @@ record SamplesIT(TestDomain domain) {
                 .json()
                 .path("queues"))
         .hasSize(1);
+  }
+
+  @Test
+  void ageIsFoundWithoutReadingTheScheduledMessages() throws SQLException {
+    RestQueue queue = RestQueue.in(domain, Map.of());
+    String later = TestServer.now().plusSeconds(3_600).toString();
+    for (int i = 0; i < 30; i++) {
+      queue.enqueue("later-" + i, Map.of("notBefore", later)).expect(201);
+    }
+    String age =
+        new QueueSamples().counters().replace("?1", "TIMESTAMP '2100-01-01 00:00:00'")
+            + " WHERE c.queue_id = "
+            + Rows.count("SELECT id FROM queue WHERE name = ?", queue.name());
+
+    queue.enqueue("now").expect(201);
+    requireFewReads(age);
+    queue.result("release", queue.take());
+    requireFewReads(age);
+  }
+
+  private static void requireFewReads(String age) throws SQLException {
+    assertThat(Rows.select(age).get(0).get("oldest_seconds")).isNotNull();
+    try (Connection database = TestServer.openDatabase()) {
+      assertThat(Rows.entriesRead(database, age)).isLessThan(15);
+    }
   }
 
   @Test

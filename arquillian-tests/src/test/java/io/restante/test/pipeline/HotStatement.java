@@ -2,6 +2,7 @@ package io.restante.test.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.restante.test.request.Rows;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -89,26 +90,7 @@ record HotStatement(String text, String sql, List<Step> plan) {
 
   /** Executes the statement. Returns how many index entries it reads. */
   long reads(Connection connection) throws SQLException {
-    long before = readsOf(connection);
-    try (Statement statement = connection.createStatement()) {
-      statement.executeQuery(sql).close();
-    }
-    return readsOf(connection) - before;
-  }
-
-  private static long readsOf(Connection connection) throws SQLException {
-    long reads = 0;
-    try (Statement statement = connection.createStatement();
-        ResultSet row =
-            statement.executeQuery(
-                "SHOW SESSION STATUS WHERE Variable_name IN ('Handler_read_key',"
-                    + " 'Handler_read_next', 'Handler_read_prev', 'Handler_read_first',"
-                    + " 'Handler_read_last')")) {
-      while (row.next()) {
-        reads += row.getLong(2);
-      }
-    }
-    return reads;
+    return Rows.entriesRead(connection, sql);
   }
 
   static String document(Collection<HotStatement> statements) {

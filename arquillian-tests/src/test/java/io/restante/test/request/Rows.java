@@ -38,6 +38,29 @@ public final class Rows {
     }
   }
 
+  /** Executes a query. Returns how many index entries it reads. */
+  public static long entriesRead(Connection connection, String sql) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      long before = entriesRead(statement);
+      statement.executeQuery(sql).close();
+      return entriesRead(statement) - before;
+    }
+  }
+
+  private static long entriesRead(Statement statement) throws SQLException {
+    long reads = 0;
+    try (ResultSet row =
+        statement.executeQuery(
+            "SHOW SESSION STATUS WHERE Variable_name IN ('Handler_read_key',"
+                + " 'Handler_read_next', 'Handler_read_prev', 'Handler_read_first',"
+                + " 'Handler_read_last')")) {
+      while (row.next()) {
+        reads += row.getLong(2);
+      }
+    }
+    return reads;
+  }
+
   /** Returns all rows as text, with a space between the values. Each byte becomes a character. */
   public static List<String> texts(String sql, Object... parameters) {
     return select(sql, parameters).stream()
