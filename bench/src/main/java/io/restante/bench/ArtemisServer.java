@@ -27,6 +27,7 @@ public final class ArtemisServer implements AutoCloseable {
             .node("artemis-peer")
             .configuredBy("artemis-peer")
             .property("bench.artemis.port", Integer.toString(port))
+            .environment("JAVA_TOOL_OPTIONS", Compilers.THREADS)
             .heap("1g")
             .build();
     server.start();

@@ -88,7 +88,10 @@ final class MetricsBench {
     Node node = new Node(servers, servers.management().timer("read the gauges of resources"));
     node.gauges().accept("suspend");
     servers.queues().make(QUEUE, QUEUES);
-    new StoredMessages(servers.jdbc()).add(form.stored()[0] / QUEUES);
+    Load.times(
+        form.connections(),
+        form.stored()[0],
+        i -> QueueClient.enqueuer(servers.queues().openAny(QUEUE, QUEUES, i)));
     new WarmUp(figures).load(name, form.warmUp(), () -> round(node, true, new Figures()));
     return node;
   }

@@ -48,6 +48,7 @@ public final class PeerProcess implements AutoCloseable {
         new ArrayList<>(
             List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                Compilers.THREADS,
                 "-cp",
                 System.getProperty("java.class.path")));
     command.addAll(List.of(arguments));

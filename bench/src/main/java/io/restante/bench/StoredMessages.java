@@ -24,7 +24,9 @@ final class StoredMessages {
    * assignments from left to right, so {@code next_sequence} is the last one.
    */
   private static final String COUNT =
-      "UPDATE queue_counter SET stamp = ?, stored_messages = stored_messages + @each,"
+      "UPDATE queue_counter SET stamp = ?, counted_stamp = stamp,"
+          + " scheduled_messages = scheduled_messages + @each,"
+          + " stored_messages = stored_messages + @each,"
           + " stored_bytes = stored_bytes + @each * 1024,"
           + " first_timer = LEAST(COALESCE(first_timer, %1$s), %1$s),"
           + " first_retained = IF(retained_since IS NULL, next_sequence, first_retained),"

@@ -9,8 +9,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Warms systems up until they are steady: three rounds in a row agree within 10 %. The report names
- * each rate that never does.
+ * Warms systems up until they are steady: the JIT compilers are nearly idle, and then three rounds
+ * in a row agree within 10 %. The report names each rate that never does.
  *
  * @param figures gets these notes
  */
@@ -18,6 +18,7 @@ public record WarmUp(Figures figures) {
   private static final int AGREEING = 3;
   private static final double SPREAD = 1.1;
   private static final int MAX_ROUNDS = 12;
+  private static final Duration LONGEST_COMPILING = Duration.ofMinutes(5);
 
   /** Repeats a load for some time, and then until it is steady. */
   public void load(String name, Duration atLeast, Supplier<Load> load) {
@@ -26,11 +27,12 @@ public record WarmUp(Figures figures) {
 
   /**
    * Repeats a round for some time, and then until each of its rates has been steady. Three slow
-   * rounds can agree while the JIT compiler is busy, so the time must cover most of its work.
+   * rounds can agree while a JIT compiler is busy, so this first waits for the compilers.
    */
   public void rounds(Duration atLeast, Consumer<Figures> round) {
     Figures dropped = new Figures();
     Load.repeatFor(atLeast, () -> round.accept(dropped));
+    awaitCompilers(dropped, round);
     Set<String> steady = new HashSet<>();
     List<String> unsteady = List.of();
     for (int i = 0; i < MAX_ROUNDS; i++) {
@@ -45,6 +47,16 @@ public record WarmUp(Figures figures) {
     }
     unsteady.forEach(
         name -> figures.note(name, "No three rounds of the warm-up agreed within 10 %."));
+  }
+
+  private void awaitCompilers(Figures dropped, Consumer<Figures> round) {
+    long start = System.nanoTime();
+    while (Compilers.areBusyDuring(() -> round.accept(dropped))) {
+      if (System.nanoTime() - start > LONGEST_COMPILING.toNanos()) {
+        figures.note("warm-up of " + dropped.names().get(0), "A JIT compiler is still busy.");
+        return;
+      }
+    }
   }
 
   private static boolean isRate(String figure) {

@@ -36,7 +36,6 @@ public final class QueueBench {
   private static final int BATCHERS = 8;
   private static final int GROWTH_ROUNDS = 3;
   private static final int WARMERS = 64;
-  private static final Duration LEAST_WARM_UP = Duration.ofSeconds(15);
   private static final List<String> CASES = List.of("life", "steps", "pages", "growth");
 
   private final BenchForm form;
@@ -65,11 +64,7 @@ public final class QueueBench {
       return;
     }
     List<String> cases = form.select(form.isForOneClient() ? CASES.subList(0, 2) : CASES);
-    // With a single client, the JIT compiler would need much longer.
-    Load.closed(
-        WARMERS,
-        form.warmUp(),
-        i -> QueueClient.life(i % 2 == 0 ? rest.open(LIFE) : rest.openWithAcks(LIFE)));
+    warmUp();
     if (cases.contains("life")) {
       compareLives();
       Chart.write(directory.resolve("queues.svg"), figures, peers.byName().keySet());
@@ -84,6 +79,24 @@ public final class QueueBench {
     if (cases.contains("growth")) {
       growth();
     }
+  }
+
+  /** Uses many clients in each form. With a single one, the JIT compilers would need far longer. */
+  private void warmUp() {
+    warmUp("restante", form.warmUp(), i -> i % 2 == 0 ? rest.open(LIFE) : rest.openWithAcks(LIFE));
+    if (form.isForOneClient()) {
+      peers
+          .byName()
+          .forEach((name, peer) -> warmUp(name, Duration.ZERO, i -> peer.system().open(LIFE)));
+    }
+  }
+
+  private void warmUp(String system, Duration atLeast, IntFunction<QueueSession> sessions) {
+    new WarmUp(figures)
+        .load(
+            "queue.warmUp." + system,
+            atLeast,
+            () -> Load.closed(WARMERS, form.round(), i -> QueueClient.life(sessions.apply(i))));
   }
 
   private void compareLives() {
@@ -167,7 +180,7 @@ public final class QueueBench {
   private void compare(List<Side> sides) {
     for (Side side : sides) {
       new WarmUp(figures)
-          .rounds(LEAST_WARM_UP, dropped -> side.measure(new Costs(costs.servers(), dropped)));
+          .rounds(Duration.ZERO, dropped -> side.measure(new Costs(costs.servers(), dropped)));
     }
     form.alternate(
         sides.stream().<Runnable>map(side -> () -> side.measure(costs)).toArray(Runnable[]::new));
