@@ -257,7 +257,7 @@ public record BenchForm(
               "console", 10, Duration.ofSeconds(5), Duration.ofSeconds(150), 64, 0, 1_000_000);
       case "metrics" ->
           new BenchForm(
-              "metrics", 9, Duration.ofSeconds(10), Duration.ofSeconds(120), 64, 0, 50_000);
+              "metrics", 50, Duration.ofSeconds(2), Duration.ofSeconds(60), 64, 0, 50_000);
       case "builds" ->
           new BenchForm("builds", 10, Duration.ofSeconds(5), Duration.ofSeconds(90), 64, 64);
       case "growth" ->

@@ -29,6 +29,7 @@ final class MetricsBench {
   private static final String QUEUE = "queue-";
   private static final int QUEUES = 10_000;
   private static final int REPEATS = 3;
+  private static final int ROUNDS_AT_REST = 12;
 
   private final BenchForm form;
   private final Figures figures;
@@ -105,7 +106,10 @@ final class MetricsBench {
         side + ".cpuMicros", cpu.server().plus(cpu.database()).toNanos() / 1e3 / load.messages());
   }
 
-  /** A round is as long as the interval of the timer. */
+  /**
+   * A round is shorter than the interval of the timer. So the cost is larger than in operation, and
+   * larger than the differences between rounds.
+   */
   private Load round(Node node, boolean observed, Figures into) {
     CompletableFuture<Void> observing =
         CompletableFuture.runAsync(
@@ -132,7 +136,7 @@ final class MetricsBench {
     Map<String, Runnable> works =
         new TreeMap<>(
             Map.of("reading", () -> node.gauges().accept("trigger"), "scrape", port::scrape));
-    for (int round = 0; round < form.rounds(); round++) {
+    for (int round = 0; round < ROUNDS_AT_REST; round++) {
       works.forEach(
           (name, work) -> {
             Servers.Cpu before = node.servers().cpu();

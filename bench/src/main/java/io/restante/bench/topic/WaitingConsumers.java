@@ -74,12 +74,12 @@ record WaitingConsumers(BenchForm form, RestTopics publishing, RestTopics consum
 
   /**
    * Returns the microseconds for one event. The publish is delayed, so that the consumer already
-   * waits. The delay is random, because nodes look for events of other nodes every 50 ms.
+   * waits. The delay is random, because nodes look for events of other nodes every 40 ms.
    */
   private static long probe(Group group, Session publisher, Session consumer) {
     Executor later =
         CompletableFuture.delayedExecutor(
-            ThreadLocalRandom.current().nextInt(15, 65), TimeUnit.MILLISECONDS);
+            ThreadLocalRandom.current().nextInt(15, 55), TimeUnit.MILLISECONDS);
     CompletableFuture<Long> published =
         CompletableFuture.supplyAsync(
             () -> {
