@@ -14,12 +14,12 @@ import java.util.stream.Stream;
  * The JIT compilers of the benchmark and of all processes that it has started. Only Linux reports
  * their time. On other systems, they seem idle.
  */
-public final class Compilers {
+final class Compilers {
   /**
    * The JVM option that gives the compiler of another system the same share of busy processors as
    * that of Restante. It does not change the compiled code.
    */
-  public static final String THREADS = "-XX:CICompilerCount=6";
+  static final String THREADS = "-XX:CICompilerCount=6";
 
   /** The share of one core above which compilers are busy. */
   private static final double BUSY = 0.15;

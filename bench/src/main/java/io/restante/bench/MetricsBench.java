@@ -106,10 +106,7 @@ final class MetricsBench {
         side + ".cpuMicros", cpu.server().plus(cpu.database()).toNanos() / 1e3 / load.messages());
   }
 
-  /**
-   * A round is shorter than the interval of the timer. So the cost is larger than in operation, and
-   * larger than the differences between rounds.
-   */
+  /** A round is shorter than the interval of the timer, which makes the cost easier to see. */
   private Load round(Node node, boolean observed, Figures into) {
     CompletableFuture<Void> observing =
         CompletableFuture.runAsync(
