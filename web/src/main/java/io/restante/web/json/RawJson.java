@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonGenerationException;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.io.SerializedString;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
@@ -13,6 +14,7 @@ import com.fasterxml.jackson.databind.ser.std.StdSerializer;
 import io.restante.body.JsonText;
 import java.io.IOException;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 
 /**
@@ -37,7 +39,17 @@ public record RawJson(String text) {
     @Override
     public void serialize(RawJson value, JsonGenerator json, SerializerProvider provider)
         throws IOException {
-      json.writeRawValue(value.text());
+      json.writeRawValue(new Encoded(value.text()));
+    }
+  }
+
+  /** Text that the JDK has encoded at once. Jackson would encode it character by character. */
+  private static final class Encoded extends SerializedString {
+    private static final long serialVersionUID = 1L;
+
+    Encoded(String text) {
+      super(text);
+      _unquotedUTF8Ref = text.getBytes(StandardCharsets.UTF_8);
     }
   }
 

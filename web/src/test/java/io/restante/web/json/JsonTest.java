@@ -113,6 +113,16 @@ class JsonTest {
         .isEqualTo("{\"at\":\"2026-01-01T00:00:00.000Z\"}");
   }
 
+  /** The longer payload exceeds the buffer of the generator. */
+  @ParameterizedTest
+  @ValueSource(ints = {1, 5_000})
+  void payloadIsWrittenUnchanged(int repeats) {
+    String payload = "{\"text\":\"" + "aä€😀\\n".repeat(repeats) + "\",\"n\":1.50}";
+
+    assertThat(Json.write(List.of(new RawJson(payload), new RawJson("null"))))
+        .isEqualTo(("[" + payload + ",null]").getBytes(StandardCharsets.UTF_8));
+  }
+
   private static Object read(String json) {
     return Json.read(new ByteArrayInputStream(json.getBytes(StandardCharsets.UTF_8)), Sample.class);
   }
