@@ -1,6 +1,7 @@
 package io.restante.bench;
 
 import io.restante.bench.queue.QueueClient;
+import io.restante.bench.queue.RestQueues;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -16,6 +17,7 @@ import java.util.function.UnaryOperator;
  *   <li>{@code envelopes}: the life of one envelope, with three requests
  *   <li>{@code queues}: the life of one message, with three requests
  *   <li>{@code lives}: the same in one queue, with the acknowledgement in the next receive
+ *   <li>{@code pages}: the life of a hundred messages, with three requests
  *   <li>{@code sends}: one send of a message
  *   <li>{@code one-client}: the same, by a single client
  *   <li>{@code both}: {@code mailboxes} and {@code queues} at the same time
@@ -25,9 +27,10 @@ final class BuildComparison {
   private static final String MAILBOX = "mailbox-";
   private static final String QUEUE = "queue-";
   private static final int QUEUES = 8;
+  private static final int PAGE_CLIENTS = 8;
   private static final String FILLED = "filled-";
   private static final List<String> SCENARIOS =
-      List.of("mailboxes", "envelopes", "queues", "lives", "sends", "one-client", "both");
+      List.of("mailboxes", "envelopes", "queues", "lives", "pages", "sends", "one-client", "both");
 
   private final BenchForm form;
   private final Figures figures;
@@ -101,6 +104,7 @@ final class BuildComparison {
                   form.connections(),
                   form.round(),
                   i -> QueueClient.life(servers.queues().openWithAcks(QUEUE + 0))));
+      case "pages" -> pages(servers.queues(), form);
       case "sends" -> sends(servers, form, form.connections());
       case "one-client" -> sends(servers, form, 1);
       default -> {
@@ -109,6 +113,10 @@ final class BuildComparison {
         yield envelopes(servers, form, half, 100).plus(queues.join());
       }
     };
+  }
+
+  private static Lives pages(RestQueues queues, BenchForm form) {
+    return Lives.of(Load.closed(PAGE_CLIENTS, form.round(), i -> queues.pageLife(QUEUE + 0)));
   }
 
   private static Lives sends(Servers servers, BenchForm form, int clients) {

@@ -237,6 +237,14 @@ public final class RestQueues implements QueueSystem {
     return Client.of(() -> session.enqueueBatch(Session.BATCH, i -> queue), session::close);
   }
 
+  /** Returns a client that sends a hundred messages, and then receives and acknowledges as many. */
+  public Client pageLife(String queue) {
+    Session session = new Session(queue, () -> "");
+    return Client.of(
+        () -> session.receiveAndAck(session.enqueueBatch(Session.BATCH, i -> queue)),
+        session::close);
+  }
+
   /**
    * Returns a client that sends a message to the queues {@code <prefix>0}, {@code <prefix>1} and so
    * on, in one request. It counts as one message.
