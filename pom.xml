@@ -20,6 +20,7 @@
     <module>api</module>
     <module>db</module>
     <module>ejb</module>
+    <module>amqp</module>
     <module>web</module>
     <module>operator</module>
     <module>ear</module>
@@ -75,6 +76,7 @@
     <version.jose4j>0.9.6</version.jose4j>
     <version.uuid-creator>6.1.1</version.uuid-creator>
     <version.httpclient>5.6.4</version.httpclient>
+    <version.proton>0.35.0</version.proton>
 
     <!-- Database. -->
     <version.mariadb>11.4.5</version.mariadb>
@@ -95,6 +97,8 @@
     <version.cloudevents>4.0.1</version.cloudevents>
     <version.hdrhistogram>2.2.2</version.hdrhistogram>
     <version.elasticmq>1.6.14</version.elasticmq>
+    <version.qpid.jms>2.10.0</version.qpid.jms>
+    <version.protonj2>1.5.0</version.protonj2>
     <version.kafka>4.2.0</version.kafka>
     <version.rabbitmq.client>5.38.0</version.rabbitmq.client>
     <version.slf4j>2.0.17</version.slf4j>
@@ -169,6 +173,11 @@
         <artifactId>restante-ejb</artifactId>
         <version>${project.version}</version>
         <type>ejb</type>
+      </dependency>
+      <dependency>
+        <groupId>io.restante</groupId>
+        <artifactId>restante-amqp</artifactId>
+        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.restante</groupId>
@@ -308,6 +317,11 @@
         <groupId>com.github.f4b6a3</groupId>
         <artifactId>uuid-creator</artifactId>
         <version>${version.uuid-creator}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.qpid</groupId>
+        <artifactId>proton-j</artifactId>
+        <version>${version.proton}</version>
       </dependency>
 
       <dependency>

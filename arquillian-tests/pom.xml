@@ -228,6 +228,19 @@
       <scope>test</scope>
     </dependency>
     <!-- OpenApiIT loads the classes of the web module. Some of them extend types of Undertow. -->
+    <!-- AMQP clients, as users have them. -->
+    <dependency>
+      <groupId>org.apache.qpid</groupId>
+      <artifactId>qpid-jms-client</artifactId>
+      <version>${version.qpid.jms}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.qpid</groupId>
+      <artifactId>protonj2-client</artifactId>
+      <version>${version.protonj2}</version>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>io.undertow</groupId>
       <artifactId>undertow-servlet</artifactId>

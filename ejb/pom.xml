@@ -93,6 +93,12 @@
       <groupId>org.apache.httpcomponents.client5</groupId>
       <artifactId>httpclient5</artifactId>
     </dependency>
+    <!-- Encodes AMQP messages, and speaks the protocol in the module amqp. The server's copy is older, and can be
+         attacked before a login (CVE-2026-66274). -->
+    <dependency>
+      <groupId>org.apache.qpid</groupId>
+      <artifactId>proton-j</artifactId>
+    </dependency>
     <!-- Creates UUIDs of version 7. They are ordered by time, so new entries of an index are next to each other. -->
     <dependency>
       <groupId>com.github.f4b6a3</groupId>

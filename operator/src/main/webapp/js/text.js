@@ -637,6 +637,7 @@ export const T = {
   // pages/message.js
   detailOfTheFailure: "Detail of the failure",
   headersAndPayload: "Headers and payload",
+  inBase64: "{type}, in base64",
   lastFailure: "Last failure",
   payloadIsAudited: "The audit records who has looked.",
   payloadIsGone: "The message is finished, so its content is deleted.",

@@ -40,6 +40,10 @@ function ContentOf({ json, field }) {
   /** @type {[string, string][]} */
   const headers = Object.entries(JSON.parse(fieldText(json, "headers") || "{}"));
   const redacted = JSON.parse(fieldText(json, "redacted") || "null");
+  /** @type {string} */
+  const type = JSON.parse(fieldText(json, "contentType") || '""');
+  const isText = /^text\//i.test(type);
+  const content = fieldText(json, field);
   return html`
     ${
       redacted &&
@@ -56,12 +60,13 @@ function ContentOf({ json, field }) {
         columns=${[textColumn(T.header, "name"), textColumn(T.value, "value")]}
       />`
     }
+    ${type && html`<p class="muted"><${UserText} text=${isText ? type : fill(T.inBase64, { type })} /></p>`}
     <pre
       class="code"
       tabindex="0"
       role="group"
       aria-label=${T.content}
-    ><${UserText} text=${fieldText(json, field)} /></pre>
+    ><${UserText} text=${type ? String(JSON.parse(content)) : content} /></pre>
   `;
 }
 

@@ -1,5 +1,6 @@
 package io.restante.due;
 
+import io.restante.content.Payloads;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Headers;
 import io.restante.identifier.Identifiers;
@@ -26,14 +27,27 @@ public sealed interface SendItem {
    * @param payload a JSON value, as text
    * @param headers the headers, or null. Those that Restante adds count towards their limit
    * @param orderingKey if null, and if the queue needs one, it is the name of the schedule or saga
+   * @param contentType null if the payload is any JSON value. Otherwise a media type: see {@link
+   *     Payloads}
    */
-  record ToQueue(String queue, String payload, Map<String, String> headers, String orderingKey)
+  record ToQueue(
+      String queue,
+      String payload,
+      Map<String, String> headers,
+      String orderingKey,
+      String contentType)
       implements SendItem {
+    /** Creates a message with a JSON payload. */
+    public ToQueue(String queue, String payload, Map<String, String> headers, String orderingKey) {
+      this(queue, payload, headers, orderingKey, null);
+    }
+
     /**
      * @throws ValidationFailedException if the name or the headers are not valid
      */
     public ToQueue {
       Identifiers.require("queue", queue);
+      contentType = Payloads.requireType(contentType);
       headers = Headers.require(headers);
     }
 
@@ -83,6 +97,8 @@ public sealed interface SendItem {
    * @param payload a JSON value, as text
    * @param headers the headers, or null
    * @param details further facts, without {@code occurredAt}
+   * @param contentType null if the payload is any JSON value. Otherwise a media type: see {@link
+   *     Payloads}
    */
   record ToTopic(
       String topic,
@@ -90,13 +106,26 @@ public sealed interface SendItem {
       String key,
       String payload,
       Map<String, String> headers,
-      EventDetails details)
+      EventDetails details,
+      String contentType)
       implements SendItem {
+    /** Creates an event with a JSON payload. */
+    public ToTopic(
+        String topic,
+        String type,
+        String key,
+        String payload,
+        Map<String, String> headers,
+        EventDetails details) {
+      this(topic, type, key, payload, headers, details, null);
+    }
+
     /**
      * @throws ValidationFailedException if the name, the headers or the details are not valid
      */
     public ToTopic {
       Identifiers.require("topic", topic);
+      contentType = Payloads.requireType(contentType);
       headers = Headers.require(headers);
       if (details.occurredAt() != null) {
         throw new ValidationFailedException("occurredAt", "must be absent");

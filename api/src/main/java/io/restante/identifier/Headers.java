@@ -38,6 +38,14 @@ public final class Headers {
     return Map.copyOf(headers);
   }
 
+  /** Returns true if a header obeys the rule. The value may be null. */
+  public static boolean isValid(String name, String value) {
+    return Identifiers.isValid(name)
+        && value != null
+        && value.length() <= LONGEST_VALUE
+        && UnicodeText.isWellFormed(value);
+  }
+
   private static void require(String name, String value) {
     Identifiers.require("headers", name);
     if (value == null) {

@@ -1,6 +1,8 @@
 package io.restante.queue;
 
 import io.restante.access.Protection;
+import io.restante.content.AmqpForm;
+import io.restante.content.Payloads;
 import java.time.Instant;
 import java.util.Map;
 
@@ -19,6 +21,9 @@ import java.util.Map;
  * @param generation 1, and one more for each redrive. Each generation begins again with attempt 1
  * @param redacted the parts that were left out if they were there, because the caller lacks {@code
  *     protected:read}. Null if the content is complete
+ * @param contentType null if the payload is any JSON value. Otherwise a media type: see {@link
+ *     Payloads}
+ * @param amqp null, unless an AMQP client has sent it
  */
 public record Delivery(
     String messageId,
@@ -30,7 +35,36 @@ public record Delivery(
     int attempt,
     Instant leaseUntil,
     int generation,
-    Protection redacted) {
+    Protection redacted,
+    String contentType,
+    AmqpForm amqp) {
+
+  /** Creates a delivery with a JSON payload. */
+  public Delivery(
+      String messageId,
+      String payload,
+      Map<String, String> headers,
+      String orderingKey,
+      String token,
+      long fence,
+      int attempt,
+      Instant leaseUntil,
+      int generation,
+      Protection redacted) {
+    this(
+        messageId,
+        payload,
+        headers,
+        orderingKey,
+        token,
+        fence,
+        attempt,
+        leaseUntil,
+        generation,
+        redacted,
+        null,
+        null);
+  }
 
   /** Creates a delivery whose content is complete. */
   public Delivery(
@@ -54,5 +88,15 @@ public record Delivery(
         leaseUntil,
         generation,
         null);
+  }
+
+  /** Returns the content as text: the JSON, the text, or the bytes read as UTF-8. */
+  public String text() {
+    return Payloads.text(contentType, payload);
+  }
+
+  /** Returns the content as bytes. JSON and text are in UTF-8. */
+  public byte[] bytes() {
+    return Payloads.bytes(contentType, payload);
   }
 }

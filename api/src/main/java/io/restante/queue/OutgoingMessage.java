@@ -1,5 +1,7 @@
 package io.restante.queue;
 
+import io.restante.content.AmqpForm;
+import io.restante.content.Payloads;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Headers;
 import io.restante.identifier.Ids;
@@ -26,6 +28,9 @@ import java.util.Objects;
  * @param expiresAt the time from which on the message is not delivered, or null. It must be in the
  *     future and after {@code notBefore}. Cut to milliseconds, in the years 0 to 9999
  * @param origin null, unless a forward sends the message
+ * @param contentType null if the payload is any JSON value. Otherwise a media type: see {@link
+ *     Payloads}
+ * @param amqp null, unless an AMQP client has sent it
  */
 public record OutgoingMessage(
     QueueAddress queue,
@@ -35,7 +40,9 @@ public record OutgoingMessage(
     String orderingKey,
     Instant notBefore,
     Instant expiresAt,
-    MessageOrigin origin) {
+    MessageOrigin origin,
+    String contentType,
+    AmqpForm amqp) {
   /**
    * @throws ValidationFailedException if a field is absent or out of bounds
    */
@@ -45,12 +52,26 @@ public record OutgoingMessage(
     if (payload == null) {
       throw new ValidationFailedException("payload", "is required");
     }
+    contentType = Payloads.requireType(contentType);
     headers = Headers.require(headers);
     if (orderingKey != null) {
       Ids.require("orderingKey", orderingKey);
     }
     notBefore = Times.require("notBefore", notBefore);
     expiresAt = Times.require("expiresAt", expiresAt);
+  }
+
+  /** Creates a message with a JSON payload. */
+  public OutgoingMessage(
+      QueueAddress queue,
+      String messageId,
+      String payload,
+      Map<String, String> headers,
+      String orderingKey,
+      Instant notBefore,
+      Instant expiresAt,
+      MessageOrigin origin) {
+    this(queue, messageId, payload, headers, orderingKey, notBefore, expiresAt, origin, null, null);
   }
 
   /** Creates a message without an origin. */
@@ -70,27 +91,90 @@ public record OutgoingMessage(
     return new OutgoingMessage(queue, messageId, payload, null, null, null, null);
   }
 
+  /** Returns a message with an id and a text, whose type is for example {@code text/xml}. */
+  public static OutgoingMessage ofText(
+      QueueAddress queue, String messageId, String contentType, String text) {
+    return of(queue, messageId, Payloads.ofText(contentType, text)).withContentType(contentType);
+  }
+
+  /** Returns a message with an id and bytes, whose type is for example {@code application/pdf}. */
+  public static OutgoingMessage ofBytes(
+      QueueAddress queue, String messageId, String contentType, byte[] bytes) {
+    return of(queue, messageId, Payloads.ofBytes(contentType, bytes)).withContentType(contentType);
+  }
+
+  /** Returns this message with a content type. The payload must have the form for this type. */
+  public OutgoingMessage withContentType(String contentType) {
+    return new OutgoingMessage(
+        queue,
+        messageId,
+        payload,
+        headers,
+        orderingKey,
+        notBefore,
+        expiresAt,
+        origin,
+        contentType,
+        null);
+  }
+
   /** Returns this message with other headers. */
   public OutgoingMessage withHeaders(Map<String, String> headers) {
     return new OutgoingMessage(
-        queue, messageId, payload, headers, orderingKey, notBefore, expiresAt, origin);
+        queue,
+        messageId,
+        payload,
+        headers,
+        orderingKey,
+        notBefore,
+        expiresAt,
+        origin,
+        contentType,
+        null);
   }
 
   /** Returns this message with an ordering key. */
   public OutgoingMessage withOrderingKey(String orderingKey) {
     return new OutgoingMessage(
-        queue, messageId, payload, headers, orderingKey, notBefore, expiresAt, origin);
+        queue,
+        messageId,
+        payload,
+        headers,
+        orderingKey,
+        notBefore,
+        expiresAt,
+        origin,
+        contentType,
+        amqp);
   }
 
   /** Returns this message with a time before which it is not delivered. */
   public OutgoingMessage withNotBefore(Instant notBefore) {
     return new OutgoingMessage(
-        queue, messageId, payload, headers, orderingKey, notBefore, expiresAt, origin);
+        queue,
+        messageId,
+        payload,
+        headers,
+        orderingKey,
+        notBefore,
+        expiresAt,
+        origin,
+        contentType,
+        amqp);
   }
 
   /** Returns this message with a time at which it expires. */
   public OutgoingMessage withExpiresAt(Instant expiresAt) {
     return new OutgoingMessage(
-        queue, messageId, payload, headers, orderingKey, notBefore, expiresAt, origin);
+        queue,
+        messageId,
+        payload,
+        headers,
+        orderingKey,
+        notBefore,
+        expiresAt,
+        origin,
+        contentType,
+        amqp);
   }
 }

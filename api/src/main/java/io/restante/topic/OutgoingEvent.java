@@ -1,5 +1,7 @@
 package io.restante.topic;
 
+import io.restante.content.AmqpForm;
+import io.restante.content.Payloads;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Headers;
 import io.restante.identifier.Ids;
@@ -21,6 +23,9 @@ import java.util.Objects;
  * @param originalForm null, unless the REST API publishes a CloudEvent. Then it has what payload
  *     and headers lack to restore the CloudEvent. It is no part of the content by which a duplicate
  *     is recognized
+ * @param contentType null if the payload is any JSON value. Otherwise a media type: see {@link
+ *     Payloads}
+ * @param amqp null, unless an AMQP client has sent it
  */
 public record OutgoingEvent(
     TopicAddress topic,
@@ -31,7 +36,9 @@ public record OutgoingEvent(
     Map<String, String> headers,
     EventDetails details,
     Expected expected,
-    String originalForm) {
+    String originalForm,
+    String contentType,
+    AmqpForm amqp) {
 
   /**
    * The state of a topic that a producer expects. If it is another one, the event is refused.
@@ -70,11 +77,26 @@ public record OutgoingEvent(
     if (payload == null) {
       throw new ValidationFailedException("payload", "is required");
     }
+    contentType = Payloads.requireType(contentType);
     headers = Headers.require(headers);
     Objects.requireNonNull(details);
     if (expected.keyPosition() != null && key == null) {
       throw new ValidationFailedException("expectedKeyPosition", "needs a key");
     }
+  }
+
+  /** Creates an event with a JSON payload. */
+  public OutgoingEvent(
+      TopicAddress topic,
+      String eventId,
+      String type,
+      String key,
+      String payload,
+      Map<String, String> headers,
+      EventDetails details,
+      Expected expected,
+      String originalForm) {
+    this(topic, eventId, type, key, payload, headers, details, expected, originalForm, null, null);
   }
 
   /** Creates an event that is no CloudEvent. */
@@ -107,6 +129,16 @@ public record OutgoingEvent(
 
   /** Returns this event with other headers. */
   public OutgoingEvent withHeaders(Map<String, String> headers) {
-    return new OutgoingEvent(topic, eventId, type, key, payload, headers, details, expected);
+    return new OutgoingEvent(
+        topic, eventId, type, key, payload, headers, details, expected, null, contentType, null);
+  }
+
+  /**
+   * Returns this event with a content type. {@link Payloads#ofText} and {@link Payloads#ofBytes}
+   * return the payload for this type.
+   */
+  public OutgoingEvent withContentType(String contentType) {
+    return new OutgoingEvent(
+        topic, eventId, type, key, payload, headers, details, expected, null, contentType, null);
   }
 }

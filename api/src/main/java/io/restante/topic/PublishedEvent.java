@@ -1,6 +1,8 @@
 package io.restante.topic;
 
 import io.restante.access.Protection;
+import io.restante.content.AmqpForm;
+import io.restante.content.Payloads;
 import java.time.Instant;
 import java.util.Map;
 
@@ -21,6 +23,9 @@ import java.util.Map;
  * @param originalForm see {@link OutgoingEvent#originalForm()}. Always null in the Java client
  * @param redacted the parts that were left out if they were there, because the caller lacks {@code
  *     protected:read}. Null if the content is complete
+ * @param contentType null if the payload is any JSON value. Otherwise a media type: see {@link
+ *     Payloads}
+ * @param amqp null, unless an AMQP client has sent it
  */
 public record PublishedEvent(
     long position,
@@ -33,7 +38,38 @@ public record PublishedEvent(
     EventDetails details,
     Instant publishedAt,
     String originalForm,
-    Protection redacted) {
+    Protection redacted,
+    String contentType,
+    AmqpForm amqp) {
+
+  /** Creates an event with a JSON payload. */
+  public PublishedEvent(
+      long position,
+      long sequence,
+      String eventId,
+      String type,
+      String key,
+      String payload,
+      Map<String, String> headers,
+      EventDetails details,
+      Instant publishedAt,
+      String originalForm,
+      Protection redacted) {
+    this(
+        position,
+        sequence,
+        eventId,
+        type,
+        key,
+        payload,
+        headers,
+        details,
+        publishedAt,
+        originalForm,
+        redacted,
+        null,
+        null);
+  }
 
   /** Creates an event whose content is complete. */
   public PublishedEvent(
@@ -73,5 +109,15 @@ public record PublishedEvent(
       EventDetails details,
       Instant publishedAt) {
     this(position, sequence, eventId, type, key, payload, headers, details, publishedAt, null);
+  }
+
+  /** Returns the content as text: the JSON, the text, or the bytes read as UTF-8. */
+  public String text() {
+    return Payloads.text(contentType, payload);
+  }
+
+  /** Returns the content as bytes. JSON and text are in UTF-8. */
+  public byte[] bytes() {
+    return Payloads.bytes(contentType, payload);
   }
 }

@@ -1,5 +1,6 @@
 package io.restante.body;
 
+import io.restante.content.AmqpForm;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.UnicodeText;
 import jakarta.json.Json;
@@ -10,10 +11,12 @@ import jakarta.json.JsonObject;
 import jakarta.json.JsonReader;
 import jakarta.json.JsonValue;
 import jakarta.json.stream.JsonParser;
+import jakarta.json.stream.JsonParserFactory;
 import java.io.StringReader;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 
@@ -29,6 +32,9 @@ public final class JsonText {
   private static final int LONGEST_NAME = 50_000;
   private static final int LONGEST_NUMBER = 1_000;
 
+  /** The methods of {@code Json} look up the provider with each call. */
+  private static final JsonParserFactory PARSERS = Json.createParserFactory(Map.of());
+
   private JsonText() {}
 
   /**
@@ -39,7 +45,7 @@ public final class JsonText {
    *     name, or a huge number, or if a string in it has a lone surrogate
    */
   public static void require(String field, String text) {
-    try (JsonParser parser = Json.createParser(new StringReader(text))) {
+    try (JsonParser parser = PARSERS.createParser(new StringReader(text))) {
       Deque<Set<String>> levels = new ArrayDeque<>();
       while (parser.hasNext()) {
         switch (parser.next()) {
@@ -56,6 +62,24 @@ public final class JsonText {
       }
     } catch (JsonException notJson) {
       throw new ValidationFailedException(field, "must be a JSON value");
+    }
+  }
+
+  /** Requires the content of a session bean's call, which no parser has checked. */
+  public static void requirePayload(String payload, AmqpForm amqp) {
+    if (amqp != null) {
+      throw new ValidationFailedException("amqp", "must be null");
+    }
+    require("payload", payload);
+  }
+
+  /** Returns true if {@link #require} accepts a text. */
+  static boolean isValid(String text) {
+    try {
+      require("payload", text);
+      return !text.isBlank();
+    } catch (ValidationFailedException invalid) {
+      return false;
     }
   }
 

@@ -78,7 +78,7 @@ public class ProtectedContent {
           "must be JSON, and not text or bytes of another media type, because fields are protected");
     }
     if (!access.allows(caller, Capability.PROTECTED_WRITE, resource)
-        && !Redaction.apply(protection, content).equals(content)) {
+        && Redaction.finds(protection, content)) {
       access.requireAlso(
           caller,
           Capability.PROTECTED_WRITE,

@@ -1,11 +1,13 @@
 package io.restante.body;
 
 import io.restante.access.Protection;
+import io.restante.content.AmqpForm;
 import jakarta.json.spi.JsonProvider;
 import jakarta.json.stream.JsonParser;
 import jakarta.json.stream.JsonParser.Event;
 import jakarta.json.stream.JsonParserFactory;
 import java.io.StringReader;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -38,15 +40,34 @@ public final class Redaction {
   public static MessageBody apply(Protection parts, MessageBody content) {
     Map<String, String> headers = new TreeMap<>(content.headers());
     headers.keySet().removeIf(parts::hasHeader);
-    if (isOpaque(parts, content)) {
+    boolean opaque = isOpaque(parts, content);
+    if (opaque) {
       headers.remove(BASE64);
-      return new MessageBody("null", headers);
     }
-    return new MessageBody(withoutFields(parts, content.payload()), headers);
+    String payload = opaque ? "null" : withoutFields(parts, content.payload());
+    AmqpForm amqp =
+        content.amqp() == null
+            ? null
+            : AmqpMessage.read(content.amqp().bytes())
+                .without(parts::hasHeader, payload.equals(content.payload()) ? null : payload);
+    return new MessageBody(payload, headers, opaque ? null : content.contentType(), amqp);
   }
 
-  /** Returns true if fields are protected, but the payload is the text or bytes of a CloudEvent. */
+  /** Returns true if content has a protected field or header. */
+  static boolean finds(Protection parts, MessageBody content) {
+    Collection<String> headers =
+        content.amqp() == null
+            ? content.headers().keySet()
+            : AmqpHeaders.names(AmqpMessage.read(content.amqp().bytes()));
+    return headers.stream().anyMatch(parts::hasHeader)
+        || !withoutFields(parts, content.payload()).equals(content.payload());
+  }
+
+  /** Returns true if fields are protected, but the payload is text or bytes. */
   static boolean isOpaque(Protection parts, MessageBody content) {
+    if (content.contentType() != null) {
+      return !parts.fields().isEmpty();
+    }
     String type = content.headers().get(CONTENT_TYPE);
     return !parts.fields().isEmpty()
         && content.payload().stripLeading().startsWith("\"")

@@ -7,12 +7,14 @@ import jakarta.inject.Inject;
 import java.util.stream.Stream;
 
 /**
- * The input that builds before migration 018 cannot read. While such a build runs, each method
- * throws UNAVAILABLE for this input. Otherwise the methods look at nothing.
+ * The input that builds before migration 018 or 022 cannot read. While such a build runs, each
+ * method throws UNAVAILABLE for this input. Otherwise the methods look at nothing.
  */
 @ApplicationScoped
 public class WideInput {
   private static final int MIGRATION = 18;
+
+  private static final int AMQP_MIGRATION = 22;
 
   @Inject private MixedVersions versions;
 
@@ -31,6 +33,23 @@ public class WideInput {
     if (json != null && JsonText.depth(json) > JsonText.FORMER_DEPTH) {
       requireFor("JSON with more than " + JsonText.FORMER_DEPTH + " levels");
     }
+  }
+
+  /** Requires that all nodes can read content and its ids. */
+  public void requireContent(MessageBody content, String... ids) {
+    if (!content.isJson()) {
+      requireAmqp("Payloads with a contentType, and messages of AMQP clients");
+    }
+    require(content.payload(), ids);
+  }
+
+  /**
+   * Requires that all nodes have the AMQP endpoint.
+   *
+   * @param feature the subject of a sentence
+   */
+  public void requireAmqp(String feature) {
+    versions.require(AMQP_MIGRATION, feature);
   }
 
   /**

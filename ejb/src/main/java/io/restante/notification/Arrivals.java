@@ -194,7 +194,8 @@ public class Arrivals {
               });
     }
 
-    private void complete() {
+    /** Ends the wait. */
+    public void complete() {
       arrival.complete(null);
     }
   }

@@ -1,5 +1,7 @@
 package io.restante.notification;
 
+import java.util.concurrent.Executor;
+
 /** The client of a receive. It may disconnect at any time. */
 public interface WaitingClient {
   /**
@@ -10,4 +12,12 @@ public interface WaitingClient {
 
   /** Fails if the client's token became invalid while the request waited. */
   default void authenticate() {}
+
+  /** Returns the executor on which the receive continues after a wait. */
+  default Executor executor(Executor usual) {
+    return usual;
+  }
+
+  /** Notes that the receive waits. The client can run the task to end the wait early. */
+  default void waits(Runnable endOfWait) {}
 }

@@ -7,6 +7,7 @@ import io.restante.time.Ticker;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -46,6 +47,14 @@ public class ClientAddresses {
   /** Returns the same for an address that needs no parsing. */
   public String of(InetAddress peer, Function<String, List<String>> headers) {
     return AddressRange.ofClient(client(config.get(), peer, headers)).toString();
+  }
+
+  /**
+   * Returns the same for a socket. If the server takes the address from a header, it has only the
+   * text.
+   */
+  public String of(InetSocketAddress peer, Function<String, List<String>> headers) {
+    return peer.isUnresolved() ? of(peer.getHostString(), headers) : of(peer.getAddress(), headers);
   }
 
   /** Returns the current settings, for the log. */

@@ -62,6 +62,9 @@ final class PeerFormat {
                 JSON.createObjectBuilder()
                     .add("id", message.origin().id())
                     .add("hops", message.origin().hops()));
+    if (message.contentType() != null) {
+      fields.add("contentType", message.contentType());
+    }
     if (message.orderingKey() != null) {
       fields.add("orderingKey", message.orderingKey());
     }

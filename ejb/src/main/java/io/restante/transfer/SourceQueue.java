@@ -67,7 +67,9 @@ public record SourceQueue(
         message.orderingKey(),
         null,
         message.expiresAt(),
-        message.originIn(createdAt));
+        message.originIn(createdAt),
+        leased.body().contentType(),
+        leased.body().amqp());
   }
 
   Duration lease() {

@@ -34,6 +34,8 @@ public final class RunRestante {
           "-XX:-BytecodeVerificationRemote",
           "-XX:+UseTransparentHugePages");
 
+  private static final String WEBSOCKET = "RESTANTE_AMQP_WEBSOCKET";
+
   private final RunOptions options;
   private EmbeddedMariaDb database;
   private WildFlyServer server;
@@ -134,6 +136,7 @@ public final class RunRestante {
             .environment("RESTANTE_ADMIN_TOKEN", adminToken())
             .environment("RESTANTE_KEYS_FILE", file("keys.json").toString())
             .environment("RESTANTE_KEYS_CREATE", "true")
+.environment(WEBSOCKET, System.getenv().getOrDefault(WEBSOCKET, "true"))
             .environment(Unlimited.forValidCallers())
             .build()
             .start();

@@ -136,6 +136,7 @@ class ArchitectureTest {
           .definedBy(
               packages(
                   "config",
+                  "content",
                   "database",
                   "error",
                   "format1",
@@ -183,7 +184,7 @@ class ArchitectureTest {
                   "transfer",
                   "webhook"))
           .layer("web")
-          .definedBy(packages("web"))
+          .definedBy(packages("amqp", "web"))
           .whereLayer("web")
           .mayNotBeAccessedByAnyLayer()
           .whereLayer("edges")

@@ -23,6 +23,7 @@ final class TestNode {
         .environment("RESTANTE_ADMIN_TOKEN", adminToken)
         .environment("RESTANTE_KEYS_FILE", keyFile.toString())
         .environment("RESTANTE_KEYS_CREATE", "true")
+        .environment("RESTANTE_AMQP_WEBSOCKET", "true")
         .environment(Unlimited.forAll());
   }
 }

@@ -1,5 +1,11 @@
 package io.restante.test.harness;
 
+import java.nio.file.Files;
+
+import io.restante.test.proxy.TestCertificate;
+
+import io.restante.server.Ports;
+
 import io.restante.server.Distribution;
 import io.restante.server.EmbeddedMariaDb;
 import io.restante.server.WildFlyHome;
@@ -23,6 +29,9 @@ import java.time.Instant;
 public final class TestServer {
 
   private static final String ADMIN_TOKEN = "rst_" + Secrets.random();
+  private static final int AMQP_PORT = Ports.free();
+  private static final int AMQP_TLS_PORT = Ports.free();
+  private static final TestCertificate CERTIFICATE = createCertificate();
   private static final WildFlyServer SERVER;
   private static final EmbeddedMariaDb DATABASE;
   private static final ServerClock CLOCK;
@@ -40,6 +49,10 @@ public final class TestServer {
                 ADMIN_TOKEN,
                 keyFile())
             .environment("RESTANTE_WEBHOOK_ALLOWED_HOSTS", "127.0.0.1")
+            .property("restante.amqp.port", Integer.toString(AMQP_PORT))
+            .property("restante.amqp.tls.port", Integer.toString(AMQP_TLS_PORT))
+            .property("restante.tls.keystore", CERTIFICATE.keystore().toString())
+            .property("restante.tls.password", TestCertificate.PASSWORD)
             .build();
     MANAGEMENT = new Management(SERVER);
     PROPERTIES = new SystemProperties(MANAGEMENT);
@@ -66,6 +79,22 @@ public final class TestServer {
   /** Returns {@code http://localhost:PORT/restante/v1}, without a slash at the end. */
   public static URI baseUri() {
     return rootUri().resolve("v1");
+  }
+
+  /** Returns the port for AMQP over TCP. All test servers have AMQP over WebSocket. */
+  public static int amqpPort() {
+    start();
+    return AMQP_PORT;
+  }
+
+  public static int amqpTlsPort() {
+    start();
+    return AMQP_TLS_PORT;
+  }
+
+  /** Returns the certificate of AMQP over TLS, for the host {@code localhost}. */
+  public static TestCertificate certificate() {
+    return CERTIFICATE;
   }
 
   public static Path keyFile() {
@@ -147,6 +176,15 @@ public final class TestServer {
    */
   public static WildFlyServer process() {
     return SERVER;
+  }
+
+  private static TestCertificate createCertificate() {
+    try {
+      Path parent = Files.createDirectories(TestPaths.directory("shared"));
+      return TestCertificate.valid(Files.createTempDirectory(parent, "tls"), "localhost");
+    } catch (Exception failure) {
+      throw new IllegalStateException("Cannot create a certificate", failure);
+    }
   }
 
   private static void stop() {

@@ -1,5 +1,7 @@
 package io.restante.ctl.command;
 
+import io.restante.content.Payloads;
+
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.restante.client.error.UnknownOutcomeException;
@@ -28,6 +30,7 @@ import picocli.CommandLine.Parameters;
     footer = {
       "  restantectl send hello '{\"item\":\"lamp\"}'",
       "  restantectl send orders --file order.json --id order-17 --header region=eu",
+      "  restantectl send orders --file order.xml --content-type text/xml",
       "  date | restantectl send hello --text -",
       "  restantectl send topics/prices --type price.changed --key lamp 12.50",
       "  restantectl send mailboxes/bob --file photo.jpg --type image/jpeg"
@@ -57,6 +60,9 @@ final class SendCommand implements Action {
 
   @Option(names = "--text", description = "Send the body as a JSON string.")
   boolean text;
+
+  @Option(names = "--content-type", paramLabel = "TYPE", description = "Send text or bytes of this media type instead of JSON.")
+  String contentType;
 
   @Option(
       names = "--id",
@@ -118,7 +124,7 @@ final class SendCommand implements Action {
         .with("orderingKey", key)
         .with("notBefore", notBefore == null ? null : Times.parse("--not-before", notBefore))
         .with("expiresAt", expiresAt == null ? null : Times.parse("--expires-at", expiresAt))
-        .withJson("payload", payload(terminal));
+        .with("contentType", contentType).withJson("payload", payload(terminal));
   }
 
   private JsonObject event(Terminal terminal) {
@@ -130,7 +136,7 @@ final class SendCommand implements Action {
         .with("type", type)
         .with("headers", headers)
         .with("key", key)
-        .withJson("payload", payload(terminal));
+        .with("contentType", contentType).withJson("payload", payload(terminal));
   }
 
   private JsonObject envelope(Terminal terminal) {
@@ -142,12 +148,15 @@ final class SendCommand implements Action {
         notBefore,
         expiresAt);
     return JsonObject.of("messageId", id)
-        .with("contentType", type)
+        .with("contentType", type == null ? contentType : type)
         .with("body", input(terminal).bytes());
   }
 
   private String payload(Terminal terminal) {
     Input input = input(terminal);
+    if (Payloads.requireType(contentType) != null) {
+      return Payloads.ofBytes(contentType, input.bytes());
+    }
     if (text) {
       return Json.write(input.text());
     }

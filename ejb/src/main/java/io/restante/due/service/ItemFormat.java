@@ -24,7 +24,8 @@ public final class ItemFormat {
   public static byte[] write(SendItem item) {
     if (item instanceof SendItem.ToQueue message) {
       return bytes(
-          new MessageBody(message.payload(), message.headers()).bytes(),
+          new MessageBody(message.payload(), message.headers(), message.contentType(), null)
+              .bytes(),
           "queue",
           message.queue(),
           message.orderingKey());
@@ -41,7 +42,7 @@ public final class ItemFormat {
     }
     SendItem.ToTopic event = (SendItem.ToTopic) item;
     return bytes(
-        new MessageBody(event.payload(), event.headers()).bytes(),
+        new MessageBody(event.payload(), event.headers(), event.contentType(), null).bytes(),
         "topic",
         event.topic(),
         event.type(),
@@ -71,14 +72,16 @@ public final class ItemFormat {
     }
     MessageBody message = MessageBody.ofBytes(body);
     return kind.equals("queue")
-        ? new SendItem.ToQueue(name, message.payload(), message.headers(), fields.next())
+        ? new SendItem.ToQueue(
+            name, message.payload(), message.headers(), fields.next(), message.contentType())
         : new SendItem.ToTopic(
             name,
             fields.next(),
             fields.next(),
             message.payload(),
             message.headers(),
-            new EventDetails(Integer.parseInt(fields.next()), null, fields.next(), fields.next()));
+            new EventDetails(Integer.parseInt(fields.next()), null, fields.next(), fields.next()),
+            message.contentType());
   }
 
   private static byte[] bytes(byte[] body, Object... fields) {

@@ -49,7 +49,10 @@ public record Origin(
         all,
         item.orderingKey(),
         null,
-        expiresAt);
+        expiresAt,
+        null,
+        item.contentType(),
+        null);
   }
 
   Submission envelope(SendItem.ToMailbox item) {
@@ -72,6 +75,9 @@ public record Origin(
         item.payload(),
         item.headers(),
         item.details(),
-        OutgoingEvent.Expected.ANYTHING);
+        OutgoingEvent.Expected.ANYTHING,
+        null,
+        item.contentType(),
+        null);
   }
 }

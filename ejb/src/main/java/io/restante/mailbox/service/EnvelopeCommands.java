@@ -164,7 +164,8 @@ public class EnvelopeCommands {
     }
   }
 
-  private MailboxEntry requireSubmitter(Caller caller, MailboxAddress mailbox) {
+  /** Requires that the mailbox exists, and that the caller may submit to it. */
+  public MailboxEntry requireSubmitter(Caller caller, MailboxAddress mailbox) {
     access.require(caller, Capability.MAILBOX_SUBMIT, mailbox);
     return directory.require(mailbox);
   }

@@ -9,6 +9,9 @@ import jakarta.enterprise.inject.Produces;
 
 @ApplicationScoped
 class QueueTasks {
+  /** The most that one run deletes. */
+  private static final int ABANDONED_QUEUES = 100;
+
   @Produces
   ArrivalNumber arrivals() {
     return new ArrivalNumber(ResourceKind.QUEUE, "queue_counter", "queue_id", "arrivals");
@@ -36,6 +39,19 @@ class QueueTasks {
   @Produces
   MaintenanceTask pruneReceives(QueuePruning pruning) {
     return MaintenanceTask.deleting("4/10", "delete old receipts", pruning::pruneReceives);
+  }
+
+  @Produces
+  MaintenanceTask deleteAbandonedQueues(TemporaryQueues queues) {
+    return MaintenanceTask.at(
+        "6/10",
+        "delete abandoned temporary queues",
+        () -> {
+          int deleted = 0;
+          while (deleted < ABANDONED_QUEUES && queues.deleteAbandoned()) {
+            deleted++;
+          }
+        });
   }
 
   @Produces

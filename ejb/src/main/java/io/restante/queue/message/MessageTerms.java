@@ -16,6 +16,8 @@ import java.time.Instant;
  * @param notBefore the message is not leased before this time; null for at once
  * @param expiresAt the message is not leased from this time on; null for never
  * @param origin null unless the message was forwarded
+ * @param keyIfNeeded whether a queue without order ignores the key. A forward or an AMQP client
+ *     does not know the order of its target
  */
 public record MessageTerms(
     String messageId,
@@ -24,7 +26,20 @@ public record MessageTerms(
     String orderingKey,
     Instant notBefore,
     Instant expiresAt,
-    MessageOrigin origin) {
+    MessageOrigin origin,
+    boolean keyIfNeeded) {
+  /** Creates the terms of a message that no AMQP client has sent. */
+  public MessageTerms(
+      String messageId,
+      KeyedDigest digest,
+      int bytes,
+      String orderingKey,
+      Instant notBefore,
+      Instant expiresAt,
+      MessageOrigin origin) {
+    this(messageId, digest, bytes, orderingKey, notBefore, expiresAt, origin, origin != null);
+  }
+
   /**
    * Requires that the queue can deliver the message.
    *
@@ -60,10 +75,11 @@ public record MessageTerms(
     if (policy.ordering() == QueueOrdering.STRICT_PER_KEY) {
       return orderingKey == null ? withKey(defaultKey) : this;
     }
-    return origin == null ? this : withKey(null);
+    return keyIfNeeded ? withKey(null) : this;
   }
 
   private MessageTerms withKey(String key) {
-    return new MessageTerms(messageId, digest, bytes, key, notBefore, expiresAt, origin);
+    return new MessageTerms(
+        messageId, digest, bytes, key, notBefore, expiresAt, origin, keyIfNeeded);
   }
 }

@@ -104,7 +104,9 @@ public final class Move {
             message.orderingKey(),
             notBefore,
             message.expiresAt(),
-            message.originIn(source.createdAt()));
+            message.originIn(source.createdAt()),
+            content.contentType(),
+            content.amqp());
     RestanteException refusal = sends.apply(copy).execute(work).get(0).refusal();
     if (refusal != null) {
       throw refusedBy(target.address(), refusal);

@@ -185,7 +185,9 @@ public class QueueCommands {
         message.attempts(),
         message.dueAt(),
         message.generation(),
-        hidden.isEmpty() ? null : hidden);
+        hidden.isEmpty() ? null : hidden,
+        body.contentType(),
+        body.amqp());
   }
 
   /** Requires that the caller may consume from the queue. */
@@ -214,27 +216,26 @@ public class QueueCommands {
       return refused(null, wanted.refusal());
     }
     OutgoingMessage message = wanted.result();
-    MessageBody content = new MessageBody(message.payload(), message.headers());
+    MessageBody content = MessageEncryption.content(message);
     EnqueueCommand.OrderingKey key =
         message.orderingKey() == null
             ? null
             : new EnqueueCommand.OrderingKey(message.queue(), message.orderingKey());
     Decision<QueueEntry> target =
-        targets
-            .computeIfAbsent(
-                message.queue(), queue -> Decision.from(() -> requireProducer(caller, queue)))
-            .then(
-                queue -> {
-                  wide.require(message.payload(), message.messageId(), message.orderingKey());
-                  protectedContent.requireSender(
-                      caller, queue.address(), queue.protection(), content);
-                  return queue;
-                });
-    if (target.refusal() != null) {
-      return refused(key, target.refusal());
+        targets.computeIfAbsent(
+            message.queue(), queue -> Decision.from(() -> requireProducer(caller, queue)));
+    Decision<byte[]> stored =
+        target.then(
+            queue -> {
+              wide.requireContent(content, message.messageId(), message.orderingKey());
+              protectedContent.requireSender(caller, queue.address(), queue.protection(), content);
+              return content.bytes();
+            });
+    if (stored.refusal() != null) {
+      return refused(key, stored.refusal());
     }
     QueueEntry queue = target.result();
-    byte[] clear = content.bytes();
+    byte[] clear = stored.result();
     EncryptedBody body = encryption.encrypt(queue.id(), message.messageId(), clear);
     MessageTerms terms =
         new MessageTerms(
@@ -244,7 +245,8 @@ public class QueueCommands {
             message.orderingKey(),
             message.notBefore(),
             message.expiresAt(),
-            message.origin());
+            message.origin(),
+            message.origin() != null || message.amqp() != null);
     return new EnqueueCommand.Item(queue, caller.principalId(), terms, body, key, null);
   }
 

@@ -1,6 +1,8 @@
 package io.restante.queue.service;
 
+import io.restante.error.NotFoundException;
 import io.restante.queue.QueueAddress;
+import io.restante.queue.QueuePolicy;
 import io.restante.queue.store.MessageRetention;
 import io.restante.queue.store.QueueEntry;
 import io.restante.queue.store.QueueStore;
@@ -27,6 +29,10 @@ public class QueueReader {
 
   public Optional<QueueEntry> find(QueueAddress address) {
     return store.find(address);
+  }
+
+  public QueuePolicy policy(QueueEntry queue) {
+    return store.read(queue).orElseThrow(NotFoundException::new).policy();
   }
 
   /**

@@ -16,14 +16,17 @@ import io.restante.queue.EnqueueReceipt;
 import io.restante.queue.MessageState;
 import io.restante.queue.OutgoingMessage;
 import io.restante.queue.QueueAddress;
+import io.restante.queue.QueuePolicy;
 import io.restante.queue.ReceiveRequest;
 import io.restante.queue.Settlement;
+import io.restante.queue.message.Leased;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.concurrent.ManagedExecutorService;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -36,6 +39,8 @@ import java.util.concurrent.CompletionStage;
 @ApplicationScoped
 public class QueueService {
   @Inject private QueueCommands commands;
+  @Inject private QueueDirectory directory;
+  @Inject private QueueReader reader;
   @Inject private CommandBus bus;
   @Inject private Arrivals arrivals;
   @Inject private Clock clock;
@@ -74,7 +79,24 @@ public class QueueService {
       ReceiveRequest request,
       Duration wait,
       WaitingClient client) {
-    return poll(new Poll(caller, queue, request, System.nanoTime() + wait.toNanos(), client));
+    return poll(new Poll(caller, queue, request, System.nanoTime() + wait.toNanos(), client))
+        .thenApply(Page::deliveries);
+  }
+
+  /** Leases messages as {@link #receive} does, and returns them with their times. */
+  public CompletionStage<List<TimedDelivery>> receiveTimed(
+      Caller caller,
+      QueueAddress queue,
+      ReceiveRequest request,
+      Duration wait,
+      WaitingClient client) {
+    return poll(new Poll(caller, queue, request, System.nanoTime() + wait.toNanos(), client))
+        .thenApply(Page::timed);
+  }
+
+  /** Returns the policy of a queue. The caller checks the grant. */
+  public QueuePolicy policy(QueueAddress queue) {
+    return reader.policy(directory.require(queue));
   }
 
   /** Settles deliveries. Each has its own result. */
@@ -101,11 +123,30 @@ public class QueueService {
     }
   }
 
-  private CompletionStage<DeliveryPage<Delivery>> poll(Poll poll) {
+  /** The deliveries of a receive, and their messages in the same order. */
+  private record Page(DeliveryPage<Delivery> deliveries, List<Leased> leased) {
+    List<TimedDelivery> timed() {
+      List<TimedDelivery> timed = new ArrayList<>();
+      for (Leased next : leased) {
+        timed.add(
+            new TimedDelivery(
+                deliveries.deliveries().get(timed.size()),
+                next.message().enqueuedAt(),
+                next.message().expiresAt()));
+      }
+      return timed;
+    }
+  }
+
+  private Page page(ReceiveCommand command, ReceiveCommand.Received received) {
+    return new Page(commands.deliveries(command, received), received.leased());
+  }
+
+  private CompletionStage<Page> poll(Poll poll) {
     Duration left = poll.left();
     poll.client().authenticate();
     if (!poll.client().isThere()) {
-      return CompletableFuture.completedStage(DeliveryPage.of(List.of()));
+      return CompletableFuture.completedStage(new Page(DeliveryPage.of(List.of()), List.of()));
     }
     ReceiveCommand command =
         commands
@@ -117,8 +158,7 @@ public class QueueService {
               answer ->
                   answer.outcome().postponed()
                       ? repeatNow(poll)
-                      : CompletableFuture.completedStage(
-                          commands.deliveries(command, answer.outcome())));
+                      : CompletableFuture.completedStage(page(command, answer.outcome())));
     }
     Arrivals.Waiter waiter = arrivals.listen(command.queue().resource());
     return bus.run(command)
@@ -131,8 +171,7 @@ public class QueueService {
               }
               return answer.outcome().leased().isEmpty()
                   ? repeatAfterArrival(poll, waiter, answer.outcome())
-                  : CompletableFuture.completedStage(
-                      commands.deliveries(command, answer.outcome()));
+                  : CompletableFuture.completedStage(page(command, answer.outcome()));
             });
   }
 
@@ -140,17 +179,18 @@ public class QueueService {
    * Repeats the receive behind the requests that wait now. The last transaction had no more memory
    * for bodies.
    */
-  private CompletionStage<DeliveryPage<Delivery>> repeatNow(Poll poll) {
+  private CompletionStage<Page> repeatNow(Poll poll) {
     return CompletableFuture.completedStage(poll)
-        .thenComposeAsync(this::poll, executor)
+        .thenComposeAsync(this::poll, poll.client().executor(executor))
         .exceptionallyCompose(LongPolls::unavailableIfStopping);
   }
 
-  private CompletionStage<DeliveryPage<Delivery>> repeatAfterArrival(
+  private CompletionStage<Page> repeatAfterArrival(
       Poll poll, Arrivals.Waiter waiter, ReceiveCommand.Received received) {
+    poll.client().waits(waiter::complete);
     return waiter
         .await(received.arrivals(), received.pause(clock.instant(), poll.left()))
-        .thenComposeAsync(nothing -> poll(poll), executor)
+        .thenComposeAsync(nothing -> poll(poll), poll.client().executor(executor))
         .exceptionallyCompose(LongPolls::unavailableIfStopping);
   }
 

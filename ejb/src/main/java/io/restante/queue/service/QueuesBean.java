@@ -43,7 +43,7 @@ public class QueuesBean implements Queues {
 
   @Override
   public EnqueueReceipt enqueue(Caller caller, OutgoingMessage message) {
-    JsonText.require("payload", message.payload());
+    JsonText.requirePayload(message.payload(), message.amqp());
     return only(run(commands.enqueue(caller, List.of(Decision.of(message)), Optional.empty())));
   }
 

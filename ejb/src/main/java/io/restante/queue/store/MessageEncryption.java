@@ -29,6 +29,11 @@ public class MessageEncryption {
     this.keys = keys;
   }
 
+  public static MessageBody content(OutgoingMessage message) {
+    return new MessageBody(
+        message.payload(), message.headers(), message.contentType(), message.amqp());
+  }
+
   /** Returns the encrypted form of {@link MessageBody#bytes}. */
   public EncryptedBody encrypt(long queueId, String messageId, byte[] body) {
     return EncryptedBody.encrypt(keys, body, purpose(queueId, messageId));
@@ -38,7 +43,7 @@ public class MessageEncryption {
    * Returns the hash of a message. It covers everything but the times and the trace headers, which
    * a retry may compute again. Of a forwarded message, it covers the origin instead of the content.
    *
-   * @param body the headers and the payload, as {@link MessageBody#bytes}
+   * @param body the content, as {@link MessageBody#bytes}
    */
   public KeyedDigest digest(long queueId, String producer, OutgoingMessage message, byte[] body) {
     if (message.origin() != null) {
@@ -47,11 +52,7 @@ public class MessageEncryption {
               "origin " + queueId + ' ', message.messageId(), producer, message.origin().id()),
           new byte[0]);
     }
-    byte[] compared =
-        new MessageBody(message.payload(), message.headers())
-            .withoutTrace()
-            .map(MessageBody::bytes)
-            .orElse(body);
+    byte[] compared = content(message).compared().orElse(body);
     return digest(
         new SentId(queueId, message.messageId()), producer, message.orderingKey(), compared);
   }
@@ -67,11 +68,7 @@ public class MessageEncryption {
         .map(MessageBody::ofBytes)
         .filter(
             body ->
-                digest(
-                        id,
-                        producer,
-                        message.orderingKey(),
-                        body.withoutTrace().orElse(body).bytes())
+                digest(id, producer, message.orderingKey(), body.compared().orElseGet(body::bytes))
                     .recognizes(message.contentHash()))
         .flatMap(body -> decrypt(id.queueId(), id.messageId(), repeated).filter(body::isEquivalent))
         .isPresent();
@@ -111,8 +108,9 @@ public class MessageEncryption {
 
   /** Returns the body encrypted with the current key, or nothing if it is damaged. */
   Optional<EncryptedBody> encryptAgain(long queueId, String messageId, EncryptedBody encrypted) {
-    return decrypt(queueId, messageId, encrypted)
-        .map(body -> encrypt(queueId, messageId, body.bytes()));
+    return encrypted
+        .decrypt(keys, purpose(queueId, messageId))
+        .map(body -> encrypt(queueId, messageId, body));
   }
 
   private static String purpose(long queueId, String messageId) {

@@ -1,7 +1,9 @@
 package io.restante.topic.group;
 
+import io.restante.error.NotFoundException;
 import io.restante.idempotency.StoredReceiveStore;
 import io.restante.topic.GroupAddress;
+import io.restante.topic.GroupSettings;
 import io.restante.topic.group.store.EventRun;
 import io.restante.topic.group.store.GroupEntry;
 import io.restante.topic.group.store.GroupStore;
@@ -71,5 +73,9 @@ public class GroupReader {
   @TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
   public int pruneReceives(int limit) {
     return receives.prune(clock.instant(), limit);
+  }
+
+  public GroupSettings settings(GroupEntry group) {
+    return store.group(group.id()).orElseThrow(NotFoundException::new).settings();
   }
 }

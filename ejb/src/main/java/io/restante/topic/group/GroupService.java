@@ -17,6 +17,7 @@ import io.restante.queue.ReceiveRequest;
 import io.restante.queue.Settlement;
 import io.restante.topic.EventDelivery;
 import io.restante.topic.GroupAddress;
+import io.restante.topic.GroupSettings;
 import io.restante.topic.group.store.GroupEntry;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.concurrent.ManagedExecutorService;
@@ -36,6 +37,8 @@ import java.util.concurrent.CompletionStage;
 @ApplicationScoped
 public class GroupService {
   @Inject private GroupCommands commands;
+  @Inject private GroupDirectory directory;
+  @Inject private GroupReader reader;
   @Inject private CommandBus bus;
   @Inject private Arrivals arrivals;
   @Inject private SelectedArrivals selected;
@@ -103,6 +106,15 @@ public class GroupService {
             replay.map(r -> r.on(group.resource(), false))));
   }
 
+  /** Returns the settings of a group. The caller checks the grant. */
+  public GroupSettings settings(GroupAddress group) {
+    return reader.settings(directory.require(group));
+  }
+
+  public boolean exists(GroupAddress group) {
+    return reader.find(group).isPresent();
+  }
+
   /** Leases events in the caller's transaction. */
   public DeliveryPage<EventDelivery> receiveWithCaller(
       Caller caller, GroupAddress group, ReceiveRequest request) {
@@ -141,9 +153,11 @@ public class GroupService {
                         commands.deliveries(command, received),
                         commands.pageToken(command, received)));
               }
+              poll.client().waits(listeners.group::complete);
               return listeners
                   .await(received, pause(poll.left(), received))
-                  .thenComposeAsync(examined -> poll(poll, examined), executor)
+                  .thenComposeAsync(
+                      examined -> poll(poll, examined), poll.client().executor(executor))
                   .exceptionallyCompose(LongPolls::unavailableIfStopping);
             })
         .whenComplete((deliveries, failure) -> listeners.leave());

@@ -5,7 +5,6 @@ import io.restante.access.Capability;
 import io.restante.access.Protection;
 import io.restante.access.service.AccessControl;
 import io.restante.audit.AuditEntry;
-import io.restante.body.MessageBody;
 import io.restante.body.ProtectedContent;
 import io.restante.body.WideInput;
 import io.restante.command.ItemOrder;
@@ -133,43 +132,35 @@ public class TopicCommands {
    */
   private Decision<EventDraft> draft(
       Caller caller, OutgoingEvent event, Map<TopicAddress, Decision<TopicEntry>> topics) {
-    Decision<TopicEntry> topic =
-        topics
-            .computeIfAbsent(
-                event.topic(), address -> Decision.from(() -> requireProducer(caller, address)))
-            .then(
-                entry -> {
-                  requireReadable(event);
-                  protectedContent.requireSender(
-                      caller,
-                      entry.address(),
-                      entry.protection(),
-                      new MessageBody(event.payload(), event.headers()));
-                  return entry;
-                });
-    if (topic.refusal() != null) {
-      return Decision.refused(topic.refusal());
-    }
-    EventEncryption.Encrypted encrypted = encryption.encrypt(topic.result().id(), event);
-    return Decision.of(
-        new EventDraft(
-            topic.result(),
-            event.eventId(),
-            event.type(),
-            event.key(),
-            encrypted.bytes(),
-            event.payload().strip().equals("null"),
-            event.headers(),
-            encrypted.digest(),
-            encrypted.body(),
-            event.expected()));
+    return topics
+        .computeIfAbsent(
+            event.topic(), address -> Decision.from(() -> requireProducer(caller, address)))
+        .then(topic -> draft(caller, event, topic));
+  }
+
+  private EventDraft draft(Caller caller, OutgoingEvent event, TopicEntry topic) {
+    requireReadable(event);
+    protectedContent.requireSender(
+        caller, topic.address(), topic.protection(), EventContent.message(event));
+    EventEncryption.Encrypted encrypted = encryption.encrypt(topic.id(), event);
+    return new EventDraft(
+        topic,
+        event.eventId(),
+        event.type(),
+        event.key(),
+        encrypted.bytes(),
+        event.payload().strip().equals("null"),
+        event.headers(),
+        encrypted.digest(),
+        encrypted.body(),
+        event.expected());
   }
 
   /** Requires that all nodes can read an event. */
   private void requireReadable(OutgoingEvent event) {
     EventDetails details = event.details();
-    wide.require(
-        event.payload(),
+    wide.requireContent(
+        EventContent.message(event),
         event.eventId(),
         event.type(),
         event.key(),

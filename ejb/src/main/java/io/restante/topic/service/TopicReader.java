@@ -9,6 +9,7 @@ import io.restante.pipeline.Decision;
 import io.restante.topic.EventPage;
 import io.restante.topic.EventQuery;
 import io.restante.topic.PublishedEvent;
+import io.restante.topic.TopicSettings;
 import io.restante.topic.store.EventEncryption;
 import io.restante.topic.store.EventStore;
 import io.restante.topic.store.EventTotals;
@@ -72,6 +73,15 @@ public class TopicReader {
       }
     }
     return pageAsOf(counters(entry.id()), query, maxBytes);
+  }
+
+  /** Returns the position of the last event that was published. */
+  public long lastPosition(TopicEntry entry) {
+    return counters(entry.id()).nextPosition() - 1;
+  }
+
+  public TopicSettings settings(TopicEntry entry) {
+    return topics.topic(entry.id()).orElseThrow(NotFoundException::new).settings();
   }
 
   /**

@@ -88,7 +88,7 @@ public class TopicsBean implements Topics {
   }
 
   private AllItems<PublishReceipt> command(Caller caller, List<OutgoingEvent> events) {
-    events.forEach(event -> JsonText.require("payload", event.payload()));
+    events.forEach(event -> JsonText.requirePayload(event.payload(), event.amqp()));
     AllItems<PublishReceipt> command =
         new AllItems<>(
             commands.publish(caller, events.stream().map(Decision::of).toList(), Optional.empty()));

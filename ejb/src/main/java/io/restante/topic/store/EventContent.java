@@ -26,8 +26,11 @@ public record EventContent(EventDetails details, MessageBody message, String ori
   private static final short LONG_LENGTH = -1;
 
   static EventContent of(OutgoingEvent event) {
-    return new EventContent(
-        event.details(), new MessageBody(event.payload(), event.headers()), event.originalForm());
+    return new EventContent(event.details(), message(event), event.originalForm());
+  }
+
+  public static MessageBody message(OutgoingEvent event) {
+    return new MessageBody(event.payload(), event.headers(), event.contentType(), event.amqp());
   }
 
   /** Returns true if builds before migration 018 cannot read the content of an event. */
@@ -78,9 +81,9 @@ public record EventContent(EventDetails details, MessageBody message, String ori
   /** Returns the bytes that the hash covers, or nothing if these are all bytes. */
   Optional<byte[]> compared() {
     return message
-        .withoutTrace()
-        .or(() -> Optional.ofNullable(originalForm).map(form -> message))
-        .map(rest -> new EventContent(details, rest, null).bytes(rest.bytes()));
+        .compared()
+        .or(() -> Optional.ofNullable(originalForm).map(form -> message.bytes()))
+        .map(new EventContent(details, message, null)::bytes);
   }
 
   /** Returns the details and the original form as text. No id contains the separator. */

@@ -101,7 +101,10 @@ public class EventEncryption {
         content.message().headers(),
         content.details(),
         event.totals().publishedAt(),
-        content.originalForm());
+        content.originalForm(),
+        null,
+        content.message().contentType(),
+        content.message().amqp());
   }
 
   /** Returns the content encrypted with the current key, or nothing if it is damaged. */

@@ -15,7 +15,9 @@ public final class RedactedEvents {
       return event;
     }
     MessageBody content =
-        Redaction.apply(hidden, new MessageBody(event.payload(), event.headers()));
+        Redaction.apply(
+            hidden,
+            new MessageBody(event.payload(), event.headers(), event.contentType(), event.amqp()));
     return new PublishedEvent(
         event.position(),
         event.sequence(),
@@ -27,6 +29,8 @@ public final class RedactedEvents {
         event.details(),
         event.publishedAt(),
         null,
-        hidden);
+        hidden,
+        content.contentType(),
+        content.amqp());
   }
 }

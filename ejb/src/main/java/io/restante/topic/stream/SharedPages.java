@@ -78,6 +78,7 @@ class SharedPages {
     int weight = EVENT_OVERHEAD;
     for (PublishedEvent event : page.events()) {
       weight += EVENT_OVERHEAD + event.payload().length();
+      weight += event.amqp() == null ? 0 : event.amqp().size();
       for (Map.Entry<String, String> header : event.headers().entrySet()) {
         weight += HEADER_OVERHEAD + header.getKey().length() + header.getValue().length();
       }

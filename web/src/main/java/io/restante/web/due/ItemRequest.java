@@ -44,12 +44,11 @@ public record ItemRequest(
 
   private SendItem convert(String field) {
     boolean ofMessage = any(queue, orderingKey);
-    boolean ofEnvelope =
-        any(mailbox, body, protocolVersion, contentType, ttlSeconds, acknowledgeTo);
+    boolean ofEnvelope = any(mailbox, body, protocolVersion, ttlSeconds, acknowledgeTo);
     boolean ofEvent = any(topic, type, key, schemaVersion, correlationId, causationId);
     String json = payload == null ? null : payload.text();
     if (queue != null && !ofEnvelope && !ofEvent) {
-      return new SendItem.ToQueue(queue, json, headers, orderingKey);
+      return new SendItem.ToQueue(queue, json, headers, orderingKey, contentType);
     }
     if (topic != null && !ofMessage && !ofEnvelope) {
       return new SendItem.ToTopic(
@@ -59,7 +58,8 @@ public record ItemRequest(
           json,
           headers,
           new EventDetails(
-              Objects.requireNonNullElse(schemaVersion, 1), null, correlationId, causationId));
+              Objects.requireNonNullElse(schemaVersion, 1), null, correlationId, causationId),
+          contentType);
     }
     if (mailbox != null && !ofMessage && !ofEvent && !any(payload, headers)) {
       return new SendItem.ToMailbox(

@@ -22,6 +22,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 public record DeliveryView(
     String messageId,
     @Schema(implementation = Object.class) RawJson payload,
+    String contentType,
     Map<String, String> headers,
     String orderingKey,
     String token,
@@ -34,6 +35,7 @@ public record DeliveryView(
     return new DeliveryView(
         delivery.messageId(),
         new RawJson(delivery.payload()),
+        delivery.contentType(),
         delivery.headers(),
         delivery.orderingKey(),
         delivery.token(),

@@ -13,7 +13,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
  * A message to send.
  *
  * @param queue only in a batch. Otherwise the path names the queue
- * @param payload any JSON value
+ * @param payload any JSON value, or a string if there is a content type
  * @param origin only for forwards
  */
 @Schema(name = "SendItem")
@@ -21,6 +21,7 @@ public record EnqueueRequest(
     String queue,
     String messageId,
     @Schema(implementation = Object.class) RawJson payload,
+    String contentType,
     Map<String, String> headers,
     String orderingKey,
     Instant notBefore,
@@ -49,6 +50,8 @@ public record EnqueueRequest(
         orderingKey,
         notBefore,
         expiresAt,
-        origin == null ? null : origin.toOrigin());
+        origin == null ? null : origin.toOrigin(),
+        contentType,
+        null);
   }
 }

@@ -34,11 +34,7 @@ public class AddressLimitFilter implements ContainerRequestFilter {
     InetSocketAddress peer = context.getExchange().getSourceAddress();
     Function<String, List<String>> headers =
         name -> request.getHeaders().getOrDefault(name, List.of());
-    // If the server takes the address from a header, it has only the text.
-    String address =
-        peer.isUnresolved()
-            ? addresses.of(peer.getHostString(), headers)
-            : addresses.of(peer.getAddress(), headers);
+    String address = addresses.of(peer, headers);
     RequestFacts.attachAddress(context.getOriginalRequest(), address);
     limits.take(RateLimit.ADDRESS, address);
   }

@@ -1,8 +1,7 @@
 package io.restante.web.request;
 
 import io.restante.access.Caller;
-import io.restante.access.service.AccessControl;
-import io.restante.dispatch.DispatchGate;
+import io.restante.access.service.Logins;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.ratelimit.RateLimit;
@@ -10,24 +9,15 @@ import io.restante.ratelimit.RateLimits;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
-import java.util.Optional;
 
 /**
  * The authentication of requests by their tokens. A request that waits is authenticated again
- * before its response. In the dispatch state RESTORED, all callers but administrators get
- * UNAVAILABLE.
- *
- * <p>If an address has sent too many requests without a valid token, its next token is refused
- * without a look-up. A token that was valid within the last ten minutes is still looked up, so that
- * other clients with this address can continue.
+ * before its response.
  */
 @ApplicationScoped
 public class Authentication {
-  private static final String SCHEME = "Bearer ";
-
-  @Inject private AccessControl access;
+  @Inject private Logins logins;
   @Inject private RateLimits limits;
-  @Inject private DispatchGate gate;
 
   /**
    * Returns the caller of a new request.
@@ -38,20 +28,9 @@ public class Authentication {
    *     address has sent too many requests without one
    */
   Caller caller(String address, String authorization) {
-    Optional<String> token = token(authorization);
-    if (limits.isExceeded(RateLimit.UNAUTHENTICATED, address)
-        && token.filter(access::isProven).isEmpty()) {
-      limits.require(RateLimit.UNAUTHENTICATED, address);
-    }
-    return token
-        .flatMap(access::authenticate)
-        .map(this::requireServed)
-        .orElseThrow(
-            () -> {
-              limits.spend(RateLimit.UNAUTHENTICATED, address);
-              access.recordUnauthenticated(address);
-              return unauthenticated();
-            });
+    return logins
+        .first(address, Logins.bearer(authorization))
+        .orElseThrow(Authentication::unauthenticated);
   }
 
   /**
@@ -61,9 +40,8 @@ public class Authentication {
    * @throws RestanteException UNAUTHENTICATED if the header has no valid token
    */
   public Caller caller(String authorization) {
-    return token(authorization)
-        .flatMap(access::authenticate)
-        .map(this::requireServed)
+    return Logins.bearer(authorization)
+        .flatMap(logins::again)
         .orElseThrow(Authentication::unauthenticated);
   }
 
@@ -74,19 +52,6 @@ public class Authentication {
    */
   public void admitWithoutToken(HttpServletRequest request) {
     limits.take(RateLimit.UNAUTHENTICATED, RequestFacts.address(request));
-  }
-
-  private Caller requireServed(Caller caller) {
-    if (gate.isRestored() && !access.isAdministrator(caller)) {
-      throw DispatchGate.restored();
-    }
-    return caller;
-  }
-
-  private static Optional<String> token(String authorization) {
-    return Optional.ofNullable(authorization)
-        .filter(header -> header.regionMatches(true, 0, SCHEME, 0, SCHEME.length()))
-        .map(header -> header.substring(SCHEME.length()).strip());
   }
 
   private static RestanteException unauthenticated() {

@@ -22,7 +22,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
  * An event to publish.
  *
  * @param topic only in a batch. Otherwise the path names the topic
- * @param payload any JSON value
+ * @param payload any JSON value, or a string if there is a content type
  * @param expectedKeyPosition the position of the last retained event with the same key, 0 if there
  *     is none. If it is another one, the event is refused
  * @param expectedGeneration the generation of the topic. If it is another one, the event is refused
@@ -34,6 +34,7 @@ public record PublishRequest(
     String type,
     String key,
     @Schema(implementation = Object.class) RawJson payload,
+    String contentType,
     Map<String, String> headers,
     Integer schemaVersion,
     Instant occurredAt,
@@ -58,7 +59,10 @@ public record PublishRequest(
         headers,
         new EventDetails(
             schemaVersion == null ? 1 : schemaVersion, occurredAt, correlationId, causationId),
-        new OutgoingEvent.Expected(expectedKeyPosition, expectedGeneration));
+        new OutgoingEvent.Expected(expectedKeyPosition, expectedGeneration),
+        null,
+        contentType,
+        null);
   }
 
   /**

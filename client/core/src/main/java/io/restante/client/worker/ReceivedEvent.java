@@ -43,6 +43,21 @@ public final class ReceivedEvent {
     return event().payload();
   }
 
+  /** Returns the media type of text or bytes, or null if the payload is any JSON value. */
+  public String contentType() {
+    return event().contentType();
+  }
+
+  /** Returns the content as text: the JSON, the text, or the bytes read as UTF-8. */
+  public String text() {
+    return event().text();
+  }
+
+  /** Returns the content as bytes. JSON and text are in UTF-8. */
+  public byte[] bytes() {
+    return event().bytes();
+  }
+
   public Map<String, String> headers() {
     return event().headers();
   }

@@ -25,6 +25,21 @@ public final class ReceivedMessage {
     return delivery.payload();
   }
 
+  /** Returns the media type of text or bytes, or null if the payload is any JSON value. */
+  public String contentType() {
+    return delivery.contentType();
+  }
+
+  /** Returns the content as text: the JSON, the text, or the bytes read as UTF-8. */
+  public String text() {
+    return delivery.text();
+  }
+
+  /** Returns the content as bytes. JSON and text are in UTF-8. */
+  public byte[] bytes() {
+    return delivery.bytes();
+  }
+
   public Map<String, String> headers() {
     return delivery.headers();
   }

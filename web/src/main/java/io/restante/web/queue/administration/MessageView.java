@@ -80,11 +80,13 @@ public record MessageView(
   public record Payload(
       Map<String, String> headers,
       @Schema(implementation = Object.class) RawJson payload,
+      String contentType,
       ProtectedParts redacted) {
     static Payload of(MessageAdministration.Content content) {
       return new Payload(
           content.body().headers(),
           new RawJson(content.body().payload()),
+          content.body().contentType(),
           ProtectedParts.of(content.redacted()));
     }
   }

@@ -1,5 +1,6 @@
 package io.restante.web.topic.cloudevents;
 
+import io.restante.content.Payloads;
 import io.restante.topic.EventDetails;
 import io.restante.topic.EventPage;
 import io.restante.topic.PublishedEvent;
@@ -52,11 +53,12 @@ public final class CloudEventPage {
     attributes
         .entrySet()
         .removeIf(header -> !Attributes.isValid(header.getKey(), header.getValue()));
+    String type = event.contentType();
     EventData data =
         EventData.ofPayload(
             new RawJson(event.payload()),
-            attributes.get(Attributes.CONTENT_TYPE),
-            event.headers().containsKey(EventData.BASE64));
+            type == null ? attributes.get(Attributes.CONTENT_TYPE) : type,
+            type == null ? event.headers().containsKey(EventData.BASE64) : !Payloads.isText(type));
     Map<String, Object> fields = new TreeMap<>(attributes);
     boolean wasCloudEvent = wasCloudEvent(event, attributes);
     if (!wasCloudEvent) {

@@ -1,0 +1,99 @@
+package io.restante.amqp;
+
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
+
+/**
+ * The bytes that one connection holds. They decide whether it is read, and whether messages are
+ * leased for it. Any thread may use this.
+ */
+public final class Memory {
+  /** The usual limit of a connection, in each direction. One message may exceed it. */
+  public static final int LIMIT = 1 << 20;
+
+  /** A connection with less input is read even if the node has no memory left. */
+  private static final int SMALL = 32 << 10;
+
+  /** The purposes of bytes. */
+  public enum Use {
+    /** Received, and not yet stored or refused. */
+    INPUT,
+    /** The first parts of messages. Only more input frees them. */
+    PARTIAL,
+    /** Leased, and not yet in frames. */
+    LEASED,
+    /** Frames that the socket has not accepted. */
+    OUTPUT
+  }
+
+  /**
+   * The memory of a node. Each direction has its own half, so that senders cannot stop receivers.
+   *
+   * @param finisher the one connection that may complete its message if the input is used up.
+   *     Otherwise all could wait for each other
+   */
+  public record OfNode(Budget input, Budget output, AtomicReference<Memory> finisher) {
+    public OfNode(long bytes) {
+      this(new Budget(bytes / 2), new Budget(bytes / 2), new AtomicReference<>());
+    }
+  }
+
+  private final OfNode node;
+  private final Map<Use, Long> held = new EnumMap<>(Use.class);
+  private int readLimit = AmqpConfig.LOGIN_FRAME_BYTES;
+  private boolean closed;
+
+  public Memory(OfNode node) {
+    this.node = node;
+  }
+
+  public synchronized void loggedIn() {
+    readLimit = LIMIT;
+  }
+
+  /** Counts bytes. A negative number frees them. */
+  public synchronized void add(Use use, long bytes) {
+    if (closed) {
+      return;
+    }
+    long now = held.merge(use, bytes, Long::sum);
+    (use == Use.INPUT || use == Use.PARTIAL ? node.input() : node.output()).add(bytes);
+    if (use == Use.PARTIAL && now == 0) {
+      node.finisher().compareAndSet(this, null);
+    }
+  }
+
+  public synchronized long held(Use use) {
+    return held.getOrDefault(use, 0L);
+  }
+
+  /** Leased messages do not count here: they may wait for a frame that opens the session window. */
+  public synchronized boolean mayRead() {
+    long input = held(Use.INPUT);
+    if (input + held(Use.OUTPUT) > readLimit) {
+      return false;
+    }
+    if (!node.input().isUsedUp() || input + held(Use.PARTIAL) < SMALL) {
+      return true;
+    }
+    return held(Use.PARTIAL) > 0
+        && equals(node.finisher().updateAndGet(other -> other == null ? this : other));
+  }
+
+  public synchronized boolean mayLease() {
+    return held(Use.LEASED) + held(Use.OUTPUT) < LIMIT && !isShortOfOutput();
+  }
+
+  public boolean isShortOfOutput() {
+    return node.output().isUsedUp();
+  }
+
+  /** Frees all bytes. Later changes are ignored. */
+  public synchronized void close() {
+    for (Use use : Use.values()) {
+      add(use, -held(use));
+    }
+    closed = true;
+  }
+}

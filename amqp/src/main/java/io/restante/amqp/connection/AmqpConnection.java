@@ -1,0 +1,483 @@
+package io.restante.amqp.connection;
+
+import io.restante.access.Caller;
+import io.restante.amqp.AmqpConfig;
+import io.restante.amqp.Conditions;
+import io.restante.amqp.Memory;
+import io.restante.amqp.link.Ending;
+import io.restante.amqp.link.Links;
+import io.restante.amqp.link.Peer;
+import io.restante.amqp.link.Shared;
+import io.restante.error.ErrorCode;
+import io.restante.error.RestanteException;
+import io.restante.pipeline.Decision;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import org.apache.qpid.proton.amqp.transport.AmqpError;
+import org.apache.qpid.proton.amqp.transport.ConnectionError;
+import org.apache.qpid.proton.amqp.transport.ErrorCondition;
+import org.apache.qpid.proton.engine.Event;
+import org.apache.qpid.proton.engine.Link;
+import org.apache.qpid.proton.engine.Session;
+import org.jboss.logging.Logger;
+
+/**
+ * One connection, from its login to the close of its socket. The socket calls the public methods
+ * without {@code @Override}. All other work runs on the {@link Strand}.
+ */
+public final class AmqpConnection implements Peer {
+  private static final Logger LOG = Logger.getLogger(AmqpConnection.class);
+  private static final Duration TICK = Duration.ofSeconds(1);
+  private static final Duration SHORTEST_SILENCE = Duration.ofMillis(100);
+  private static final Duration IDLE_TOKEN_CHECK = Duration.ofSeconds(10);
+
+  /** The limit for a client that does not read, while the node has no memory for others. */
+  private static final Duration SHORT_STALL = Duration.ofSeconds(5);
+
+  /** How long the answer to a detach, an end or a close waits for the commands of its links. */
+  private static final Duration LAST_COMMANDS = Duration.ofSeconds(5);
+
+  /** How long the client has to read the last frames. */
+  private static final Duration LAST_FRAMES = Duration.ofSeconds(2);
+
+  private enum State {
+    NEW,
+    OPEN,
+    /** The links finish their commands. Input is dropped. */
+    ENDING,
+    /** The last frames are on their way. */
+    CLOSING,
+    CLOSED
+  }
+
+  private final String id = UUID.randomUUID().toString();
+  private final Host host;
+  private final Wire wire;
+  private final String address;
+  private final Strand strand;
+  private final Memory memory;
+  private final FrameInput input;
+  private final Login login;
+  private final Links links;
+  private final CompletableFuture<Void> ended = new CompletableFuture<>();
+  private final Instant openedAt;
+  private final long begun;
+
+  /** Null until the first task, because the threads of sockets must not do its work. */
+  private Engine engine;
+
+  private State state = State.NEW;
+  private String countedFor;
+
+  /** Whether input waits for the answer to a detach or an end. */
+  private boolean holding;
+
+  private boolean goingAway;
+  private boolean shutDown;
+
+  /** Whether the client has sent bytes. It gets none before. */
+  private boolean active;
+
+  private long lastInput;
+  private volatile long lastProgress;
+  private volatile boolean paused;
+  private volatile boolean disconnected;
+
+  /** Whether the strand must run when bytes are written. */
+  private volatile boolean needsRoom;
+
+  AmqpConnection(Host host, Wire wire, String address) {
+    this.host = host;
+    this.wire = wire;
+    this.address = address;
+    this.strand = new Strand(host.threads(), this::step, this::onFailure);
+    this.memory = new Memory(host.memory());
+    this.input = new FrameInput(memory);
+    this.login = new Login(host.logins(), host.shared(), address);
+    this.links = new Links(this);
+    this.openedAt = host.shared().clock().instant();
+    this.begun = now();
+    this.lastProgress = begun;
+  }
+
+  /**
+   * Takes bytes from the client. Returns false if the socket must pause until {@link Wire#resume}.
+   */
+  public boolean received(ByteBuffer bytes) {
+    input.add(bytes);
+    boolean more = memory.mayRead();
+    if (!more) {
+      paused = true;
+    }
+    strand.wake();
+    return more;
+  }
+
+  /** Notes that the socket has accepted bytes. */
+  public void written(int bytes) {
+    memory.add(Memory.Use.OUTPUT, -bytes);
+    lastProgress = now();
+    if (needsRoom || paused) {
+      strand.wake();
+    }
+  }
+
+  /** Notes that the socket has ended. The bytes that it has delivered still count. */
+  public void disconnected() {
+    disconnected = true;
+    strand.wake();
+  }
+
+  @Override
+  public Shared shared() {
+    return host.shared();
+  }
+
+  @Override
+  public Memory memory() {
+    return memory;
+  }
+
+  @Override
+  public Caller caller() {
+    try {
+      return login.check();
+    } catch (RestanteException refusal) {
+      if (refusal.code() == ErrorCode.UNAUTHENTICATED) {
+        strand.execute(() -> end(Conditions.of(refusal), Ending.CLOSED));
+      }
+      throw refusal;
+    }
+  }
+
+  @Override
+  public Caller owner() {
+    return login.owner();
+  }
+
+  @Override
+  public Executor strand() {
+    return strand;
+  }
+
+  @Override
+  public void later(Duration delay, Runnable task) {
+    var unused =
+        host.timers().schedule(() -> strand.execute(task), delay.toNanos(), TimeUnit.NANOSECONDS);
+  }
+
+  @Override
+  public void fail(ErrorCondition error) {
+    end(error, Ending.BROKEN);
+  }
+
+  String id() {
+    return id;
+  }
+
+  void start(Optional<String> tokenOfHeader) {
+    strand.execute(
+        () -> {
+          engine = new Engine(shared().config(), host.container(), this::fail);
+          login.offer(engine.sasl(), tokenOfHeader);
+          later(TICK, this::tick);
+        });
+  }
+
+  /**
+   * Closes the connection, and releases its messages. The stage completes when that is done.
+   *
+   * @param nodeStops whether the client should connect to another node
+   */
+  CompletableFuture<Void> force(String reason, boolean nodeStops) {
+    strand.execute(
+        () -> {
+          goingAway = nodeStops;
+          end(Conditions.of(ConnectionError.CONNECTION_FORCED, reason), Ending.CLOSED);
+        });
+    return ended;
+  }
+
+  /** Closes the socket at once, because the threads have ended. */
+  void abort() {
+    wire.close();
+  }
+
+  /** Returns the state, or nothing if the connection is not open. */
+  CompletableFuture<Optional<ConnectionReport>> report() {
+    return CompletableFuture.supplyAsync(
+        () ->
+            state != State.OPEN
+                ? Optional.empty()
+                : Optional.of(
+                    new ConnectionReport(
+                        id,
+                        countedFor,
+                        address,
+                        wire.transport(),
+                        engine.container(),
+                        engine.client(),
+                        openedAt,
+                        links.report())),
+        strand);
+  }
+
+  /** Runs after each group of tasks. */
+  private void step() {
+    read();
+    links.work();
+    write();
+    if (links.written()) {
+      write();
+    }
+    if (disconnected && !holding && input.isEmpty()) {
+      end(null, Ending.BROKEN);
+    }
+    if (state == State.CLOSING) {
+      shutDown();
+    }
+    if (paused && state != State.CLOSED && memory.mayRead()) {
+      paused = false;
+      wire.resume();
+    }
+  }
+
+  private void read() {
+    if (!input.isEmpty()) {
+      active = true;
+      lastInput = now();
+    }
+    while (!input.isEmpty() && isReading() && !holding && hasRoomForAnswers()) {
+      try {
+        engine.read(input, this::onEvent);
+      } catch (RuntimeException malformed) {
+        LOG.debugf("An AMQP client has sent a malformed frame: %s", malformed.getClass().getName());
+        fail(Conditions.of(AmqpError.DECODE_ERROR, "A frame is malformed, or not allowed here."));
+      }
+      if (login.isRefused() || engine.hasFailed()) {
+        fail(null);
+      } else if (state == State.NEW) {
+        // The engine writes the frames of SASL only in the state in which it has read the request.
+        write();
+      }
+    }
+    if (!isReading()) {
+      input.clear();
+    }
+  }
+
+  private boolean isReading() {
+    return state == State.NEW || state == State.OPEN;
+  }
+
+  private boolean hasRoomForAnswers() {
+    return disconnected || memory.held(Memory.Use.OUTPUT) < Memory.LIMIT;
+  }
+
+  private void onEvent(Event event) {
+    if (!isReading()) {
+      return;
+    }
+    switch (event.getType()) {
+      case CONNECTION_REMOTE_OPEN -> open();
+      case CONNECTION_REMOTE_CLOSE -> end(null, Ending.CLOSED);
+      case SESSION_REMOTE_OPEN -> event.getSession().open();
+      case SESSION_REMOTE_CLOSE -> endSession(event.getSession());
+      case LINK_REMOTE_OPEN -> links.attach(event.getLink());
+      case LINK_REMOTE_CLOSE -> endLink(event.getLink(), event.getLink()::close);
+      case LINK_REMOTE_DETACH -> endLink(event.getLink(), event.getLink()::detach);
+      case LINK_FLOW -> links.onFlow(event.getLink());
+      case DELIVERY -> links.onDelivery(event.getDelivery());
+      default -> {}
+    }
+  }
+
+  private void open() {
+    Duration silence = engine.silenceLimit();
+    if (owner() == null) {
+      fail(null);
+    } else if (!silence.isZero() && silence.compareTo(SHORTEST_SILENCE) < 0) {
+      fail(Conditions.of(AmqpError.INVALID_FIELD, "The idle-time-out must be at least 100 ms."));
+    } else if (host.admission().logIn(address, owner().principalId())) {
+      countedFor = owner().principalId();
+      state = State.OPEN;
+      memory.loggedIn();
+      engine.open(host.version());
+      heartbeat();
+    } else {
+      shared().metrics().refused(ErrorCode.RESOURCE_EXHAUSTED);
+      end(
+          Conditions.of(
+              new RestanteException(
+                  ErrorCode.RESOURCE_EXHAUSTED,
+                  "This principal has too many connections to this node. Close one.")),
+          Ending.CLOSED);
+    }
+  }
+
+  /** Qpid JMS ends a session without detaching its links. */
+  private void endSession(Session session) {
+    endLinks(link -> link.getSession().equals(session), session::close, session::free);
+  }
+
+  private void endLink(Link link, Runnable answer) {
+    endLinks(link::equals, answer, link::free);
+  }
+
+  /** The answer waits for the commands, so that the client then finds its messages settled. */
+  private void endLinks(Predicate<Link> which, Runnable answer, Runnable free) {
+    holding = true;
+    after(
+        links.end(which, Ending.CLOSED),
+        () -> {
+          holding = false;
+          answer.run();
+          write();
+          links.free(which);
+          free.run();
+        });
+  }
+
+  private void after(CompletableFuture<Void> commands, Runnable then) {
+    var unused =
+        commands
+            .completeOnTimeout(null, LAST_COMMANDS.toMillis(), TimeUnit.MILLISECONDS)
+            .thenRun(() -> strand.execute(then));
+  }
+
+  /**
+   * Begins to close the connection, unless that has begun.
+   *
+   * @param error the error for the client, or null
+   */
+  private void end(ErrorCondition error, Ending ending) {
+    if (!isReading()) {
+      return;
+    }
+    if (ending == Ending.BROKEN && state == State.OPEN) {
+      shared().metrics().broken();
+    }
+    state = State.ENDING;
+    after(
+        links.end(link -> true, ending),
+        () -> {
+          later(LAST_FRAMES, this::close);
+          try {
+            if (owner() != null) {
+              engine.close(error);
+            }
+            write();
+          } finally {
+            state = State.CLOSING;
+            ended.complete(null);
+          }
+        });
+  }
+
+  private void write() {
+    if (engine == null
+        || !active
+        || state == State.CLOSING
+        || state == State.CLOSED
+        || disconnected) {
+      return;
+    }
+    for (ByteBuffer bytes = engine.output(); bytes != null; bytes = engine.output()) {
+      if (memory.held(Memory.Use.OUTPUT) == 0) {
+        lastProgress = now();
+      }
+      memory.add(Memory.Use.OUTPUT, bytes.remaining());
+      needsRoom |= !memory.mayLease();
+      wire.write(bytes);
+    }
+    if (needsRoom && memory.mayLease()) {
+      needsRoom = false;
+      strand.wake();
+    }
+  }
+
+  /**
+   * A socket that is closed with unread input may lose its last frames, so the client closes first.
+   */
+  private void shutDown() {
+    needsRoom = true;
+    if (disconnected) {
+      close();
+    } else if (!shutDown && memory.held(Memory.Use.OUTPUT) == 0) {
+      shutDown = true;
+      wire.shutDown(goingAway);
+    }
+  }
+
+  private void close() {
+    if (state != State.CLOSED) {
+      state = State.CLOSED;
+      wire.close();
+      memory.close();
+      host.admission().leave(address, countedFor);
+      host.onClosed().accept(this);
+    }
+  }
+
+  private void heartbeat() {
+    if (state == State.OPEN) {
+      Duration quarter = engine.silenceLimit().dividedBy(4);
+      if (!quarter.isZero() && quarter.compareTo(TICK) < 0) {
+        engine.tick(now());
+        later(quarter, this::heartbeat);
+      }
+    }
+  }
+
+  private void tick() {
+    if (state == State.NEW && isOver(AmqpConfig.LOGIN_TIME, begun)) {
+      fail(
+          Conditions.of(
+              AmqpError.RESOURCE_LIMIT_EXCEEDED,
+              "The client has not opened the connection within 10 s."));
+    } else if (state == State.OPEN) {
+      engine.tick(now());
+      if (engine.hasFailed() || isStalled()) {
+        fail(Conditions.of(AmqpError.RESOURCE_LIMIT_EXCEEDED, "The client does not read."));
+      } else {
+        links.tick();
+        checkToken();
+      }
+    }
+    if (isReading()) {
+      later(TICK, this::tick);
+    }
+  }
+
+  /** A closed session window is a client's right, as long as the node can afford it. */
+  private boolean isStalled() {
+    long unsent = memory.held(Memory.Use.OUTPUT);
+    return memory.isShortOfOutput()
+        ? unsent + memory.held(Memory.Use.LEASED) > 0 && isOver(SHORT_STALL, lastProgress)
+        : unsent > 0 && isOver(shared().config().idle(), lastProgress);
+  }
+
+  private void checkToken() {
+    if (lastInput - login.checked() > 0 || isOver(IDLE_TOKEN_CHECK, login.checked())) {
+      Decision.from(this::caller);
+    }
+  }
+
+  /** The engine may be in any state, so the client gets no more frames if it fails again. */
+  private void onFailure(RuntimeException failure) {
+    if (isReading()) {
+      LOG.warn("An AMQP connection is closed because of an error.", failure);
+    }
+    fail(
+        Conditions.of(
+            AmqpError.INTERNAL_ERROR,
+            "The connection has failed. The server's log has the cause."));
+  }
+}

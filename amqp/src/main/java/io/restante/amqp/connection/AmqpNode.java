@@ -1,0 +1,230 @@
+package io.restante.amqp.connection;
+
+import io.restante.access.Caller;
+import io.restante.access.service.AccessControl;
+import io.restante.access.service.Logins;
+import io.restante.amqp.AmqpConfig;
+import io.restante.amqp.AmqpMetrics;
+import io.restante.amqp.Budget;
+import io.restante.amqp.Memory;
+import io.restante.amqp.link.Shared;
+import io.restante.amqp.resource.Feeds;
+import io.restante.amqp.resource.Targets;
+import io.restante.audit.AuditEntry;
+import io.restante.audit.AuditTrail;
+import io.restante.config.Settings;
+import io.restante.database.Start;
+import io.restante.database.TransactionRetry;
+import io.restante.error.ErrorCode;
+import io.restante.error.NotFoundException;
+import io.restante.metrics.Meters;
+import io.restante.node.ThisNode;
+import io.restante.ratelimit.RateLimit;
+import io.restante.ratelimit.RateLimits;
+import io.restante.time.StopLimit;
+import io.restante.time.Ticker;
+import jakarta.annotation.PostConstruct;
+import jakarta.annotation.Resource;
+import jakarta.enterprise.concurrent.ManagedThreadFactory;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.lang.management.ManagementFactory;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import javax.management.JMException;
+import javax.management.ObjectName;
+import org.jboss.logging.Logger;
+
+/** The AMQP connections of this node, and their threads. */
+@ApplicationScoped
+public class AmqpNode {
+  private static final Logger LOG = Logger.getLogger(AmqpNode.class);
+  private static final Duration REPORT_TIME = Duration.ofSeconds(2);
+
+  @Inject private Settings settings;
+  @Inject private Start start;
+  @Inject private ThisNode node;
+  @Inject private Logins logins;
+  @Inject private AccessControl access;
+  @Inject private AuditTrail audit;
+  @Inject private TransactionRetry retry;
+  @Inject private RateLimits rates;
+  @Inject private Targets targets;
+  @Inject private Feeds feeds;
+  @Inject private Meters meters;
+  @Inject private Clock clock;
+  @Inject private Ticker ticker;
+  @Resource private ManagedThreadFactory threadFactory;
+
+  private final Map<String, AmqpConnection> connections = new ConcurrentHashMap<>();
+  private ThreadPoolExecutor threads;
+  private ScheduledThreadPoolExecutor timers;
+  private Host host;
+  private volatile boolean suspended;
+  private volatile boolean stopped;
+
+  /**
+   * The queue of the threads has at most one task for each connection. No thread starts before its
+   * first task.
+   */
+  @PostConstruct
+  void create() {
+    AmqpConfig config = AmqpConfig.read(settings);
+    Memory.OfNode memory = new Memory.OfNode(config.memory());
+    Budget transactions = new Budget(config.transactionMemory());
+    AmqpMetrics metrics =
+        new AmqpMetrics(
+            meters,
+            connections::size,
+            () -> memory.input().used() + memory.output().used() + transactions.used());
+    ThreadPoolExecutor.DiscardPolicy afterStop = new ThreadPoolExecutor.DiscardPolicy();
+    threads =
+        new ThreadPoolExecutor(
+            config.threads(),
+            config.threads(),
+            0,
+            TimeUnit.SECONDS,
+            new LinkedBlockingQueue<>(),
+            threadFactory,
+            afterStop);
+    timers = new ScheduledThreadPoolExecutor(1, threadFactory, afterStop);
+    host =
+        new Host(
+            new Shared(config, targets, feeds, rates, metrics, transactions, clock, ticker),
+            logins,
+            new Admission(config),
+            memory,
+            threads,
+            timers,
+            node.name(),
+            node.version(),
+            closed -> connections.remove(closed.id()));
+    if (config.isOn()) {
+      var unused = timers.scheduleWithFixedDelay(this::noticeSuspension, 1, 1, TimeUnit.SECONDS);
+    }
+  }
+
+  public AmqpConfig config() {
+    return host.shared().config();
+  }
+
+  /** Returns true if the node takes connections. */
+  public boolean isServing() {
+    return start.isComplete() && !suspended && !stopped;
+  }
+
+  /**
+   * Returns the connection for a new socket, or nothing if the socket must be closed. Does not
+   * wait.
+   *
+   * @param address the address of the client, as the rate limits count it
+   * @param token the token of the WebSocket request
+   */
+  public Optional<AmqpConnection> accept(Wire wire, String address, Optional<String> token) {
+    if (!isServing()) {
+      return Optional.empty();
+    }
+    if (!rates.spend(RateLimit.ADDRESS, address) || !host.admission().enter(address)) {
+      host.shared().metrics().refused(ErrorCode.RESOURCE_EXHAUSTED);
+      return Optional.empty();
+    }
+    AmqpConnection connection = new AmqpConnection(host, wire, address);
+    connections.put(connection.id(), connection);
+    connection.start(token);
+    return Optional.of(connection);
+  }
+
+  /**
+   * Returns the open connections, the oldest first. Leaves out one that is busy for two seconds.
+   */
+  public CompletionStage<List<ConnectionReport>> list(Caller caller) {
+    access.requireAdministrator(caller, "amqp.list");
+    List<CompletableFuture<Optional<ConnectionReport>>> reports =
+        connections.values().stream()
+            .map(
+                connection ->
+                    connection
+                        .report()
+                        .completeOnTimeout(
+                            Optional.empty(), REPORT_TIME.toMillis(), TimeUnit.MILLISECONDS))
+            .toList();
+    return CompletableFuture.allOf(reports.toArray(CompletableFuture<?>[]::new))
+        .thenApply(
+            all ->
+                reports.stream()
+                    .flatMap(report -> report.join().stream())
+                    .sorted(Comparator.comparing(ConnectionReport::openedAt))
+                    .toList());
+  }
+
+  /** Closes a connection of this node. The stage completes when its messages are released. */
+  public CompletionStage<Void> close(Caller caller, String id) {
+    access.requireAdministrator(caller, "amqp.close");
+    AmqpConnection connection = connections.get(id);
+    if (connection == null) {
+      throw new NotFoundException();
+    }
+    retry.run(
+        () ->
+            audit.recordAlone(
+                AuditEntry.of(caller.principalId(), "amqp.close").on("amqp/connections/" + id)));
+    return connection
+        .force("An administrator has closed the connection.", false)
+        .minimalCompletionStage();
+  }
+
+  /** Closes all connections, and ends the threads. To be called while the commands still run. */
+  public void stop() {
+    stopped = true;
+    try {
+      closeAll("The node stops.").get(StopLimit.AMQP.fromNow().millis(), TimeUnit.MILLISECONDS);
+    } catch (ExecutionException | TimeoutException late) {
+      LOG.warn("Some AMQP connections did not end in time. Their leases will expire.");
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    timers.shutdownNow();
+    threads.shutdown();
+    connections.values().forEach(AmqpConnection::abort);
+  }
+
+  private CompletableFuture<Void> closeAll(String reason) {
+    return CompletableFuture.allOf(
+        connections.values().stream()
+            .map(connection -> connection.force(reason, true))
+            .toArray(CompletableFuture<?>[]::new));
+  }
+
+  /**
+   * WildFly tells an application nothing of a suspension, but its management model has the state.
+   */
+  private void noticeSuspension() {
+    if (connections.isEmpty() && !suspended) {
+      return;
+    }
+    try {
+      Object state =
+          ManagementFactory.getPlatformMBeanServer()
+              .getAttribute(new ObjectName("jboss.as:management-root=server"), "suspendState");
+      suspended = !"RUNNING".equals(state);
+    } catch (JMException | RuntimeException unknown) {
+      LOG.debug("The server does not show whether it is suspended.", unknown);
+    }
+    if (suspended) {
+      var unused = closeAll("The node is suspended.");
+    }
+  }
+}

@@ -1,0 +1,237 @@
+package io.restante.amqp.link;
+
+import io.restante.amqp.Conditions;
+import io.restante.amqp.Memory;
+import io.restante.amqp.resource.Addresses;
+import io.restante.amqp.resource.Feed;
+import io.restante.amqp.resource.Outgoing;
+import io.restante.error.ErrorCode;
+import io.restante.error.RestanteException;
+import io.restante.notification.WaitingClient;
+import io.restante.pipeline.Decision;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import org.apache.qpid.proton.amqp.transport.LinkError;
+import org.apache.qpid.proton.codec.ReadableBuffer;
+import org.apache.qpid.proton.engine.Delivery;
+import org.apache.qpid.proton.engine.Sender;
+
+/**
+ * A link on which the client receives. While it has credit and room, it has one receive, which
+ * waits for messages. A message is transferred after the commit of its lease.
+ */
+final class ConsumerLink extends AmqpLink {
+  /** After this time, a new receive checks the token and the grant again. */
+  private static final Duration WAIT = Duration.ofSeconds(10);
+
+  private static final Duration RETRY = Duration.ofSeconds(1);
+
+  private final Sender sender;
+  private final Feed feed;
+  private final Leases leases;
+  private final Unsettled unsettled;
+
+  /** The deliveries that wait for the session window. */
+  private final Deque<Delivery> unwritten = new ArrayDeque<>();
+
+  private long unwrittenBytes;
+  private long tags;
+  private Receive receive;
+  private boolean pausing;
+
+  /** Whether a receive since the last flow frame has found no more messages. */
+  private boolean exhausted;
+
+  ConsumerLink(
+      Peer peer, Sender sender, Feed feed, Transactions transactions, boolean showsTokens) {
+    super(peer, sender);
+    this.sender = sender;
+    this.feed = feed;
+    this.leases = new Leases(peer, feed);
+    this.unsettled = new Unsettled(peer, feed, leases, transactions, showsTokens);
+  }
+
+  /** One request for messages. */
+  private final class Receive implements WaitingClient {
+    private volatile boolean cancelled;
+    private volatile Runnable wake = () -> {};
+
+    @Override
+    public boolean isThere() {
+      return !cancelled && peer.memory().mayLease();
+    }
+
+    @Override
+    public void authenticate() {
+      peer.caller();
+    }
+
+    @Override
+    public Executor executor(Executor usual) {
+      return peer.strand();
+    }
+
+    @Override
+    public void waits(Runnable endOfWait) {
+      wake = endOfWait;
+      if (cancelled) {
+        endOfWait.run();
+      }
+    }
+
+    /** The receive ends soon. It still has messages if their lease was under way. */
+    void cancel() {
+      cancelled = true;
+      wake.run();
+    }
+  }
+
+  @Override
+  void onDelivery(Delivery delivery) {
+    unsettled.update(delivery);
+  }
+
+  @Override
+  void onFlow() {
+    exhausted = false;
+    if (receive != null && (sender.getDrain() || sender.getCredit() <= 0)) {
+      receive.cancel();
+    }
+  }
+
+  @Override
+  void work() {
+    leases.submit();
+    if (receive != null || hasEnded() || sender.getCredit() <= 0 || isDrained()) {
+      return;
+    }
+    int wanted = Math.min(sender.getCredit(), unsettled.room());
+    if (wanted <= 0 || pausing) {
+      exhausted = sender.getDrain();
+    } else if (peer.memory().mayLease()) {
+      Receive next = new Receive();
+      Feed.Demand demand = new Feed.Demand(wanted, sender.getDrain() ? Duration.ZERO : WAIT, next);
+      Optional<Duration> lease = feed.lease();
+      receive = next;
+      peer.call(
+          () -> feed.next(peer.caller(), demand).thenApply(this::counted),
+          page -> onPage(demand, lease, page));
+    }
+  }
+
+  /** The engine would forget the credit of unwritten deliveries, so a drain ends after them. */
+  @Override
+  boolean written() {
+    while (!unwritten.isEmpty() && !unwritten.peek().isBuffered()) {
+      unwritten.remove();
+    }
+    countUnwritten(unwritten.stream().mapToLong(Delivery::pending).sum());
+    return isDrained() && unwritten.isEmpty() && !hasEnded() && sender.drained() > 0;
+  }
+
+  @Override
+  void stop(Ending ending) {
+    if (receive != null) {
+      receive.cancel();
+    }
+    unsettled.end(ending);
+    unwritten.clear();
+    countUnwritten(0);
+  }
+
+  @Override
+  boolean isIdle() {
+    return receive == null && !leases.isSettling();
+  }
+
+  @Override
+  LinkReport report() {
+    return new LinkReport(
+        "RECEIVER", Addresses.of(feed.address()), sender.getCredit(), unsettled.size());
+  }
+
+  private boolean isDrained() {
+    return exhausted && sender.getDrain();
+  }
+
+  /** Runs before the page waits for the strand, so that other receives see its bytes. */
+  private List<Outgoing> counted(List<Outgoing> page) {
+    peer.memory().add(Memory.Use.LEASED, bytes(page));
+    return page;
+  }
+
+  private void onPage(Feed.Demand demand, Optional<Duration> lease, Decision<List<Outgoing>> page) {
+    boolean complete = receive.isThere();
+    receive = null;
+    if (page.refusal() != null) {
+      onRefusal(page.refusal(), lease);
+      return;
+    }
+    peer.memory().add(Memory.Use.LEASED, -bytes(page.result()));
+    exhausted = complete && demand.patience().isZero() && page.result().isEmpty();
+    boolean isRewound = false;
+    for (Outgoing message : page.result()) {
+      requireSmallEnough(message);
+      if (!hasEnded() && sender.getCredit() > 0) {
+        transfer(message);
+        continue;
+      }
+      leases.release(leases.add(message.token()));
+      if (!isRewound) {
+        feed.rewind(message);
+        isRewound = true;
+      }
+    }
+  }
+
+  private void onRefusal(RestanteException refusal, Optional<Duration> lease) {
+    boolean mayPass =
+        refusal.code().retryable()
+            || (refusal.code() == ErrorCode.VALIDATION_FAILED
+                && lease.filter(leases::isShorterThan).isPresent());
+    if (mayPass) {
+      pausing = true;
+      peer.later(RETRY, () -> pausing = false);
+    } else if (!hasEnded()) {
+      detach(refusal, () -> peer.shared().feeds().allows(peer.owner(), feed));
+    }
+  }
+
+  private void requireSmallEnough(Outgoing message) {
+    long limit =
+        sender.getRemoteMaxMessageSize() == null ? 0 : sender.getRemoteMaxMessageSize().longValue();
+    if (limit > 0 && message.sections().capacity() > limit) {
+      detach(
+          Conditions.of(
+              LinkError.MESSAGE_SIZE_EXCEEDED,
+              "The next message has %d bytes. Attach with a larger max-message-size."
+                  .formatted(message.sections().capacity())));
+    }
+  }
+
+  private void transfer(Outgoing message) {
+    Delivery delivery = sender.delivery(ByteBuffer.allocate(Long.BYTES).putLong(tags++).array());
+    unsettled.add(delivery, message);
+    sender.sendNoCopy(ReadableBuffer.ByteBufferReader.wrap(message.sections()));
+    sender.advance();
+    unwritten.add(delivery);
+    countUnwritten(unwrittenBytes + message.sections().capacity());
+    peer.shared().metrics().delivered();
+  }
+
+  private void countUnwritten(long bytes) {
+    if (bytes != unwrittenBytes) {
+      peer.memory().add(Memory.Use.LEASED, bytes - unwrittenBytes);
+      unwrittenBytes = bytes;
+    }
+  }
+
+  private static long bytes(List<Outgoing> page) {
+    return page.stream().mapToLong(message -> message.sections().capacity()).sum();
+  }
+}

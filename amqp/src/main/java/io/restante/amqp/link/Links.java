@@ -1,0 +1,142 @@
+package io.restante.amqp.link;
+
+import io.restante.amqp.Conditions;
+import io.restante.error.ErrorCode;
+import io.restante.error.RestanteException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import org.apache.qpid.proton.amqp.transport.AmqpError;
+import org.apache.qpid.proton.amqp.transport.ConnectionError;
+import org.apache.qpid.proton.engine.Delivery;
+import org.apache.qpid.proton.engine.Link;
+import org.apache.qpid.proton.engine.Receiver;
+import org.apache.qpid.proton.engine.Sender;
+
+/** The links of one connection. Passes the events of the engine to them. */
+public final class Links {
+  private final Peer peer;
+  private final Transactions transactions;
+  private final OwnQueues temporary;
+  private final Attachments attachments;
+
+  /** The links that are attached, or still have commands. */
+  private final List<AmqpLink> active = new ArrayList<>();
+
+  /** The links of the engine. A refused one stays until the client detaches it. */
+  private final Set<Link> endpoints = new HashSet<>();
+
+  public Links(Peer peer) {
+    this.peer = peer;
+    this.transactions = new Transactions(peer);
+    this.temporary = new OwnQueues(peer);
+    this.attachments = new Attachments(peer, transactions, temporary);
+  }
+
+  public void attach(Link link) {
+    int limit = peer.shared().config().links();
+    if (!endpoints.add(link)) {
+      peer.fail(
+          Conditions.of(AmqpError.NOT_ALLOWED, "The session already has a link with this name."));
+      return;
+    }
+    if (endpoints.size() > 2 * limit) {
+      peer.fail(
+          Conditions.of(
+              AmqpError.RESOURCE_LIMIT_EXCEEDED, "The client does not detach its refused links."));
+      return;
+    }
+    try {
+      if (active.size() >= limit) {
+        throw new RestanteException(
+            ErrorCode.RESOURCE_EXHAUSTED, "A connection may have at most " + limit + " links.");
+      }
+      AmqpLink attached = attachments.attach(link);
+      link.setContext(attached);
+      link.open();
+      active.add(attached);
+      peer.shared().metrics().addLinks(1);
+    } catch (RuntimeException failure) {
+      refuse(link, Conditions.refusal(failure));
+    }
+  }
+
+  public void onFlow(Link link) {
+    if (link.getContext() instanceof AmqpLink attached && !attached.hasEnded()) {
+      attached.onFlow();
+    }
+  }
+
+  public void onDelivery(Delivery delivery) {
+    if (delivery.getLink().getContext() instanceof AmqpLink attached && !attached.hasEnded()) {
+      attached.onDelivery(delivery);
+    } else if (delivery.getLink() instanceof Receiver receiver) {
+      IncomingLink.drop(receiver, delivery);
+    }
+  }
+
+  /** Ends some links. The stage completes when their commands are done. */
+  public CompletableFuture<Void> end(Predicate<Link> which, Ending ending) {
+    // The coordinators are first, so that the other links wait for the nacks of a rollback.
+    return CompletableFuture.allOf(
+        active.stream()
+            .filter(link -> which.test(link.endpoint()))
+            .sorted(Comparator.comparing(link -> !(link instanceof TransactionLink)))
+            .map(link -> link.end(ending))
+            .toArray(CompletableFuture<?>[]::new));
+  }
+
+  /** Forgets links that both sides have ended. */
+  public void free(Predicate<Link> which) {
+    endpoints.removeIf(which);
+  }
+
+  public void work() {
+    for (AmqpLink link : active) {
+      link.work();
+    }
+    active.removeIf(AmqpLink::finish);
+  }
+
+  /** To be called after the frames were written. Returns true if there are more frames. */
+  public boolean written() {
+    boolean more = false;
+    for (AmqpLink link : active) {
+      more |= link.written();
+    }
+    return more;
+  }
+
+  public void tick() {
+    for (AmqpLink link : active) {
+      if (!link.hasEnded()) {
+        link.tick();
+      }
+    }
+    transactions.tick();
+    temporary.tick();
+  }
+
+  public List<LinkReport> report() {
+    return active.stream().filter(link -> !link.hasEnded()).map(AmqpLink::report).toList();
+  }
+
+  /** An attach without the own terminus, and then a detach, is the refusal of AMQP. */
+  private void refuse(Link link, RestanteException refusal) {
+    peer.shared().metrics().refused(refusal.code());
+    if (Conditions.mayPass(refusal)) {
+      // Clients with failover connect again, but would give up a refused link.
+      peer.fail(Conditions.of(ConnectionError.CONNECTION_FORCED, refusal));
+      return;
+    }
+    link.setSource(link instanceof Sender ? null : link.getRemoteSource());
+    link.setTarget(link instanceof Sender ? link.getRemoteTarget() : null);
+    link.open();
+    link.setCondition(Conditions.of(refusal));
+    link.close();
+  }
+}

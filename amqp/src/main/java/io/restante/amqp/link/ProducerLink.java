@@ -1,0 +1,243 @@
+package io.restante.amqp.link;
+
+import io.restante.amqp.AmqpMetrics;
+import io.restante.amqp.Conditions;
+import io.restante.amqp.Memory;
+import io.restante.amqp.resource.Addresses;
+import io.restante.amqp.resource.Item;
+import io.restante.amqp.resource.Targets;
+import io.restante.body.AmqpMessage;
+import io.restante.error.ErrorCode;
+import io.restante.error.RestanteException;
+import io.restante.error.ValidationFailedException;
+import io.restante.identifier.Address;
+import io.restante.mailbox.MailboxAddress;
+import io.restante.pipeline.Decision;
+import io.restante.queue.QueuePolicy;
+import io.restante.ratelimit.RateLimit;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import org.apache.qpid.proton.amqp.Symbol;
+import org.apache.qpid.proton.amqp.messaging.Accepted;
+import org.apache.qpid.proton.amqp.transaction.TransactionalState;
+import org.apache.qpid.proton.engine.Delivery;
+import org.apache.qpid.proton.engine.Receiver;
+
+/**
+ * A link on which the client sends messages. It runs one command at a time, with all transfers that
+ * wait. So they are stored in their order, also if the command is repeated.
+ */
+final class ProducerLink extends IncomingLink {
+  private static final Symbol JMS_DESTINATION = Symbol.valueOf("x-opt-jms-dest");
+  private static final Byte JMS_TOPIC = 1;
+  private static final Duration CHECK = Duration.ofSeconds(10);
+
+  /** The memory of a transfer beside its bytes. */
+  private static final int OVERHEAD = 512;
+
+  private final Address target;
+  private final Transactions transactions;
+  private final boolean needsGrant;
+  private final Deque<Sent> waiting = new ArrayDeque<>();
+  private int running;
+  private boolean pausing;
+  private long checked;
+
+  /**
+   * A transfer that has no answer yet.
+   *
+   * @param mayBeStored whether an earlier command had an unknown outcome
+   */
+  private record Sent(Delivery delivery, Item item, int bytes, long arrived, boolean mayBeStored) {
+    Sent after(RestanteException failure) {
+      return new Sent(
+          delivery,
+          item,
+          bytes,
+          arrived,
+          mayBeStored || failure.code() == ErrorCode.UNKNOWN_OUTCOME);
+    }
+  }
+
+  /**
+   * @param target null if each message names its own
+   * @param needsGrant false for the link that only holds a temporary queue
+   */
+  ProducerLink(
+      Peer peer, Receiver receiver, Address target, Transactions transactions, boolean needsGrant) {
+    super(
+        peer,
+        receiver,
+        target == null || target instanceof MailboxAddress
+            ? Targets.LARGEST
+            : QueuePolicy.LARGEST_PAYLOAD);
+    this.target = target;
+    this.transactions = transactions;
+    this.needsGrant = needsGrant;
+    this.checked = peer.now();
+  }
+
+  @Override
+  void onMessage(Delivery delivery, Decision<AmqpMessage> message, int bytes) {
+    peer.shared().rates().takeMore(RateLimit.SUBMIT, peer.owner().principalId(), 1);
+    Decision<Item> item =
+        message.then(sent -> Item.of(target(sent), sent, peer.shared().clock().instant()));
+    if (delivery.getRemoteState() instanceof TransactionalState state) {
+      transactions.send(state, delivery, item, bytes);
+    } else if (item.refusal() != null) {
+      reject(delivery, item.refusal());
+    } else {
+      peer.memory().add(Memory.Use.INPUT, OVERHEAD + bytes);
+      waiting.add(new Sent(delivery, item.result(), OVERHEAD + bytes, peer.now(), false));
+    }
+  }
+
+  @Override
+  void work() {
+    if (running == 0 && !pausing && !waiting.isEmpty()) {
+      List<Sent> batch = nextBatch();
+      running = batch.size();
+      peer.call(
+          () ->
+              peer.shared().targets().send(peer.caller(), batch.stream().map(Sent::item).toList()),
+          results -> onResults(batch, results));
+    }
+    replenish(
+        running + waiting.size(),
+        () -> !peer.shared().rates().isExceeded(RateLimit.SUBMIT, peer.owner().principalId()));
+  }
+
+  /** Notices a deleted target or a lost grant while the client sends nothing. */
+  @Override
+  void tick() {
+    super.tick();
+    if (target != null && needsGrant && peer.isOver(CHECK, checked)) {
+      checked = peer.now();
+      peer.call(
+          () -> {
+            peer.shared().targets().require(peer.caller(), target);
+            return CompletableFuture.completedStage(target);
+          },
+          result -> detachIfLost(result.refusal()));
+    }
+  }
+
+  @Override
+  boolean isIdle() {
+    return running == 0 && waiting.isEmpty();
+  }
+
+  @Override
+  LinkReport report() {
+    return new LinkReport(
+        "SENDER",
+        target == null ? null : Addresses.of(target),
+        endpoint().getCredit(),
+        running + waiting.size());
+  }
+
+  private Address target(AmqpMessage sent) {
+    return target != null
+        ? target
+        : Addresses.parse(
+            sent.properties().getTo(), JMS_TOPIC.equals(sent.annotation(JMS_DESTINATION)));
+  }
+
+  private List<Sent> nextBatch() {
+    List<Sent> batch = new ArrayList<>();
+    while (!waiting.isEmpty() && batch.size() < CREDIT && fits(waiting.peek().item(), batch)) {
+      batch.add(waiting.remove());
+    }
+    return batch;
+  }
+
+  private static boolean fits(Item next, List<Sent> batch) {
+    return batch.stream().allMatch(earlier -> earlier.item().fitsWith(next));
+  }
+
+  private void onResults(List<Sent> batch, Decision<List<? extends Decision<?>>> results) {
+    running = 0;
+    checked = peer.now();
+    Deque<Sent> repeated = new ArrayDeque<>();
+    for (int i = 0; i < batch.size(); i++) {
+      Sent sent = batch.get(i);
+      RestanteException refusal =
+          results.refusal() != null ? results.refusal() : results.result().get(i).refusal();
+      if (refusal != null
+          && Conditions.mayPass(refusal)
+          && !peer.isOver(PATIENCE, sent.arrived())) {
+        repeated.addFirst(sent.after(refusal));
+      } else {
+        peer.memory().add(Memory.Use.INPUT, -sent.bytes());
+        answer(refusal == null ? sent : sent.after(refusal), refusal);
+      }
+    }
+    if (!repeated.isEmpty()) {
+      repeated.forEach(waiting::addFirst);
+      pausing = true;
+      peer.later(PAUSE, () -> pausing = false);
+    }
+  }
+
+  private void answer(Sent sent, RestanteException refusal) {
+    AmqpMetrics metrics = peer.shared().metrics();
+    if (refusal == null || isLate(sent.item(), refusal, peer)) {
+      metrics.transfer(
+          refusal == null ? AmqpMetrics.Transfer.ACCEPTED : AmqpMetrics.Transfer.EXPIRED);
+      answer(sent.delivery(), Accepted.getInstance());
+    } else if (sent.mayBeStored()) {
+      // No outcome would be true.
+      metrics.transfer(AmqpMetrics.Transfer.UNKNOWN);
+      detach(
+          Conditions.of(
+              new RestanteException(
+                  ErrorCode.UNKNOWN_OUTCOME,
+                  "The database was lost during a commit. Send the unanswered messages again.")));
+    } else {
+      reject(sent.delivery(), refusal);
+      detachIfLost(refusal);
+    }
+  }
+
+  /** Returns true if a message was refused only because it has expired since its arrival. */
+  static boolean isLate(Item item, RestanteException refusal, Peer peer) {
+    return refusal instanceof ValidationFailedException invalid
+        && invalid.field().equals("expiresAt")
+        && item.isExpired(peer.shared().clock().instant());
+  }
+
+  private void reject(Delivery delivery, RestanteException refusal) {
+    peer.shared()
+        .metrics()
+        .transfer(
+            delivery.remotelySettled() ? AmqpMetrics.Transfer.LOST : AmqpMetrics.Transfer.REJECTED);
+    peer.shared().metrics().refused(refusal.code());
+    answer(delivery, rejected(Conditions.of(inAmqpWords(refusal))));
+  }
+
+  private static RestanteException inAmqpWords(RestanteException refusal) {
+    return refusal instanceof ValidationFailedException invalid
+            && invalid.field().equals("orderingKey")
+        ? new ValidationFailedException(
+            "group-id",
+            "(JMSXGroupID) is required in this queue, with 1 to 128 visible ASCII characters")
+        : refusal;
+  }
+
+  private void detachIfLost(RestanteException refusal) {
+    if (target == null || refusal == null || hasEnded()) {
+      return;
+    }
+    BooleanSupplier isAllowed = () -> peer.shared().targets().allows(peer.owner(), target);
+    // A message with a protected part is forbidden, too, but the link may send others.
+    if (refusal.code() == ErrorCode.NOT_FOUND
+        || (refusal.code() == ErrorCode.FORBIDDEN && !holds(isAllowed))) {
+      detach(refusal, isAllowed);
+    }
+  }
+}

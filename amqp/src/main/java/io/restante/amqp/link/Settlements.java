@@ -1,0 +1,89 @@
+package io.restante.amqp.link;
+
+import io.restante.amqp.Conditions;
+import io.restante.amqp.resource.Feed;
+import io.restante.error.RestanteException;
+import io.restante.pipeline.Decision;
+import io.restante.queue.DeliverySettlement;
+import io.restante.queue.Settlement;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/**
+ * The settlements of one link on their way to the database. Those of one kind share a command. A
+ * failed one is repeated until its lease ends.
+ */
+final class Settlements {
+  private static final int BATCH = 100;
+
+  private final Peer peer;
+  private final Feed feed;
+  private final Map<Settlement, List<Wanted>> waiting = new EnumMap<>(Settlement.class);
+  private int unfinished;
+
+  /**
+   * @param deadline by {@link Peer#now}
+   * @param then gets the refusal, or null after the commit
+   */
+  record Wanted(
+      Settlement how,
+      DeliverySettlement delivery,
+      long deadline,
+      Consumer<RestanteException> then) {}
+
+  Settlements(Peer peer, Feed feed) {
+    this.peer = peer;
+    this.feed = feed;
+  }
+
+  void add(Wanted wanted) {
+    unfinished++;
+    queue(wanted);
+  }
+
+  int unfinished() {
+    return unfinished;
+  }
+
+  /** Starts the commands for all settlements that wait. */
+  void submit() {
+    waiting.forEach(
+        (how, all) -> {
+          for (int from = 0; from < all.size(); from += BATCH) {
+            submit(how, all.subList(from, Math.min(all.size(), from + BATCH)));
+          }
+        });
+    waiting.clear();
+  }
+
+  private void queue(Wanted wanted) {
+    waiting.computeIfAbsent(wanted.how(), how -> new ArrayList<>()).add(wanted);
+  }
+
+  private void submit(Settlement how, List<Wanted> batch) {
+    peer.call(
+        () -> feed.settle(peer.owner(), how, batch.stream().map(Wanted::delivery).toList()),
+        results -> onResults(batch, results));
+  }
+
+  private void onResults(List<Wanted> batch, Decision<List<? extends Decision<?>>> results) {
+    List<Wanted> repeated = new ArrayList<>();
+    for (int i = 0; i < batch.size(); i++) {
+      Wanted wanted = batch.get(i);
+      RestanteException refusal =
+          results.refusal() != null ? results.refusal() : results.result().get(i).refusal();
+      if (refusal != null && Conditions.mayPass(refusal) && peer.now() - wanted.deadline() < 0) {
+        repeated.add(wanted);
+      } else {
+        unfinished--;
+        wanted.then().accept(refusal);
+      }
+    }
+    if (!repeated.isEmpty()) {
+      peer.later(AmqpLink.PAUSE, () -> repeated.forEach(this::queue));
+    }
+  }
+}

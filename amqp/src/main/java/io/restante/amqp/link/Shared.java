@@ -1,0 +1,25 @@
+package io.restante.amqp.link;
+
+import io.restante.amqp.AmqpConfig;
+import io.restante.amqp.AmqpMetrics;
+import io.restante.amqp.Budget;
+import io.restante.amqp.resource.Feeds;
+import io.restante.amqp.resource.Targets;
+import io.restante.ratelimit.RateLimits;
+import io.restante.time.Ticker;
+import java.time.Clock;
+
+/**
+ * What all links of a node share.
+ *
+ * @param transactionMemory the bytes of messages in open transactions
+ */
+public record Shared(
+    AmqpConfig config,
+    Targets targets,
+    Feeds feeds,
+    RateLimits rates,
+    AmqpMetrics metrics,
+    Budget transactionMemory,
+    Clock clock,
+    Ticker ticker) {}

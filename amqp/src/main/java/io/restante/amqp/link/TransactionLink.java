@@ -1,0 +1,121 @@
+package io.restante.amqp.link;
+
+import io.restante.amqp.Conditions;
+import io.restante.body.AmqpMessage;
+import io.restante.error.ErrorCode;
+import io.restante.error.RestanteException;
+import io.restante.error.ValidationFailedException;
+import io.restante.pipeline.Decision;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.apache.qpid.proton.amqp.Binary;
+import org.apache.qpid.proton.amqp.messaging.Accepted;
+import org.apache.qpid.proton.amqp.messaging.AmqpValue;
+import org.apache.qpid.proton.amqp.transaction.Declare;
+import org.apache.qpid.proton.amqp.transaction.Declared;
+import org.apache.qpid.proton.amqp.transaction.Discharge;
+import org.apache.qpid.proton.amqp.transaction.TransactionErrors;
+import org.apache.qpid.proton.amqp.transport.ConnectionError;
+import org.apache.qpid.proton.engine.Delivery;
+import org.apache.qpid.proton.engine.Receiver;
+
+/** A link to the coordinator. If it ends, its open transactions roll back. */
+final class TransactionLink extends IncomingLink {
+  static final int LARGEST = 4 << 10;
+
+  private final Transactions transactions;
+  private final Set<Binary> declared = new HashSet<>();
+  private int committing;
+
+  TransactionLink(Peer peer, Receiver receiver, Transactions transactions) {
+    super(peer, receiver, LARGEST);
+    this.transactions = transactions;
+  }
+
+  @Override
+  void onMessage(Delivery delivery, Decision<AmqpMessage> message, int bytes) {
+    try {
+      List<Object> body = message.require().body();
+      Object request =
+          body.size() == 1 && body.get(0) instanceof AmqpValue value ? value.getValue() : null;
+      if (request instanceof Declare declare) {
+        declare(delivery, declare);
+      } else if (request instanceof Discharge discharge) {
+        discharge(delivery, discharge);
+      } else {
+        throw new ValidationFailedException("message", "must be a declare or a discharge");
+      }
+    } catch (RestanteException refusal) {
+      peer.shared().metrics().refused(refusal.code());
+      answer(delivery, rejected(Conditions.of(refusal)));
+    }
+  }
+
+  @Override
+  void work() {
+    replenish(committing, () -> true);
+  }
+
+  @Override
+  void stop(Ending ending) {
+    super.stop(ending);
+    declared.forEach(id -> transactions.discharge(id).ifPresent(Transaction::rollBack));
+  }
+
+  @Override
+  boolean isIdle() {
+    return committing == 0;
+  }
+
+  @Override
+  LinkReport report() {
+    return new LinkReport("COORDINATOR", null, endpoint().getCredit(), committing);
+  }
+
+  private void declare(Delivery delivery, Declare request) {
+    if (request.getGlobalId() != null) {
+      throw Conditions.unsupported(
+          "Distributed transactions are not supported. Use the session beans.");
+    }
+    Declared answer = new Declared();
+    answer.setTxnId(transactions.declare().id());
+    declared.add(answer.getTxnId());
+    answer(delivery, answer);
+  }
+
+  private void discharge(Delivery delivery, Discharge request) {
+    Optional<Transaction> transaction =
+        declared.remove(request.getTxnId())
+            ? transactions.discharge(request.getTxnId())
+            : Optional.empty();
+    if (transaction.isEmpty()) {
+      answer(delivery, rejected(Transactions.unknown()));
+    } else if (Objects.requireNonNullElse(request.getFail(), false)) {
+      transactions.rolledBack();
+      transaction.get().rollBack();
+      answer(delivery, Accepted.getInstance());
+    } else {
+      committing++;
+      transaction.get().commit(refusal -> onCommit(delivery, refusal));
+    }
+  }
+
+  private void onCommit(Delivery delivery, RestanteException refusal) {
+    committing--;
+    if (refusal == null) {
+      answer(delivery, Accepted.getInstance());
+      return;
+    }
+    transactions.rolledBack();
+    peer.shared().metrics().refused(refusal.code());
+    if (refusal.code() == ErrorCode.UNKNOWN_OUTCOME) {
+      // Clients take each rejection for a rollback, but a lost connection for doubt.
+      peer.fail(Conditions.of(ConnectionError.CONNECTION_FORCED, refusal));
+    } else {
+      answer(delivery, rejected(Conditions.of(TransactionErrors.TRANSACTION_ROLLBACK, refusal)));
+    }
+  }
+}

@@ -1,0 +1,213 @@
+package io.restante.amqp.link;
+
+import io.restante.amqp.resource.Feed;
+import io.restante.amqp.resource.Outgoing;
+import io.restante.amqp.resource.Targets;
+import io.restante.error.ErrorCode;
+import io.restante.error.RestanteException;
+import io.restante.mailbox.MailboxAddress;
+import io.restante.queue.DeliverySettlement;
+import io.restante.queue.Settlement;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.apache.qpid.proton.amqp.messaging.Accepted;
+import org.apache.qpid.proton.amqp.messaging.Modified;
+import org.apache.qpid.proton.amqp.messaging.Outcome;
+import org.apache.qpid.proton.amqp.messaging.Rejected;
+import org.apache.qpid.proton.amqp.messaging.Released;
+import org.apache.qpid.proton.amqp.transaction.TransactionalState;
+import org.apache.qpid.proton.amqp.transport.DeliveryState;
+import org.apache.qpid.proton.amqp.transport.ErrorCondition;
+import org.apache.qpid.proton.engine.Delivery;
+
+/**
+ * The messages that a receiver has got and not yet finished. Turns its outcomes into settlements.
+ */
+final class Unsettled {
+  static final int MOST = 100;
+
+  private static final int MOST_BYTES = 4 << 20;
+
+  /** The limit with those that wait for a commit: of their transaction, or of their settlement. */
+  private static final int MOST_LEASES = 1_000;
+
+  private static final int REMEMBERED_RELEASES = 1_000;
+
+  private final Peer peer;
+  private final Feed feed;
+  private final Leases leases;
+  private final Transactions transactions;
+  private final boolean showsTokens;
+  private final Set<Message> open = new LinkedHashSet<>();
+  private final Set<String> released = new LinkedHashSet<>();
+  private long bytes;
+  private boolean ended;
+
+  Unsettled(Peer peer, Feed feed, Leases leases, Transactions transactions, boolean showsTokens) {
+    this.peer = peer;
+    this.feed = feed;
+    this.leases = leases;
+    this.transactions = transactions;
+    this.showsTokens = showsTokens;
+  }
+
+  /** One transferred message. It is the context of its delivery. */
+  final class Message {
+    private final Delivery delivery;
+    private final String id;
+    private final int size;
+    private final Leases.Lease lease;
+    private final int rollbacks = transactions.rollbacks();
+
+    private Message(Delivery delivery, Outgoing message) {
+      this.delivery = delivery;
+      this.id = message.id();
+      this.size = message.sections().capacity();
+      this.lease = leases.add(message.token());
+    }
+
+    /** Returns the member of an atomic command, or nothing if the source has no leases. */
+    Optional<Targets.Acknowledgement> acknowledgement() {
+      return feed.lease().map(any -> new Targets.Acknowledgement(feed.address(), lease.token()));
+    }
+
+    void committed() {
+      leases.forget(lease);
+      IncomingLink.answer(delivery, Accepted.getInstance());
+    }
+
+    /** If the receiver has not settled the message, it keeps the message, as AMQP demands. */
+    void rolledBack() {
+      if (delivery.remotelySettled() || ended) {
+        leases.nack(lease, "ROLLBACK");
+        leases.submit();
+        delivery.settle();
+      } else {
+        keep(this);
+      }
+    }
+  }
+
+  /** Returns how many more messages the link may lease. */
+  int room() {
+    return bytes > MOST_BYTES - Feed.PAGE_BYTES
+        ? 0
+        : Math.min(MOST - open.size(), MOST_LEASES - leases.size());
+  }
+
+  int size() {
+    return open.size();
+  }
+
+  void add(Delivery delivery, Outgoing outgoing) {
+    Message message = new Message(delivery, outgoing);
+    delivery.setContext(message);
+    keep(message);
+  }
+
+  /** Takes the news of a receiver about a message. */
+  void update(Delivery delivery) {
+    if (!(delivery.getContext() instanceof Message message) || !open.contains(message)) {
+      return;
+    }
+    DeliveryState state = delivery.getRemoteState();
+    if (state instanceof TransactionalState inside && inside.getOutcome() != null) {
+      remove(message);
+      transactions.settle(inside, message, feed.address() instanceof MailboxAddress);
+    } else if (state instanceof Outcome || delivery.remotelySettled()) {
+      remove(message);
+      settle(message, state instanceof Outcome ? state : Released.getInstance());
+    }
+  }
+
+  /** Only the oldest message was in work. Otherwise one crash would count for 100 messages. */
+  void end(Ending ending) {
+    ended = true;
+    boolean inWork = ending == Ending.BROKEN;
+    for (Message message : List.copyOf(open)) {
+      remove(message);
+      if (inWork) {
+        leases.nack(message.lease, "CONNECTION_LOST");
+      } else {
+        leases.release(message.lease);
+      }
+      inWork = false;
+    }
+  }
+
+  private void keep(Message message) {
+    open.add(message);
+    bytes += message.size;
+    peer.shared().metrics().addUnsettled(1);
+  }
+
+  private void remove(Message message) {
+    open.remove(message);
+    bytes -= message.size;
+    peer.shared().metrics().addUnsettled(-1);
+  }
+
+  private void settle(Message message, DeliveryState outcome) {
+    Optional<DeliverySettlement> failure = failure(message, outcome);
+    Settlement success = outcome instanceof Accepted ? Settlement.ACK : Settlement.RELEASE;
+    leases.settle(
+        message.lease,
+        failure.isPresent() ? Settlement.NACK : success,
+        failure.orElseGet(() -> DeliverySettlement.of(message.lease.token())),
+        refusal -> answer(message, outcome, refusal));
+  }
+
+  /** Returns the nack for an outcome, or nothing if the outcome is no failure. */
+  private Optional<DeliverySettlement> failure(Message message, DeliveryState outcome) {
+    String token = message.lease.token();
+    if (outcome instanceof Rejected rejected) {
+      ErrorCondition error =
+          Objects.requireNonNullElseGet(rejected.getError(), ErrorCondition::new);
+      return Optional.of(
+          new DeliverySettlement(
+              token,
+              null,
+              Objects.toString(error.getCondition(), "REJECTED"),
+              true,
+              null,
+              error.getDescription()));
+    }
+    if (outcome instanceof Modified modified
+        && Objects.requireNonNullElse(modified.getUndeliverableHere(), false)) {
+      return Optional.of(new DeliverySettlement(token, null, Feed.UNDELIVERABLE, true));
+    }
+    if (outcome instanceof Modified modified
+        && Objects.requireNonNullElse(modified.getDeliveryFailed(), false)) {
+      return Optional.of(new DeliverySettlement(token, null, "MODIFIED"));
+    }
+    return !(outcome instanceof Accepted) && isReleasedAgain(message)
+        ? Optional.of(new DeliverySettlement(token, null, "RELEASED"))
+        : Optional.empty();
+  }
+
+  /**
+   * Qpid JMS releases a message if its listener throws, so the message would come back for ever. It
+   * also releases its prefetched messages after each rollback. That is no failure of theirs.
+   */
+  private boolean isReleasedAgain(Message message) {
+    if (message.rollbacks != transactions.rollbacks()) {
+      return false;
+    }
+    if (released.size() > REMEMBERED_RELEASES) {
+      released.remove(released.iterator().next());
+    }
+    return !released.add(message.id);
+  }
+
+  private void answer(Message message, DeliveryState outcome, RestanteException refusal) {
+    // A receiver that has the token may have acknowledged the message over REST.
+    boolean done = refusal == null || (showsTokens && refusal.code() == ErrorCode.STALE_LEASE);
+    if (!done && outcome instanceof Accepted) {
+      peer.shared().metrics().acknowledgedLate();
+    }
+    IncomingLink.answer(message.delivery, done ? outcome : Released.getInstance());
+  }
+}

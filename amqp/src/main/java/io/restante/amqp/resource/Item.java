@@ -1,0 +1,179 @@
+package io.restante.amqp.resource;
+
+import com.github.f4b6a3.uuid.UuidCreator;
+import io.restante.amqp.Conditions;
+import io.restante.body.AmqpBodies;
+import io.restante.body.AmqpMessage;
+import io.restante.body.MessageBody;
+import io.restante.error.ValidationFailedException;
+import io.restante.identifier.Address;
+import io.restante.identifier.Ids;
+import io.restante.mailbox.MailboxAddress;
+import io.restante.mailbox.Submission;
+import io.restante.pipeline.Decision;
+import io.restante.queue.OutgoingMessage;
+import io.restante.queue.QueueAddress;
+import io.restante.topic.EventDetails;
+import io.restante.topic.OutgoingEvent;
+import io.restante.topic.TopicAddress;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Date;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.Function;
+import org.apache.qpid.proton.amqp.Symbol;
+import org.apache.qpid.proton.amqp.messaging.Properties;
+
+/** A transfer as its service takes it. Exactly one of the fields is present. */
+public record Item(OutgoingMessage message, OutgoingEvent event, Submission envelope) {
+  private static final Symbol DELIVERY_TIME = Symbol.valueOf("x-opt-delivery-time");
+  private static final Symbol DELIVERY_DELAY = Symbol.valueOf("x-opt-delivery-delay");
+  private static final String DEFAULT_TYPE = "message";
+
+  /**
+   * Converts a message.
+   *
+   * @param now the time of its arrival
+   * @throws RestanteException if its target cannot take it
+   */
+  public static Item of(Address target, AmqpMessage sent, Instant now) {
+    Instant notBefore = notBefore(sent, now);
+    if (target instanceof QueueAddress queue) {
+      return new Item(message(queue, sent, now, notBefore), null, null);
+    }
+    if (notBefore != null) {
+      throw Conditions.unsupported("Only a queue delays a message. Use a queue or a schedule.");
+    }
+    if (target instanceof TopicAddress topic) {
+      return new Item(null, event(topic, sent), null);
+    }
+    if (target instanceof MailboxAddress mailbox) {
+      return new Item(null, null, envelope(mailbox, sent, now));
+    }
+    throw Targets.noTarget();
+  }
+
+  public Address target() {
+    if (message != null) {
+      return message.queue();
+    }
+    return event != null ? event.topic() : envelope.mailbox();
+  }
+
+  /** Returns true if the time to live has ended since the arrival. */
+  public boolean isExpired(Instant now) {
+    return message != null && message.expiresAt() != null && !message.expiresAt().isAfter(now);
+  }
+
+  /** Returns true if one command can have both items. A submit refuses a repeated id. */
+  public boolean fitsWith(Item other) {
+    return target().getClass().equals(other.target().getClass())
+        && (envelope == null || !envelope.messageId().equals(other.envelope.messageId()));
+  }
+
+  /** Returns the items of one kind. */
+  static <T> List<Decision<T>> all(List<Item> items, Function<Item, T> kind) {
+    return items.stream().map(kind).filter(Objects::nonNull).map(Decision::of).toList();
+  }
+
+  private static OutgoingMessage message(
+      QueueAddress queue, AmqpMessage sent, Instant now, Instant notBefore) {
+    Instant expiresAt = expiresAt(sent, now);
+    if (expiresAt != null && notBefore != null && !expiresAt.isAfter(notBefore)) {
+      throw new ValidationFailedException("ttl", "must end after the time of the delivery");
+    }
+    MessageBody content = AmqpBodies.content(sent);
+    String group = sent.properties().getGroupId();
+    return new OutgoingMessage(
+        queue,
+        id(sent),
+        content.payload(),
+        content.headers(),
+        Ids.isValid(group) ? group : null,
+        notBefore,
+        expiresAt,
+        null,
+        content.contentType(),
+        content.amqp());
+  }
+
+  private static OutgoingEvent event(TopicAddress topic, AmqpMessage sent) {
+    MessageBody content = AmqpBodies.content(sent);
+    Properties properties = sent.properties();
+    String group = properties.getGroupId();
+    return new OutgoingEvent(
+        topic,
+        id(sent),
+        Ids.isValid(properties.getSubject()) ? properties.getSubject() : DEFAULT_TYPE,
+        group == null || group.isEmpty() ? null : Ids.require("group-id", group),
+        content.payload(),
+        content.headers(),
+        EventDetails.NONE,
+        OutgoingEvent.Expected.ANYTHING,
+        null,
+        content.contentType(),
+        content.amqp());
+  }
+
+  private static Submission envelope(MailboxAddress mailbox, AmqpMessage sent, Instant now) {
+    byte[] body =
+        sent.data()
+            .orElseThrow(
+                () ->
+                    new ValidationFailedException(
+                        "body", "must be bytes for a mailbox: data, or a BytesMessage"));
+    Instant expiresAt = expiresAt(sent, now);
+    String type = Objects.toString(sent.properties().getContentType(), "");
+    return new Submission(
+        mailbox,
+        id(sent),
+        body,
+        Submission.DEFAULT_PROTOCOL_VERSION,
+        type.isEmpty() ? null : type,
+        expiresAt == null ? null : Duration.between(now, expiresAt).plusMillis(999).toSeconds(),
+        null);
+  }
+
+  /** A number is no id, because programs count from 1 again after each start. */
+  private static String id(AmqpMessage sent) {
+    Object id = sent.properties().getMessageId();
+    boolean usable = id instanceof UUID || (id instanceof String text && Ids.isValid(text));
+    return usable ? id.toString() : UuidCreator.getTimeOrderedEpochFast().toString();
+  }
+
+  private static Instant expiresAt(AmqpMessage sent, Instant now) {
+    long ttl = millis(sent.header().getTtl());
+    if (ttl > 0) {
+      return now.plusMillis(ttl);
+    }
+    long time = millis(sent.properties().getAbsoluteExpiryTime());
+    if (time != 0 && time <= now.toEpochMilli()) {
+      throw new ValidationFailedException("absolute-expiry-time", "must be in the future");
+    }
+    return time == 0 ? null : Instant.ofEpochMilli(time);
+  }
+
+  private static Instant notBefore(AmqpMessage sent, Instant now) {
+    long time = millis(sent.annotation(DELIVERY_TIME));
+    Instant wanted =
+        time != 0
+            ? Instant.ofEpochMilli(time)
+            : now.plusMillis(millis(sent.annotation(DELIVERY_DELAY)));
+    return wanted.isAfter(now) ? wanted : null;
+  }
+
+  /** Returns 0 for null. */
+  @SuppressWarnings("JavaUtilDate") // The decoder's type for times.
+  private static long millis(Object value) {
+    if (value instanceof Date time) {
+      return time.getTime();
+    }
+    if (value != null && !(value instanceof Number)) {
+      throw new ValidationFailedException(
+          "x-opt-delivery-time and x-opt-delivery-delay", "must be milliseconds");
+    }
+    return value == null ? 0 : ((Number) value).longValue();
+  }
+}

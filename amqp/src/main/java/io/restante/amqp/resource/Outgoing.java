@@ -1,0 +1,101 @@
+package io.restante.amqp.resource;
+
+import io.restante.body.AmqpBodies;
+import io.restante.body.AmqpMessage;
+import io.restante.body.MessageBody;
+import io.restante.topic.PublishedEvent;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Date;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.apache.qpid.proton.amqp.Symbol;
+import org.apache.qpid.proton.amqp.UnsignedInteger;
+import org.apache.qpid.proton.amqp.messaging.Header;
+import org.apache.qpid.proton.amqp.messaging.Properties;
+
+/**
+ * A message for a receiver.
+ *
+ * @param id identifies it in its source
+ * @param token settles it
+ * @param position its place in a topic or mailbox, or 0
+ * @param sections the encoded message
+ */
+public record Outgoing(String id, String token, long position, ByteBuffer sections) {
+  /** Collects the facts of a delivery, and encodes it. */
+  @SuppressWarnings("JavaUtilDate") // The encoder's type for times.
+  static final class Builder {
+    private static final long LONGEST_TTL = 0xffff_ffffL;
+
+    private final String id;
+    private final Properties properties = new Properties();
+    private final Map<Symbol, Object> annotations = new LinkedHashMap<>();
+    private int attempt = 1;
+    private UnsignedInteger ttl;
+
+    Builder(String id, Instant createdAt) {
+      this.id = id;
+      properties.setMessageId(id);
+      properties.setCreationTime(Date.from(createdAt));
+      annotate("message-id", id);
+    }
+
+    /** Returns the properties. A message from an AMQP client keeps its own instead. */
+    Properties properties() {
+      return properties;
+    }
+
+    /** Adds an annotation, unless its value is null. */
+    Builder annotate(String name, Object value) {
+      if (value != null) {
+        annotations.put(Symbol.valueOf(AmqpMessage.OWN_ANNOTATIONS + name), value);
+      }
+      return this;
+    }
+
+    Builder leased(int number, long fence) {
+      attempt = number;
+      return annotate("fence", fence);
+    }
+
+    /** Sets the time to live, unless the time is null. */
+    Builder expires(Instant time, Instant now) {
+      if (time != null) {
+        properties.setAbsoluteExpiryTime(Date.from(time));
+        long rest = Math.max(1, Duration.between(now, time).toMillis());
+        ttl = rest > LONGEST_TTL ? null : UnsignedInteger.valueOf(rest);
+      }
+      return this;
+    }
+
+    Outgoing build(MessageBody content, String token, long position) {
+      return build(AmqpBodies.sections(content, properties), token, position);
+    }
+
+    Outgoing build(byte[] sections, String token, long position) {
+      byte[] message = AmqpMessage.forReceiver(sections, this::complete, annotations);
+      return new Outgoing(id, token, position, ByteBuffer.wrap(message));
+    }
+
+    private void complete(Header header) {
+      header.setDeliveryCount(UnsignedInteger.valueOf(attempt - 1));
+      header.setFirstAcquirer(null);
+      header.setTtl(ttl);
+    }
+  }
+
+  static Builder of(PublishedEvent event) {
+    Builder message = new Builder(event.eventId(), event.publishedAt());
+    message.properties().setSubject(event.type());
+    message.properties().setGroupId(event.key());
+    return message
+        .annotate("position", event.position())
+        .annotate("redacted", event.redacted() == null ? null : true);
+  }
+
+  static MessageBody content(PublishedEvent event) {
+    return new MessageBody(event.payload(), event.headers(), event.contentType(), event.amqp());
+  }
+}

@@ -1,0 +1,76 @@
+package io.restante.amqp.resource;
+
+import io.restante.access.Caller;
+import io.restante.access.Capability;
+import io.restante.body.MessageBody;
+import io.restante.idempotency.Answer;
+import io.restante.identifier.Address;
+import io.restante.pipeline.Decision;
+import io.restante.queue.DeliverySettlement;
+import io.restante.queue.QueueAddress;
+import io.restante.queue.Settlement;
+import io.restante.queue.service.TimedDelivery;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+
+/** The messages of a queue. */
+final class QueueFeed extends LeasedFeed {
+  private final Feeds.Services services;
+  private final QueueAddress queue;
+
+  QueueFeed(Feeds.Services services, QueueAddress queue, boolean showsTokens) {
+    super(showsTokens);
+    this.services = services;
+    this.queue = queue;
+  }
+
+  @Override
+  public Address address() {
+    return queue;
+  }
+
+  @Override
+  public Capability capability() {
+    return Capability.QUEUE_CONSUME;
+  }
+
+  @Override
+  int maxLeaseSeconds() {
+    return services.queues().policy(queue).maxLeaseSeconds();
+  }
+
+  @Override
+  public CompletionStage<List<Outgoing>> next(Caller caller, Demand demand) {
+    return services
+        .queues()
+        .receiveTimed(caller, queue, request(demand), demand.patience(), demand.client())
+        .thenApply(page -> page.stream().map(this::outgoing).toList());
+  }
+
+  @Override
+  public CompletionStage<List<? extends Decision<?>>> settle(
+      Caller caller, Settlement how, List<DeliverySettlement> deliveries) {
+    return services
+        .queues()
+        .settle(caller, queue, how, items(deliveries), Optional.empty())
+        .thenApply(Answer::outcome);
+  }
+
+  private Outgoing outgoing(TimedDelivery timed) {
+    var delivery = timed.delivery();
+    Outgoing.Builder message = new Outgoing.Builder(delivery.messageId(), timed.enqueuedAt());
+    message.properties().setGroupId(delivery.orderingKey());
+    return message
+        .leased(delivery.attempt(), delivery.fence())
+        .expires(timed.expiresAt(), services.clock().instant())
+        .annotate("generation", delivery.generation())
+        .annotate("token", shown(delivery.token()))
+        .annotate("redacted", delivery.redacted() == null ? null : true)
+        .build(
+            new MessageBody(
+                delivery.payload(), delivery.headers(), delivery.contentType(), delivery.amqp()),
+            delivery.token(),
+            0);
+  }
+}

@@ -1,0 +1,197 @@
+package io.restante.content;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.restante.error.ValidationFailedException;
+import io.restante.identifier.UnicodeText;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The conversion of text and bytes to and from a payload. A payload is always a JSON value, as
+ * text. Its content type says how to read it:
+ *
+ * <ul>
+ *   <li>null: any JSON value
+ *   <li>{@code text/…}: a JSON string with the text
+ *   <li>any other: a JSON string with the bytes in standard padded base64
+ * </ul>
+ */
+public final class Payloads {
+  private static final int LONGEST_TYPE = 128;
+  private static final String TOKEN = "[A-Za-z0-9!#$%&'*+.^_`|~-]+";
+  private static final Pattern MEDIA_TYPE = Pattern.compile(TOKEN + "/" + TOKEN + " *(;[ -~]*)?");
+  private static final Pattern JSON = Pattern.compile("(?i)application/json *(;.*)?");
+  private static final Pattern CHARSET = Pattern.compile("(?i); *charset=\"?([^\"; ]*)");
+  private static final String SHORT_ESCAPES = "\"\\bfnrt/";
+  private static final String ESCAPED = "\"\\\b\f\n\r\t/";
+
+  private Payloads() {}
+
+  /**
+   * Returns a valid content type, or null for JSON. Null, an empty text and {@code
+   * application/json} all mean JSON.
+   *
+   * @throws ValidationFailedException if it is no media type
+   */
+  public static String requireType(String contentType) {
+    String type = contentType == null ? "" : contentType.strip();
+    if (type.isEmpty() || JSON.matcher(type).matches()) {
+      return null;
+    }
+    if (!isType(type)) {
+      throw new ValidationFailedException(
+          "contentType",
+          "must be a media type such as text/xml, with at most 128 ASCII characters");
+    }
+    return type;
+  }
+
+  /** Returns true if a text is a media type that Restante stores. */
+  public static boolean isType(String text) {
+    return text.length() <= LONGEST_TYPE && MEDIA_TYPE.matcher(text).matches();
+  }
+
+  /** Returns true if the payload of a content type is a text. The type may be null. */
+  public static boolean isText(String contentType) {
+    return contentType != null && contentType.regionMatches(true, 0, "text/", 0, 5);
+  }
+
+  /** Returns the payload for a text. If the type is not for text, the bytes are its UTF-8. */
+  public static String ofText(String contentType, String text) {
+    String type = requireType(contentType);
+    UnicodeText.require("payload", text);
+    if (type == null) {
+      return text;
+    }
+    return isText(type) ? quote(text) : ofBytes(type, text.getBytes(UTF_8));
+  }
+
+  /**
+   * Returns the payload for bytes.
+   *
+   * @throws ValidationFailedException if the type is for text or JSON, and the bytes are not in its
+   *     charset. The default is UTF-8
+   */
+  public static String ofBytes(String contentType, byte[] bytes) {
+    String type = requireType(contentType);
+    if (type != null && !isText(type)) {
+      return '"' + Base64.getEncoder().encodeToString(bytes) + '"';
+    }
+    try {
+      return ofText(type, charset(type).newDecoder().decode(ByteBuffer.wrap(bytes)).toString());
+    } catch (CharacterCodingException malformed) {
+      throw new ValidationFailedException("payload", "must be text in the charset of contentType");
+    }
+  }
+
+  /**
+   * Returns the content as text: the JSON, the text, or the bytes read as UTF-8.
+   *
+   * @throws ValidationFailedException if the payload does not fit the content type
+   */
+  public static String text(String contentType, String payload) {
+    if (contentType == null) {
+      return payload;
+    }
+    return isText(contentType) ? unquote(payload) : new String(bytes(contentType, payload), UTF_8);
+  }
+
+  /**
+   * Returns the content as bytes. JSON and text are in UTF-8.
+   *
+   * @throws ValidationFailedException if the payload does not fit the content type
+   */
+  public static byte[] bytes(String contentType, String payload) {
+    if (contentType == null || isText(contentType)) {
+      return text(contentType, payload).getBytes(UTF_8);
+    }
+    // Tools such as base64 break their output into lines.
+    String base64 = unquote(payload).replace("\n", "").replace("\r", "");
+    if (base64.length() % 4 != 0) {
+      throw notBase64();
+    }
+    try {
+      return Base64.getDecoder().decode(base64);
+    } catch (IllegalArgumentException malformed) {
+      throw notBase64();
+    }
+  }
+
+  /** Returns a text as a JSON string. */
+  public static String quote(String text) {
+    StringBuilder json = new StringBuilder(text.length() + 16).append('"');
+    int copied = 0;
+    for (int i = 0; i < text.length(); i++) {
+      char c = text.charAt(i);
+      if (c < ' ' || c == '"' || c == '\\') {
+        json.append(text, copied, i).append('\\');
+        int known = ESCAPED.indexOf(c);
+        if (known >= 0) {
+          json.append(SHORT_ESCAPES.charAt(known));
+        } else {
+          json.append('u').append(HexFormat.of().toHexDigits(c));
+        }
+        copied = i + 1;
+      }
+    }
+    return json.append(copied == 0 ? text : text.substring(copied)).append('"').toString();
+  }
+
+  private static String unquote(String payload) {
+    String json = payload.strip();
+    int end = json.length() - 1;
+    if (end < 1 || json.charAt(0) != '"' || json.charAt(end) != '"') {
+      throw notString();
+    }
+    StringBuilder text = new StringBuilder(end);
+    int next = 1;
+    while (next < end) {
+      char c = json.charAt(next++);
+      if (c == '"' || (c == '\\' && next == end)) {
+        throw notString();
+      } else if (c != '\\') {
+        text.append(c);
+      } else if (json.charAt(next) == 'u' && next + 4 < end) {
+        text.append(character(json.substring(next + 1, next + 5)));
+        next += 5;
+      } else if (SHORT_ESCAPES.indexOf(json.charAt(next)) >= 0) {
+        text.append(ESCAPED.charAt(SHORT_ESCAPES.indexOf(json.charAt(next++))));
+      } else {
+        throw notString();
+      }
+    }
+    return text.toString();
+  }
+
+  private static char character(String digits) {
+    if (!digits.chars().allMatch(HexFormat::isHexDigit)) {
+      throw notString();
+    }
+    return (char) HexFormat.fromHexDigits(digits);
+  }
+
+  private static Charset charset(String type) {
+    Matcher named = CHARSET.matcher(type == null ? "" : type);
+    try {
+      return named.find() ? Charset.forName(named.group(1)) : UTF_8;
+    } catch (IllegalArgumentException unknown) {
+      throw new ValidationFailedException("contentType", "must have a known charset");
+    }
+  }
+
+  private static ValidationFailedException notString() {
+    return new ValidationFailedException(
+        "payload", "must be a JSON string, because contentType is present");
+  }
+
+  private static ValidationFailedException notBase64() {
+    return new ValidationFailedException(
+        "payload", "must be standard padded base64, because contentType does not begin with text/");
+  }
+}

@@ -1,0 +1,126 @@
+package io.restante.body;
+
+import io.restante.content.AmqpForm;
+import io.restante.content.Payloads;
+import io.restante.error.ValidationFailedException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.apache.qpid.proton.amqp.Binary;
+import org.apache.qpid.proton.amqp.Symbol;
+import org.apache.qpid.proton.amqp.messaging.AmqpSequence;
+import org.apache.qpid.proton.amqp.messaging.AmqpValue;
+import org.apache.qpid.proton.amqp.messaging.ApplicationProperties;
+import org.apache.qpid.proton.amqp.messaging.Data;
+import org.apache.qpid.proton.amqp.messaging.DeliveryAnnotations;
+import org.apache.qpid.proton.amqp.messaging.Properties;
+import org.apache.qpid.proton.amqp.messaging.Section;
+
+/** The conversion between the content of REST and AMQP messages. */
+public final class AmqpBodies {
+  static final Symbol JSON = Symbol.valueOf("application/json");
+
+  private static final String TEXT = "text/plain";
+  private static final String BYTES = "application/octet-stream";
+
+  private AmqpBodies() {}
+
+  /** Returns the content of a message that an AMQP client has sent. It keeps the encoding. */
+  public static MessageBody content(AmqpMessage message) {
+    return content(message, message.stored());
+  }
+
+  /**
+   * Returns stored content. A message from an AMQP client has no delivery annotations any more. So
+   * an empty section of them marks content that has no encoding of its own.
+   */
+  static MessageBody ofStored(byte[] stored) {
+    AmqpMessage message = AmqpMessage.read(stored);
+    return content(message, message.hasDeliveryAnnotations() ? null : message.stored());
+  }
+
+  /** Returns the stored form of text or bytes that no AMQP client has sent. */
+  static byte[] stored(MessageBody content) {
+    return encode(new DeliveryAnnotations(Map.of()), content, new Properties());
+  }
+
+  /**
+   * Returns the sections of content.
+   *
+   * @param properties are used unless the content has an encoding of its own
+   */
+  public static byte[] sections(MessageBody content, Properties properties) {
+    return content.amqp() != null ? content.amqp().bytes() : encode(null, content, properties);
+  }
+
+  /** Returns the section for a payload. Text is a string, so that it needs no charset. */
+  static Section section(String contentType, String payload) {
+    return Payloads.isText(contentType)
+        ? new AmqpValue(Payloads.text(contentType, payload))
+        : new Data(new Binary(Payloads.bytes(contentType, payload)));
+  }
+
+  private static byte[] encode(Section first, MessageBody content, Properties properties) {
+    String type = content.contentType();
+    if (!TEXT.equals(type)) {
+      properties.setContentType(type == null ? JSON : Symbol.valueOf(type));
+    }
+    ApplicationProperties others = AmqpHeaders.apply(content.headers(), properties);
+    return AmqpCodec.encode(first, properties, others, section(type, content.payload()));
+  }
+
+  private static MessageBody content(AmqpMessage message, AmqpForm form) {
+    Payload payload = payload(message);
+    return new MessageBody(payload.json(), AmqpHeaders.of(message), payload.type(), form);
+  }
+
+  /**
+   * @param type null for JSON
+   */
+  private record Payload(String type, String json) {}
+
+  private static Payload payload(AmqpMessage message) {
+    String declared = Objects.toString(message.properties().getContentType(), "").strip();
+    String type = Payloads.isType(declared) ? Payloads.requireType(declared) : BYTES;
+    Optional<byte[]> data = message.data();
+    if (data.isPresent()) {
+      return ofBytes(type, data.get());
+    }
+    Object value = value(message.body());
+    if (!(value instanceof String text)) {
+      return new Payload(null, AmqpValues.json(value));
+    }
+    if (type == null && JsonText.isValid(text)) {
+      return new Payload(null, text);
+    }
+    return new Payload(Payloads.isText(type) ? type : TEXT, Payloads.quote(text));
+  }
+
+  /** Bytes that are not the text or JSON which their type promises are only bytes. */
+  private static Payload ofBytes(String type, byte[] bytes) {
+    String json;
+    try {
+      json = Payloads.ofBytes(type, bytes);
+    } catch (ValidationFailedException notText) {
+      return ofBytes(BYTES, bytes);
+    }
+    return type != null || JsonText.isValid(json) ? new Payload(type, json) : ofBytes(BYTES, bytes);
+  }
+
+  private static Object value(List<Object> body) {
+    if (body.isEmpty()) {
+      return null;
+    }
+    if (body.get(0) instanceof AmqpValue value) {
+      return value.getValue();
+    }
+    List<Object> elements = new ArrayList<>();
+    for (Object section : body) {
+      List<?> sequence = ((AmqpSequence) section).getValue();
+      elements.addAll(sequence == null ? List.of() : sequence);
+    }
+    return elements;
+  }
+}

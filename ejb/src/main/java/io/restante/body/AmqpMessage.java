@@ -1,0 +1,233 @@
+package io.restante.body;
+
+import io.restante.content.AmqpForm;
+import io.restante.error.ValidationFailedException;
+import java.io.ByteArrayOutputStream;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.apache.qpid.proton.amqp.Binary;
+import org.apache.qpid.proton.amqp.Symbol;
+import org.apache.qpid.proton.amqp.messaging.AmqpSequence;
+import org.apache.qpid.proton.amqp.messaging.AmqpValue;
+import org.apache.qpid.proton.amqp.messaging.ApplicationProperties;
+import org.apache.qpid.proton.amqp.messaging.Data;
+import org.apache.qpid.proton.amqp.messaging.DeliveryAnnotations;
+import org.apache.qpid.proton.amqp.messaging.Footer;
+import org.apache.qpid.proton.amqp.messaging.Header;
+import org.apache.qpid.proton.amqp.messaging.MessageAnnotations;
+import org.apache.qpid.proton.amqp.messaging.Properties;
+
+/**
+ * The sections of an encoded AMQP message. AMQP forbids changes to the part from the properties to
+ * the body, so this class copies bytes wherever it can.
+ */
+public final class AmqpMessage {
+  /** The start of the annotations that Restante sets for receivers. */
+  public static final String OWN_ANNOTATIONS = "x-opt-restante-";
+
+  private static final Symbol JMS_TYPE = Symbol.valueOf("x-opt-jms-msg-type");
+  private static final byte ANNOTATIONS = 0x72;
+  private static final byte APPLICATION_PROPERTIES = 0x74;
+
+  /** The sections in their order. Only the two forms of a body before the value may repeat. */
+  private static final List<Class<?>> ORDER =
+      List.of(
+          Header.class,
+          DeliveryAnnotations.class,
+          MessageAnnotations.class,
+          Properties.class,
+          ApplicationProperties.class,
+          Data.class,
+          AmqpSequence.class,
+          AmqpValue.class,
+          Footer.class);
+
+  private static final List<Class<?>> CHANGEABLE = ORDER.subList(0, 3);
+  private static final List<Class<?>> BODIES = ORDER.subList(5, 8);
+
+  private final byte[] bytes;
+  private final List<AmqpCodec.Placed> sections;
+
+  private AmqpMessage(byte[] bytes, Predicate<Class<?>> wanted) {
+    this.bytes = bytes;
+    this.sections = AmqpCodec.decode(bytes, 0, bytes.length, wanted);
+  }
+
+  /**
+   * Reads a message.
+   *
+   * @throws ValidationFailedException if it is malformed
+   */
+  public static AmqpMessage read(byte[] bytes) {
+    AmqpMessage message = new AmqpMessage(bytes, type -> true);
+    Class<?> before = null;
+    for (AmqpCodec.Placed section : message.sections) {
+      Class<?> type = section.value() == null ? Void.class : section.value().getClass();
+      if (!mayFollow(before, type)) {
+        throw new ValidationFailedException(
+            "message", "must consist of the sections of AMQP, in their order");
+      }
+      before = type;
+    }
+    return message;
+  }
+
+  private static boolean mayFollow(Class<?> before, Class<?> type) {
+    if (before == null) {
+      return ORDER.contains(type);
+    }
+    if (BODIES.contains(before) && BODIES.contains(type)) {
+      return before.equals(type) && !type.equals(AmqpValue.class);
+    }
+    return ORDER.indexOf(type) > ORDER.indexOf(before);
+  }
+
+  /**
+   * Returns a stored message for a receiver.
+   *
+   * @param header changes the header of the sender, or a durable one if there was none
+   * @param annotations replace all earlier annotations of Restante
+   */
+  public static byte[] forReceiver(
+      byte[] stored, Consumer<Header> header, Map<Symbol, Object> annotations) {
+    AmqpMessage start = new AmqpMessage(stored, CHANGEABLE::contains);
+    Header sent = start.first(Header.class).orElseGet(AmqpMessage::durable);
+    header.accept(sent);
+    int rest = start.sections.isEmpty() ? 0 : start.sections.get(start.sections.size() - 1).end();
+    ByteArrayOutputStream message = new ByteArrayOutputStream(stored.length + 256);
+    message.writeBytes(AmqpCodec.encode(sent));
+    message.writeBytes(
+        start.annotationsWith(
+            key -> !String.valueOf(key).startsWith(OWN_ANNOTATIONS), annotations));
+    message.write(stored, rest, stored.length - rest);
+    return message.toByteArray();
+  }
+
+  private static Header durable() {
+    Header header = new Header();
+    header.setDurable(true);
+    return header;
+  }
+
+  public Header header() {
+    return first(Header.class).orElseGet(Header::new);
+  }
+
+  /** Returns the value of a message annotation, or null. */
+  public Object annotation(Symbol key) {
+    return first(MessageAnnotations.class)
+        .map(MessageAnnotations::getValue)
+        .map(annotations -> annotations.get(key))
+        .orElse(null);
+  }
+
+  public Properties properties() {
+    return first(Properties.class).orElseGet(Properties::new);
+  }
+
+  Map<?, ?> applicationProperties() {
+    return first(ApplicationProperties.class)
+        .<Map<?, ?>>map(ApplicationProperties::getValue)
+        .orElse(Map.of());
+  }
+
+  /** Returns the sections of the body. All have the same class. */
+  public List<Object> body() {
+    return sections.stream().map(AmqpCodec.Placed::value).filter(AmqpMessage::isBody).toList();
+  }
+
+  /** Returns the body if it is bytes: data sections, or a binary value. */
+  public Optional<byte[]> data() {
+    List<Object> body = body();
+    ByteArrayOutputStream all = new ByteArrayOutputStream();
+    for (Object section : body) {
+      Binary part;
+      if (section instanceof Data data) {
+        part = Objects.requireNonNullElse(data.getValue(), new Binary(new byte[0]));
+      } else if (section instanceof AmqpValue value && value.getValue() instanceof Binary binary) {
+        part = binary;
+      } else {
+        return Optional.empty();
+      }
+      all.write(part.getArray(), part.getArrayOffset(), part.getLength());
+    }
+    return body.isEmpty() ? Optional.empty() : Optional.of(all.toByteArray());
+  }
+
+  boolean hasDeliveryAnnotations() {
+    return placed(DeliveryAnnotations.class).isPresent();
+  }
+
+  /** Returns the message without its delivery annotations, which are only for the next peer. */
+  AmqpForm stored() {
+    return new AmqpForm(
+        hasDeliveryAnnotations() ? copy(value -> !(value instanceof DeliveryAnnotations)) : bytes);
+  }
+
+  /**
+   * Returns the message without some parts, and without its footer, which may have their hash.
+   *
+   * @param hidden selects names of headers
+   * @param json the new body, or null to keep the body
+   */
+  AmqpForm without(Predicate<String> hidden, String json) {
+    Properties properties = new Properties(properties());
+    AmqpHeaders.remove(properties, hidden);
+    if (json != null) {
+      properties.setContentType(AmqpBodies.JSON);
+      properties.setContentEncoding(null);
+    }
+    ByteArrayOutputStream message = new ByteArrayOutputStream();
+    message.writeBytes(copy(Header.class::isInstance));
+    message.writeBytes(annotationsWith(key -> json == null || !JMS_TYPE.equals(key), Map.of()));
+    message.writeBytes(AmqpCodec.encode(properties));
+    message.writeBytes(
+        AmqpCodec.changeMap(
+            APPLICATION_PROPERTIES,
+            bytes,
+            placed(ApplicationProperties.class).orElse(null),
+            key -> !hidden.test(String.valueOf(key)),
+            Map.of()));
+    message.writeBytes(
+        json == null
+            ? copy(AmqpMessage::isBody)
+            : AmqpCodec.encode(AmqpBodies.section(null, json)));
+    return new AmqpForm(message.toByteArray());
+  }
+
+  private byte[] annotationsWith(Predicate<Object> keeps, Map<Symbol, Object> more) {
+    return AmqpCodec.changeMap(
+        ANNOTATIONS, bytes, placed(MessageAnnotations.class).orElse(null), keeps, more);
+  }
+
+  private byte[] copy(Predicate<Object> wanted) {
+    ByteArrayOutputStream copy = new ByteArrayOutputStream();
+    for (AmqpCodec.Placed section : sections) {
+      if (wanted.test(section.value())) {
+        copy.write(bytes, section.start(), section.end() - section.start());
+      }
+    }
+    return copy.toByteArray();
+  }
+
+  private static boolean isBody(Object section) {
+    return BODIES.contains(section.getClass());
+  }
+
+  private <T> Optional<T> first(Class<T> type) {
+    return placed(type).map(section -> type.cast(section.value()));
+  }
+
+  private Optional<AmqpCodec.Placed> placed(Class<?> type) {
+    for (AmqpCodec.Placed section : sections) {
+      if (type.isInstance(section.value())) {
+        return Optional.of(section);
+      }
+    }
+    return Optional.empty();
+  }
+}

@@ -1,0 +1,103 @@
+package io.restante.queue.administration;
+
+import io.restante.access.Caller;
+import io.restante.audit.AuditEntry;
+import io.restante.audit.AuditTrail;
+import io.restante.body.WideInput;
+import io.restante.queue.QueueAddress;
+import io.restante.queue.QueuePolicy;
+import io.restante.queue.service.QueueDirectory;
+import io.restante.queue.store.QueueEntry;
+import io.restante.queue.store.QueueStore;
+import jakarta.ejb.Stateless;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * The queues that exist as long as a connection. Each has a deadline, which the node of the
+ * connection extends. So if this node dies, another one deletes the queue.
+ *
+ * <p>A deletion locks the counters of the queue and then its row, as each change of a queue does.
+ * An extension locks only the row.
+ */
+@Stateless
+public class TemporaryQueues {
+  public static final String PREFIX = "tmp.";
+
+  private static final Duration LIFE = Duration.ofMinutes(10);
+  private static final long MESSAGES = 1_000;
+  private static final long BYTES = 16L << 20;
+
+  @Inject private QueueAdministration administration;
+  @Inject private QueueStore store;
+  @Inject private QueueDirectory directory;
+  @Inject private WideInput wide;
+  @Inject private AuditTrail audit;
+  @Inject private Clock clock;
+
+  /** Creates a queue in the domain {@code main}. The caller needs the grant to create it. */
+  public QueueEntry create(Caller caller) {
+    wide.requireAmqp("Temporary queues");
+    QueueAddress address = QueueAddress.of(PREFIX + UUID.randomUUID());
+    administration.put(caller, address, TemporaryQueues::policy, null);
+    QueueEntry queue = store.find(address).orElseThrow();
+    extend(queue);
+    return queue;
+  }
+
+  public void extend(QueueEntry queue) {
+    store.keepUntil(queue.id(), clock.instant().plus(LIFE));
+  }
+
+  public boolean isTemporary(QueueEntry queue) {
+    return queue.address().queue().startsWith(PREFIX) && store.isTemporary(queue.id());
+  }
+
+  /**
+   * Deletes a queue with its messages, if it still exists.
+   *
+   * @param principalId its creator, or null if its time is over
+   */
+  public void delete(QueueEntry queue, String principalId) {
+    store
+        .lockToChange(queue.id())
+        .ifPresent(
+            locked -> {
+              store.deleteWithContent(locked);
+              directory.forget(queue.address());
+              audit.record(
+                  AuditEntry.of(principalId, "queue.delete")
+                      .on(queue.address())
+                      .withDetail("temporary"));
+            });
+  }
+
+  /** Deletes one queue whose time is over. Returns false if there is none. */
+  public boolean deleteAbandoned() {
+    Optional<QueueEntry> queue = store.temporaryBefore(clock.instant());
+    queue.ifPresent(found -> delete(found, null));
+    return queue.isPresent();
+  }
+
+  private static QueuePolicy policy(QueuePolicy usual) {
+    return new QueuePolicy(
+        usual.maxAttempts(),
+        MESSAGES,
+        BYTES,
+        MESSAGES,
+        BYTES,
+        usual.maxLeaseSeconds(),
+        usual.retryBaseMillis(),
+        usual.retryMaxMillis(),
+        usual.retryFactor(),
+        usual.retryJitter(),
+        null,
+        null,
+        usual.ordering(),
+        usual.parkedHead(),
+        usual.payloadLimitBytes());
+  }
+}

@@ -1,0 +1,11 @@
+package io.restante.queue.service;
+
+import io.restante.queue.Delivery;
+import java.time.Instant;
+
+/**
+ * A delivery with the times of its message.
+ *
+ * @param expiresAt null if the message does not expire
+ */
+public record TimedDelivery(Delivery delivery, Instant enqueuedAt, Instant expiresAt) {}
