@@ -227,7 +227,6 @@
       <version>${version.mcp}</version>
       <scope>test</scope>
     </dependency>
-    <!-- OpenApiIT loads the classes of the web module. Some of them extend types of Undertow. -->
     <!-- AMQP clients, as users have them. -->
     <dependency>
       <groupId>org.apache.qpid</groupId>
@@ -241,6 +240,7 @@
       <version>${version.protonj2}</version>
       <scope>test</scope>
     </dependency>
+    <!-- OpenApiIT loads the classes of the web module. Some of them extend types of Undertow. -->
     <dependency>
       <groupId>io.undertow</groupId>
       <artifactId>undertow-servlet</artifactId>

@@ -136,7 +136,7 @@ public final class RunRestante {
             .environment("RESTANTE_ADMIN_TOKEN", adminToken())
             .environment("RESTANTE_KEYS_FILE", file("keys.json").toString())
             .environment("RESTANTE_KEYS_CREATE", "true")
-.environment(WEBSOCKET, System.getenv().getOrDefault(WEBSOCKET, "true"))
+            .environment(WEBSOCKET, System.getenv().getOrDefault(WEBSOCKET, "true"))
             .environment(Unlimited.forValidCallers())
             .build()
             .start();

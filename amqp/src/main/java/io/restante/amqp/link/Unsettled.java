@@ -8,6 +8,7 @@ import io.restante.error.RestanteException;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.Settlement;
+import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -58,6 +59,7 @@ final class Unsettled {
   final class Message {
     private final Delivery delivery;
     private final String id;
+    private final Instant expiresAt;
     private final int size;
     private final Leases.Lease lease;
     private final int rollbacks = transactions.rollbacks();
@@ -65,6 +67,7 @@ final class Unsettled {
     private Message(Delivery delivery, Outgoing message) {
       this.delivery = delivery;
       this.id = message.id();
+      this.expiresAt = message.expiresAt();
       this.size = message.sections().capacity();
       this.lease = leases.add(message.token());
     }
@@ -177,7 +180,12 @@ final class Unsettled {
     }
     if (outcome instanceof Modified modified
         && Objects.requireNonNullElse(modified.getUndeliverableHere(), false)) {
-      return Optional.of(new DeliverySettlement(token, null, Feed.UNDELIVERABLE, true));
+      // Qpid JMS says this of a message that has expired in its prefetch. A release lets it expire
+      // here, too.
+      return message.expiresAt != null
+              && !message.expiresAt.isAfter(peer.shared().clock().instant())
+          ? Optional.empty()
+          : Optional.of(new DeliverySettlement(token, null, Feed.UNDELIVERABLE, true));
     }
     if (outcome instanceof Modified modified
         && Objects.requireNonNullElse(modified.getDeliveryFailed(), false)) {

@@ -21,9 +21,11 @@ import org.apache.qpid.proton.amqp.messaging.Properties;
  * @param id identifies it in its source
  * @param token settles it
  * @param position its place in a topic or mailbox, or 0
+ * @param expiresAt null if it does not expire
  * @param sections the encoded message
  */
-public record Outgoing(String id, String token, long position, ByteBuffer sections) {
+public record Outgoing(
+    String id, String token, long position, Instant expiresAt, ByteBuffer sections) {
   /** Collects the facts of a delivery, and encodes it. */
   @SuppressWarnings("JavaUtilDate") // The encoder's type for times.
   static final class Builder {
@@ -33,6 +35,7 @@ public record Outgoing(String id, String token, long position, ByteBuffer sectio
     private final Properties properties = new Properties();
     private final Map<Symbol, Object> annotations = new LinkedHashMap<>();
     private int attempt = 1;
+    private Instant expiresAt;
     private UnsignedInteger ttl;
 
     Builder(String id, Instant createdAt) {
@@ -63,6 +66,7 @@ public record Outgoing(String id, String token, long position, ByteBuffer sectio
     /** Sets the time to live, unless the time is null. */
     Builder expires(Instant time, Instant now) {
       if (time != null) {
+        expiresAt = time;
         properties.setAbsoluteExpiryTime(Date.from(time));
         long rest = Math.max(1, Duration.between(now, time).toMillis());
         ttl = rest > LONGEST_TTL ? null : UnsignedInteger.valueOf(rest);
@@ -76,7 +80,7 @@ public record Outgoing(String id, String token, long position, ByteBuffer sectio
 
     Outgoing build(byte[] sections, String token, long position) {
       byte[] message = AmqpMessage.forReceiver(sections, this::complete, annotations);
-      return new Outgoing(id, token, position, ByteBuffer.wrap(message));
+      return new Outgoing(id, token, position, expiresAt, ByteBuffer.wrap(message));
     }
 
     private void complete(Header header) {

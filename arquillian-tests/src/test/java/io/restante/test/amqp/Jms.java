@@ -1,5 +1,7 @@
 package io.restante.test.amqp;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.TestServer;
 import io.restante.test.proxy.TestCertificate;
@@ -8,9 +10,10 @@ import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import org.apache.qpid.jms.JmsConnectionFactory;
-import static org.assertj.core.api.Assertions.assertThat;
 
-/** Qpid JMS as a client of the shared server. Names of queues and topics are those of one domain. */
+/**
+ * Qpid JMS as a client of the shared server. Names of queues and topics are those of one domain.
+ */
 final class Jms {
   static final long WAIT_MILLIS = 20_000;
 
@@ -22,11 +25,15 @@ final class Jms {
 
     String uri() {
       return switch (this) {
-        case WEBSOCKET -> "amqpws://127.0.0.1:" + TestServer.rootUri().getPort() + "/restante/amqp?";
+        case WEBSOCKET ->
+            "amqpws://127.0.0.1:" + TestServer.rootUri().getPort() + "/restante/amqp?";
         case TCP -> "amqp://127.0.0.1:" + TestServer.amqpPort() + "?";
         case TLS ->
             "amqps://localhost:%d?transport.trustStoreLocation=%s&transport.trustStorePassword=%s&"
-                .formatted(TestServer.amqpTlsPort(), TestServer.certificate().keystore(), TestCertificate.PASSWORD);
+                .formatted(
+                    TestServer.amqpTlsPort(),
+                    TestServer.certificate().keystore(),
+                    TestCertificate.PASSWORD);
       };
     }
   }
@@ -36,9 +43,11 @@ final class Jms {
   /**
    * @param options of the URI, such as {@code jms.prefetchPolicy.all=1}
    */
-  static JmsConnectionFactory factory(Transport transport, TestDomain domain, String token, String... options) {
+  static JmsConnectionFactory factory(
+      Transport transport, TestDomain domain, String token, String... options) {
     String uri = transport.uri() + String.join("&", options);
-    JmsConnectionFactory factory = new JmsConnectionFactory("test", token, uri.replaceFirst("[?&]$", ""));
+    JmsConnectionFactory factory =
+        new JmsConnectionFactory("test", token, uri.replaceFirst("[?&]$", ""));
     factory.setQueuePrefix("/domains/" + domain.domain() + "/queues/");
     factory.setTopicPrefix("/domains/" + domain.domain() + "/topics/");
     factory.setRequestTimeout(WAIT_MILLIS);

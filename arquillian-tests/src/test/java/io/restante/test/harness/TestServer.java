@@ -1,16 +1,13 @@
 package io.restante.test.harness;
 
-import java.nio.file.Files;
-
-import io.restante.test.proxy.TestCertificate;
-
-import io.restante.server.Ports;
-
 import io.restante.server.Distribution;
 import io.restante.server.EmbeddedMariaDb;
+import io.restante.server.Ports;
 import io.restante.server.WildFlyHome;
 import io.restante.server.WildFlyServer;
+import io.restante.test.proxy.TestCertificate;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;

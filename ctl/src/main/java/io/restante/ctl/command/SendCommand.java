@@ -1,12 +1,11 @@
 package io.restante.ctl.command;
 
-import io.restante.content.Payloads;
-
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.restante.client.error.UnknownOutcomeException;
 import io.restante.client.http.Request;
 import io.restante.client.json.JsonObject;
+import io.restante.content.Payloads;
 import io.restante.ctl.api.Address;
 import io.restante.ctl.api.Kind;
 import io.restante.ctl.terminal.ExitCode;
@@ -61,7 +60,10 @@ final class SendCommand implements Action {
   @Option(names = "--text", description = "Send the body as a JSON string.")
   boolean text;
 
-  @Option(names = "--content-type", paramLabel = "TYPE", description = "Send text or bytes of this media type instead of JSON.")
+  @Option(
+      names = "--content-type",
+      paramLabel = "TYPE",
+      description = "Send text or bytes of this media type instead of JSON.")
   String contentType;
 
   @Option(
@@ -124,7 +126,8 @@ final class SendCommand implements Action {
         .with("orderingKey", key)
         .with("notBefore", notBefore == null ? null : Times.parse("--not-before", notBefore))
         .with("expiresAt", expiresAt == null ? null : Times.parse("--expires-at", expiresAt))
-        .with("contentType", contentType).withJson("payload", payload(terminal));
+        .with("contentType", contentType)
+        .withJson("payload", payload(terminal));
   }
 
   private JsonObject event(Terminal terminal) {
@@ -136,7 +139,8 @@ final class SendCommand implements Action {
         .with("type", type)
         .with("headers", headers)
         .with("key", key)
-        .with("contentType", contentType).withJson("payload", payload(terminal));
+        .with("contentType", contentType)
+        .withJson("payload", payload(terminal));
   }
 
   private JsonObject envelope(Terminal terminal) {
