@@ -63,10 +63,23 @@
       <groupId>org.apache.activemq</groupId>
       <artifactId>artemis-jakarta-client-all</artifactId>
     </dependency>
-    <!-- The client for the RabbitMQ broker of the comparison. -->
+    <!-- The AMQP 1.0 client for Restante and Artemis. -->
+    <dependency>
+      <groupId>org.apache.qpid</groupId>
+      <artifactId>qpid-jms-client</artifactId>
+      <version>${version.qpid.jms}</version>
+    </dependency>
+    <!-- The client for the RabbitMQ broker of the comparison. It uses plain sockets, and its version of Netty would
+         mix with that of Qpid JMS. -->
     <dependency>
       <groupId>com.rabbitmq</groupId>
       <artifactId>amqp-client</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>io.netty</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
   </dependencies>
 
@@ -92,6 +105,8 @@
         <bench.snapshot />
         <!-- The cases of the forms topics, topic-growth and commands that run. By default, all of them run. -->
         <bench.cases />
+        <!-- The systems of the form amqp that run. By default, all of them run. -->
+        <bench.systems />
       </properties>
       <!-- Servers that run in their own processes. Only this profile downloads them. -->
       <dependencies>
@@ -139,6 +154,7 @@
                     <argument>-Dbench.groups=${bench.groups}</argument>
                     <argument>-Dbench.snapshot=${bench.snapshot}</argument>
                     <argument>-Dbench.cases=${bench.cases}</argument>
+                    <argument>-Dbench.systems=${bench.systems}</argument>
                     <argument>-Dbench.jvm=${bench.jvm}</argument>
                     <argument>-Dbench.directory=${project.build.directory}</argument>
                     <argument>-classpath</argument>

@@ -38,6 +38,11 @@ public final class ArtemisServer implements AutoCloseable {
     server.awaitReady(URI.create("http://localhost:" + server.httpPort() + "/"));
   }
 
+  /** Returns the port, which accepts both AMQP 1.0 and Artemis's own protocol. */
+  public int port() {
+    return port;
+  }
+
   /** Returns the processor time that the process has used. */
   public Duration cpu() {
     return Servers.cpu(server.pid());

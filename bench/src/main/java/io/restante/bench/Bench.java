@@ -2,6 +2,8 @@ package io.restante.bench;
 
 import io.restante.bench.atomic.CommandBench;
 import io.restante.bench.client.ClientBench;
+import io.restante.bench.queue.AmqpBench;
+import io.restante.bench.queue.AmqpSystems;
 import io.restante.bench.queue.ElasticMqSystem;
 import io.restante.bench.queue.QueueBench;
 import io.restante.bench.queue.QueuePeers;
@@ -9,6 +11,7 @@ import io.restante.bench.schedule.ScheduleBench;
 import io.restante.bench.topic.TopicBench;
 import io.restante.bench.topic.TopicGrowth;
 import io.restante.bench.transfer.TransferBench;
+import io.restante.server.Ports;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -47,6 +50,8 @@ public final class Bench {
       new MetricsBench(form, figures).run(directory);
     } else if (form.isForStart()) {
       new StartBench(form, figures).run(directory.resolve("servers"));
+    } else if (form.isForAmqp()) {
+      runWithAmqp(form, directory, figures);
     } else if (form.isForGrowth()) {
       new QueueGrowth(form, figures).run(directory.resolve("servers"));
     } else {
@@ -55,6 +60,18 @@ public final class Bench {
     Report report = new Report(form, figures);
     System.out.println(report.table());
     report.write(directory);
+  }
+
+  private static void runWithAmqp(BenchForm form, Path directory, Figures figures) {
+    int port = Ports.free();
+    try (Servers servers =
+            new Servers(
+                directory.resolve("servers"),
+                node -> node.environment("RESTANTE_AMQP_PORT", Integer.toString(port)));
+        AmqpSystems systems = new AmqpSystems(servers, port)) {
+      systems.start(form, directory, figures);
+      new AmqpBench(form, systems, new Costs(servers, figures)).run();
+    }
   }
 
   private static void runOnOneServer(BenchForm form, Path directory, Figures figures)

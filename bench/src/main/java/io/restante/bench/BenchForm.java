@@ -57,6 +57,11 @@ public record BenchForm(
     return name.equals("one-client");
   }
 
+  /** Returns true if queues are measured over AMQP. */
+  boolean isForAmqp() {
+    return name.equals("amqp");
+  }
+
   /** Returns true if the speed after a start is measured. */
   boolean isForStart() {
     return name.equals("start");
@@ -119,9 +124,23 @@ public record BenchForm(
 
   /** Returns the names that {@code bench.cases} has, or all of them. */
   public List<String> select(List<String> all) {
-    List<String> names = text("bench.cases").map(text -> List.of(text.split(","))).orElse(all);
+    return names("bench.cases", all);
+  }
+
+  /** Returns the names that {@code bench.systems} has, or all of them. */
+  public List<String> systems(List<String> all) {
+    return names("bench.systems", all);
+  }
+
+  /** Returns the numbers of clients that {@code bench.connections} has, or one and all. */
+  public int[] clients() {
+    return numbers("bench.connections").orElse(new int[] {1, connections});
+  }
+
+  private static List<String> names(String property, List<String> all) {
+    List<String> names = text(property).map(text -> List.of(text.split(","))).orElse(all);
     if (!all.containsAll(names)) {
-      throw new IllegalArgumentException("bench.cases takes these names: " + all);
+      throw new IllegalArgumentException(property + " takes these names: " + all);
     }
     return names;
   }
@@ -217,6 +236,7 @@ public record BenchForm(
               "topics", 10, Duration.ofSeconds(5), Duration.ofSeconds(180), 64, 0, 100_000);
       case "one-client" ->
           new BenchForm("one-client", 7, Duration.ofSeconds(3), Duration.ofSeconds(120), 1, 0, 0);
+      case "amqp" -> new BenchForm("amqp", 5, Duration.ofSeconds(2), Duration.ofSeconds(60), 64, 0, 0);
       case "start" ->
           new BenchForm("start", 3, Duration.ofSeconds(10), Duration.ofSeconds(150), 64, 0, 0);
       case "commands" ->
@@ -274,7 +294,7 @@ public record BenchForm(
       default ->
           throw new IllegalArgumentException(
               "bench.form is quick, full, builds, growth, webhooks, queues, one-client, start,"
-                  + " topics, topic-growth,"
+                  + " amqp, topics, topic-growth,"
                   + " commands, schedules, transfers, client, console, metrics, profile,"
                   + " profile-batch, profile-queues-enqueue or profile-queues-receive");
     };

@@ -32,8 +32,10 @@ public final class Figures {
   /**
    * Adds the median of the ratios of all rounds. Both samples of a round are measured soon after
    * each other, so the ratio depends little on the speed of the machine, which changes.
+   *
+   * @return the median
    */
-  public void ratio(String name, String ours, String theirs) {
+  public double ratio(String name, String ours, String theirs) {
     List<Double> dividends = samples.get(ours);
     List<Double> divisors = samples.get(theirs);
     int rounds = Math.min(dividends.size(), divisors.size());
@@ -41,6 +43,7 @@ public final class Figures {
         median(IntStream.range(0, rounds).mapToObj(i -> dividends.get(i) / divisors.get(i)));
     ratios.put(name, ratio);
     System.out.printf("[bench] %s: %.2f%n", name, ratio);
+    return ratio;
   }
 
   public double median(String name) {

@@ -81,6 +81,11 @@ public final class Servers implements AutoCloseable {
         .awaitReady();
   }
 
+  /** Returns the token of the administrator. */
+  public String token() {
+    return TOKEN;
+  }
+
   public RestSystem rest() {
     return new RestSystem(server.rootUri(), TOKEN);
   }

@@ -13,12 +13,18 @@ import java.util.function.Supplier;
  * in a row agree within 10 %. The report names each rate that never does.
  *
  * @param figures gets these notes
+ * @param limit how long a warm-up may continue after its least time
  */
-public record WarmUp(Figures figures) {
+public record WarmUp(Figures figures, Duration limit) {
   private static final int AGREEING = 3;
   private static final double SPREAD = 1.1;
   private static final int MAX_ROUNDS = 12;
   private static final Duration LONGEST_COMPILING = Duration.ofMinutes(5);
+
+  /** Creates a warm-up that only the limits of its two steps end early. */
+  public WarmUp(Figures figures) {
+    this(figures, Duration.ofDays(1));
+  }
 
   /** Repeats a load for some time, and then until it is steady. */
   public void load(String name, Duration atLeast, Supplier<Load> load) {
@@ -32,6 +38,7 @@ public record WarmUp(Figures figures) {
   public void rounds(Duration atLeast, Consumer<Figures> round) {
     Figures dropped = new Figures();
     Load.repeatFor(atLeast, () -> round.accept(dropped));
+    long start = System.nanoTime();
     awaitCompilers(dropped, round);
     Set<String> steady = new HashSet<>();
     List<String> unsteady = List.of();
@@ -44,6 +51,9 @@ public record WarmUp(Figures figures) {
       if (unsteady.isEmpty()) {
         return;
       }
+      if (System.nanoTime() - start > limit.toNanos()) {
+        break;
+      }
     }
     unsteady.forEach(
         name -> figures.note(name, "No three rounds of the warm-up agreed within 10 %."));
@@ -52,7 +62,7 @@ public record WarmUp(Figures figures) {
   private void awaitCompilers(Figures dropped, Consumer<Figures> round) {
     long start = System.nanoTime();
     while (Compilers.areBusyDuring(() -> round.accept(dropped))) {
-      if (System.nanoTime() - start > LONGEST_COMPILING.toNanos()) {
+      if (System.nanoTime() - start > Math.min(LONGEST_COMPILING.toNanos(), limit.toNanos())) {
         figures.note("warm-up of " + dropped.names().get(0), "A JIT compiler is still busy.");
         return;
       }

@@ -193,10 +193,14 @@ public final class QueueBench {
    */
   private void ratio(String scenario, String peer, String theirs) {
     figures.ratio(
-        "queue.%s.vs%s%s"
-            .formatted(scenario, Character.toUpperCase(peer.charAt(0)), peer.substring(1)),
+        "queue.%s.%s".formatted(scenario, versus(peer)),
         "queue.%s.restante".formatted(scenario),
         "queue.%s.%s".formatted(theirs, peer));
+  }
+
+  /** Returns the end of the name of a ratio, such as {@code vsElasticmq}. */
+  static String versus(String peer) {
+    return "vs" + Character.toUpperCase(peer.charAt(0)) + peer.substring(1);
   }
 
   private void makeQueues() {

@@ -1,11 +1,13 @@
 package io.restante.bench.queue;
 
 import io.restante.bench.Client;
+import java.time.Duration;
 import java.util.function.ToIntFunction;
 
 /** A client that repeats the same operations on a queue. */
 public final class QueueClient implements Client {
-  private static final int ATTEMPTS = 1_000;
+  /** How long a client waits for a message before it reports a loss. */
+  static final Duration PATIENCE = Duration.ofSeconds(30);
 
   private final QueueSession session;
   private final ToIntFunction<QueueSession> work;
@@ -44,7 +46,8 @@ public final class QueueClient implements Client {
         session,
         queue -> {
           queue.enqueue();
-          for (int i = 0; i < ATTEMPTS; i++) {
+          long start = System.nanoTime();
+          while (System.nanoTime() - start < PATIENCE.toNanos()) {
             if (queue.receiveAndAck(1) == 1) {
               return 1;
             }

@@ -45,14 +45,13 @@ public final class QueuePeers implements AutoCloseable {
     byName.put("jdbcTwoTables", new Peer(new TwoTableQueues(servers.jdbc()), database));
     byName.put("elasticmq", new Peer(elasticMq, elasticMq::cpu));
     byName.put("elasticmqWriteThrough", new Peer(writingThrough, writingThrough::cpu));
-    byName.put("artemis", new Peer(new ArtemisQueues(artemis), artemis::cpu));
+    // Artemis flushes each acknowledgement before it returns. Its consumers do not prefetch, which
+    // corresponds to a lease, and lets all consumers get messages.
+    byName.put("artemis", new Peer(new JmsQueues(artemis.connections(0, true), "bench."), artemis::cpu));
     if (rabbitMq != null) {
       byName.put("rabbitmq", new Peer(rabbitMq, rabbitMq::cpu));
     } else {
-      figures.note(
-          "rabbitmq",
-          "Not measured, because RabbitMQ is not installed. Install Debian's package"
-              + " rabbitmq-server.");
+      figures.note("rabbitmq", RabbitMqServer.NOT_INSTALLED);
     }
   }
 

@@ -12,12 +12,17 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 
 /**
  * The message broker RabbitMQ in the comparison, with durable quorum queues, used over AMQP 0-9-1.
@@ -65,8 +70,17 @@ final class RabbitMqQueues implements QueueSystem, AutoCloseable {
 
   @Override
   public QueueSession open(String queue) {
+    return open(queue, 1);
+  }
+
+  /**
+   * Opens a connection to a queue.
+   *
+   * @param prefetch the greatest number of messages that it has received and not acknowledged
+   */
+  StreamSession open(String queue, int prefetch) {
     try {
-      return new AmqpSession(factory.newConnection(), queue);
+      return new AmqpSession(factory.newConnection(), queue, prefetch);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (TimeoutException e) {
@@ -80,26 +94,56 @@ final class RabbitMqQueues implements QueueSystem, AutoCloseable {
     server.close();
   }
 
-  private static final class AmqpSession implements QueueSession {
+  private static final class AmqpSession implements StreamSession {
     private final byte[] body = Texts.ascii(TEXT);
     private final BlockingQueue<Delivery> deliveries = new LinkedBlockingQueue<>();
+    private final SortedMap<Long, CompletableFuture<Void>> unconfirmed = new ConcurrentSkipListMap<>();
     private final Connection connection;
     private final Channel channel;
     private final String queue;
     private boolean consuming;
 
-    AmqpSession(Connection connection, String queue) throws IOException {
+    AmqpSession(Connection connection, String queue, int prefetch) throws IOException {
       this.connection = connection;
       this.queue = queue;
       channel = connection.createChannel();
       channel.confirmSelect();
-      channel.basicQos(1);
+      channel.addConfirmListener(
+          (tag, multiple) -> settle(tag, multiple, send -> send.complete(null)),
+          (tag, multiple) ->
+              settle(
+                  tag,
+                  multiple,
+                  send -> send.completeExceptionally(new IOException("RabbitMQ refused a message."))));
+      channel.basicQos(prefetch);
+    }
+
+    private void settle(long tag, boolean multiple, Consumer<CompletableFuture<Void>> outcome) {
+      Map<Long, CompletableFuture<Void>> settled = unconfirmed.subMap(multiple ? 0 : tag, tag + 1);
+      settled.values().forEach(outcome);
+      settled.clear();
+    }
+
+    @Override
+    public CompletableFuture<Void> send(byte[] content) {
+      CompletableFuture<Void> confirmed = new CompletableFuture<>();
+      unconfirmed.put(channel.getNextPublishSeqNo(), confirmed);
+      publish(content);
+      return confirmed;
+    }
+
+    private void publish(byte[] content) {
+      try {
+        channel.basicPublish("", queue, MessageProperties.PERSISTENT_BASIC, content);
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
     }
 
     @Override
     public void enqueue() {
+      publish(body);
       try {
-        channel.basicPublish("", queue, MessageProperties.PERSISTENT_BASIC, body);
         channel.waitForConfirmsOrDie(CONFIRM_MILLIS);
       } catch (IOException e) {
         throw new UncheckedIOException(e);
@@ -112,10 +156,7 @@ final class RabbitMqQueues implements QueueSystem, AutoCloseable {
     }
 
     @Override
-    public int receiveAndAck(int limit) {
-      if (limit != 1) {
-        throw new IllegalArgumentException("This system receives one message at a time.");
-      }
+    public Optional<byte[]> take() {
       try {
         if (!consuming) {
           channel.basicConsume(
@@ -124,13 +165,10 @@ final class RabbitMqQueues implements QueueSystem, AutoCloseable {
         }
         Delivery delivery = deliveries.poll(RECEIVE_MILLIS, TimeUnit.MILLISECONDS);
         if (delivery == null) {
-          return 0;
-        }
-        if (delivery.getBody().length != body.length) {
-          throw new IllegalStateException("A body was cut.");
+          return Optional.empty();
         }
         channel.basicAck(delivery.getEnvelope().getDeliveryTag(), false);
-        return 1;
+        return Optional.of(delivery.getBody());
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       } catch (InterruptedException e) {

@@ -18,6 +18,9 @@ import java.util.Map;
  * because a shared one would continue to run.
  */
 final class RabbitMqServer implements AutoCloseable {
+  static final String NOT_INSTALLED =
+      "Not measured, because RabbitMQ is not installed. Install Debian's package rabbitmq-server.";
+
   /** The package's command {@code rabbitmq-server} would start the server as another user. */
   private static final Path PROGRAM = Path.of("/usr/lib/rabbitmq/bin/rabbitmq-server");
 

@@ -1,0 +1,161 @@
+package io.restante.bench.queue;
+
+import static io.restante.bench.queue.AmqpSystems.ARTEMIS;
+import static io.restante.bench.queue.AmqpSystems.ELASTICMQ;
+import static io.restante.bench.queue.AmqpSystems.RABBITMQ;
+
+import io.restante.bench.BenchForm;
+import io.restante.bench.Costs;
+import io.restante.bench.Figures;
+import io.restante.bench.Load;
+import io.restante.bench.WarmUp;
+import io.restante.bench.queue.AmqpSystems.Broker;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/**
+ * The scenarios of queues over AMQP. In {@code step}, each client sends, receives and acknowledges
+ * one message after the other. In {@code stream}, a {@link MessageStream} keeps several messages
+ * under way.
+ */
+public final class AmqpBench {
+  private static final Map<String, Double> STEP_GOALS = Map.of(ARTEMIS, 0.75, ELASTICMQ, 1.5);
+  private static final Map<String, Double> STREAM_GOALS = Map.of(ARTEMIS, 2.0, RABBITMQ, 1.0);
+
+  private final BenchForm form;
+  private final AmqpSystems systems;
+  private final Costs costs;
+  private final Figures figures;
+
+  /**
+   * A load on all systems that support it.
+   *
+   * @param figure the start of the names of its figures
+   * @param goals the least ratios of Restante to other systems
+   */
+  private record Scenario(String figure, Map<String, Double> goals, List<Side> sides) {}
+
+  /** One round of a scenario on one system. */
+  private record Side(String figure, Broker broker, Supplier<Load> load) {
+    String rate() {
+      return figure + "." + broker.name();
+    }
+  }
+
+  public AmqpBench(BenchForm form, AmqpSystems systems, Costs costs) {
+    this.form = form;
+    this.systems = systems;
+    this.costs = costs;
+    this.figures = costs.figures();
+  }
+
+  public void run() {
+    List<Scenario> scenarios = scenarios();
+    if (form.warmUp().isZero()) {
+      figures.note("warm-up", "There was none, so the rates are too low.");
+    } else {
+      systems.all().forEach(broker -> warmUp(broker, scenarios));
+    }
+    for (Scenario scenario : scenarios) {
+      form.alternate(
+          scenario.sides().stream()
+              .<Runnable>map(side -> () -> measure("round", side, costs))
+              .toArray(Runnable[]::new));
+    }
+    systems.checkAllEmpty();
+    scenarios.forEach(this::compare);
+  }
+
+  private List<Scenario> scenarios() {
+    List<String> cases = form.select(List.of("step", "stream"));
+    List<Scenario> scenarios = new ArrayList<>();
+    if (cases.contains("step")) {
+      for (int clients : form.clients()) {
+        scenarios.add(step(clients));
+      }
+    }
+    if (cases.contains("stream")) {
+      scenarios.add(stream());
+    }
+    return scenarios;
+  }
+
+  private Scenario step(int clients) {
+    String figure = "amqp.step.clients" + clients;
+    List<Side> sides = new ArrayList<>();
+    for (Broker broker : systems.all()) {
+      Supplier<Load> load =
+          () -> Load.closed(clients, form.round(), i -> QueueClient.life(broker.steps().get()));
+      sides.add(new Side(figure, broker, load));
+    }
+    return new Scenario(figure, STEP_GOALS, sides);
+  }
+
+  private Scenario stream() {
+    String figure = "amqp.stream";
+    List<Side> sides = new ArrayList<>();
+    for (Broker broker : systems.all()) {
+      broker
+          .streams()
+          .map(streams -> new Side(figure, broker, () -> MessageStream.run(form.round(), streams)))
+          .ifPresent(sides::add);
+    }
+    return new Scenario(figure, STREAM_GOALS, sides);
+  }
+
+  /** Runs all scenarios of a system in turn, so that the JIT compilers see all their code. */
+  private void warmUp(Broker broker, List<Scenario> scenarios) {
+    List<Side> sides =
+        scenarios.stream()
+            .flatMap(scenario -> scenario.sides().stream())
+            .filter(side -> side.broker().equals(broker))
+            .toList();
+    if (sides.isEmpty()) {
+      return;
+    }
+    new WarmUp(figures, form.warmUp().multipliedBy(2).dividedBy(3))
+        .rounds(
+            broker.isRestante() ? form.warmUp() : Duration.ZERO,
+            dropped ->
+                sides.forEach(
+                    side -> measure("warm-up", side, new Costs(costs.servers(), dropped))));
+  }
+
+  private void measure(String phase, Side side, Costs into) {
+    Supplier<Load> printed =
+        () -> {
+          Load load = side.load().get();
+          System.out.printf("[bench] %s of %s: %,.0f/s%n", phase, side.rate(), load.perSecond());
+          return load;
+        };
+    if (side.broker().isRestante()) {
+      into.measure(side.figure(), printed);
+      systems.awaitRestanteEmpty();
+    } else {
+      into.measureOther(side.rate(), side.broker().cpu(), printed);
+    }
+  }
+
+  /** Adds the ratios of Restante to the other systems, and notes whether they meet the goals. */
+  private void compare(Scenario scenario) {
+    if (scenario.sides().stream().noneMatch(side -> side.broker().isRestante())) {
+      return;
+    }
+    for (Side side : scenario.sides()) {
+      if (side.broker().isRestante()) {
+        continue;
+      }
+      String name = scenario.figure() + "." + QueueBench.versus(side.broker().name());
+      double ratio = figures.ratio(name, scenario.figure() + ".restante", side.rate());
+      Double goal = scenario.goals().get(side.broker().name());
+      if (goal != null) {
+        figures.note(
+            name,
+            "%.2f %s the goal of %.2f.".formatted(ratio, ratio >= goal ? "meets" : "misses", goal));
+      }
+    }
+  }
+}

@@ -1,0 +1,137 @@
+package io.restante.bench.queue;
+
+import io.restante.bench.Texts;
+import jakarta.jms.BytesMessage;
+import jakarta.jms.CompletionListener;
+import jakarta.jms.Connection;
+import jakarta.jms.ConnectionFactory;
+import jakarta.jms.DeliveryMode;
+import jakarta.jms.JMSException;
+import jakarta.jms.Message;
+import jakarta.jms.MessageConsumer;
+import jakarta.jms.MessageProducer;
+import jakarta.jms.Queue;
+import jakarta.jms.Session;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.apache.qpid.jms.JmsConnectionFactory;
+
+/**
+ * The queues of a system, used over JMS and TCP. Messages are persistent, and each one is sent and
+ * acknowledged alone. The connection factory decides on the protocol and the prefetch.
+ */
+final class JmsQueues implements QueueSystem {
+  private static final long RECEIVE_MILLIS = 500;
+  private static final String AMQP_URL =
+      "amqp://127.0.0.1:%d?jms.prefetchPolicy.all=%d&jms.sendTimeout=%d&jms.requestTimeout=%d";
+
+  private final ConnectionFactory factory;
+  private final String prefix;
+
+  /**
+   * @param prefix the start of the address of each queue
+   */
+  JmsQueues(ConnectionFactory factory, String prefix) {
+    this.factory = factory;
+    this.prefix = prefix;
+  }
+
+  /** Returns a factory of Qpid JMS connections, which use AMQP 1.0. */
+  static JmsConnectionFactory amqp(int port, int prefetch) {
+    long timeout = QueueClient.PATIENCE.toMillis();
+    return new JmsConnectionFactory(AMQP_URL.formatted(port, prefetch, timeout, timeout));
+  }
+
+  @Override
+  public StreamSession open(String queue) {
+    try {
+      return new JmsSession(factory.createConnection(), prefix + queue);
+    } catch (JMSException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  private static final class JmsSession implements StreamSession {
+    private final byte[] body = Texts.ascii(TEXT);
+    private final Connection connection;
+    private final Session session;
+    private final Queue queue;
+    private final MessageProducer producer;
+    private MessageConsumer consumer;
+
+    JmsSession(Connection connection, String queue) throws JMSException {
+      this.connection = connection;
+      session = connection.createSession(Session.CLIENT_ACKNOWLEDGE);
+      this.queue = session.createQueue(queue);
+      producer = session.createProducer(this.queue);
+      producer.setDeliveryMode(DeliveryMode.PERSISTENT);
+      connection.start();
+    }
+
+    @Override
+    public void enqueue() {
+      try {
+        producer.send(message(body));
+      } catch (JMSException e) {
+        throw new IllegalStateException(e);
+      }
+    }
+
+    @Override
+    public CompletableFuture<Void> send(byte[] content) {
+      CompletableFuture<Void> confirmed = new CompletableFuture<>();
+      try {
+        producer.send(
+            message(content),
+            new CompletionListener() {
+              @Override
+              public void onCompletion(Message message) {
+                confirmed.complete(null);
+              }
+
+              @Override
+              public void onException(Message message, Exception failure) {
+                confirmed.completeExceptionally(failure);
+              }
+            });
+      } catch (JMSException e) {
+        throw new IllegalStateException(e);
+      }
+      return confirmed;
+    }
+
+    private BytesMessage message(byte[] content) throws JMSException {
+      BytesMessage message = session.createBytesMessage();
+      message.writeBytes(content);
+      return message;
+    }
+
+    @Override
+    public Optional<byte[]> take() {
+      try {
+        if (consumer == null) {
+          consumer = session.createConsumer(queue);
+        }
+        BytesMessage message = (BytesMessage) consumer.receive(RECEIVE_MILLIS);
+        if (message == null) {
+          return Optional.empty();
+        }
+        byte[] content = new byte[(int) message.getBodyLength()];
+        message.readBytes(content);
+        message.acknowledge();
+        return Optional.of(content);
+      } catch (JMSException e) {
+        throw new IllegalStateException(e);
+      }
+    }
+
+    @Override
+    public void close() {
+      try {
+        connection.close();
+      } catch (JMSException e) {
+        throw new IllegalStateException(e);
+      }
+    }
+  }
+}
