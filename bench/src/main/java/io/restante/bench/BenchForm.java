@@ -236,7 +236,8 @@ public record BenchForm(
               "topics", 10, Duration.ofSeconds(5), Duration.ofSeconds(180), 64, 0, 100_000);
       case "one-client" ->
           new BenchForm("one-client", 7, Duration.ofSeconds(3), Duration.ofSeconds(120), 1, 0, 0);
-      case "amqp" -> new BenchForm("amqp", 5, Duration.ofSeconds(2), Duration.ofSeconds(60), 64, 0, 0);
+      case "amqp" ->
+          new BenchForm("amqp", 5, Duration.ofSeconds(2), Duration.ofSeconds(60), 64, 0, 0);
       case "start" ->
           new BenchForm("start", 3, Duration.ofSeconds(10), Duration.ofSeconds(150), 64, 0, 0);
       case "commands" ->

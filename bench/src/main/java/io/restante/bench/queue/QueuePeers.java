@@ -47,7 +47,8 @@ public final class QueuePeers implements AutoCloseable {
     byName.put("elasticmqWriteThrough", new Peer(writingThrough, writingThrough::cpu));
     // Artemis flushes each acknowledgement before it returns. Its consumers do not prefetch, which
     // corresponds to a lease, and lets all consumers get messages.
-    byName.put("artemis", new Peer(new JmsQueues(artemis.connections(0, true), "bench."), artemis::cpu));
+    byName.put(
+        "artemis", new Peer(new JmsQueues(artemis.connections(0, true), "bench."), artemis::cpu));
     if (rabbitMq != null) {
       byName.put("rabbitmq", new Peer(rabbitMq, rabbitMq::cpu));
     } else {

@@ -97,7 +97,8 @@ final class RabbitMqQueues implements QueueSystem, AutoCloseable {
   private static final class AmqpSession implements StreamSession {
     private final byte[] body = Texts.ascii(TEXT);
     private final BlockingQueue<Delivery> deliveries = new LinkedBlockingQueue<>();
-    private final SortedMap<Long, CompletableFuture<Void>> unconfirmed = new ConcurrentSkipListMap<>();
+    private final SortedMap<Long, CompletableFuture<Void>> unconfirmed =
+        new ConcurrentSkipListMap<>();
     private final Connection connection;
     private final Channel channel;
     private final String queue;
@@ -114,7 +115,8 @@ final class RabbitMqQueues implements QueueSystem, AutoCloseable {
               settle(
                   tag,
                   multiple,
-                  send -> send.completeExceptionally(new IOException("RabbitMQ refused a message."))));
+                  send ->
+                      send.completeExceptionally(new IOException("RabbitMQ refused a message."))));
       channel.basicQos(prefetch);
     }
 
