@@ -237,7 +237,7 @@ public record BenchForm(
       case "one-client" ->
           new BenchForm("one-client", 7, Duration.ofSeconds(3), Duration.ofSeconds(120), 1, 0, 0);
       case "amqp" ->
-          new BenchForm("amqp", 5, Duration.ofSeconds(2), Duration.ofSeconds(60), 64, 0, 0);
+          new BenchForm("amqp", 3, Duration.ofSeconds(2), Duration.ofSeconds(60), 64, 0, 0);
       case "start" ->
           new BenchForm("start", 3, Duration.ofSeconds(10), Duration.ofSeconds(150), 64, 0, 0);
       case "commands" ->
