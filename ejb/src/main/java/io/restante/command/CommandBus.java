@@ -4,6 +4,7 @@ import io.restante.dispatch.DispatchGate;
 import io.restante.error.RestanteException;
 import io.restante.idempotency.Answer;
 import io.restante.pipeline.WritePipeline;
+import io.restante.resource.ResourceId;
 import io.restante.resource.ResourceKind;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -11,6 +12,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Accepts the commands of remote callers, and answers after their commit. {@link CommandWorkers}
@@ -18,11 +22,21 @@ import java.util.concurrent.CompletionStage;
  */
 @ApplicationScoped
 public class CommandBus {
+  private static final int LINGER_MILLIS = 5;
+
   private volatile Map<ResourceKind, WritePipeline<Command<?>, Answer<?>>> pipelines = Map.of();
+
+  private volatile Companions companions;
 
   @Inject private DispatchGate gate;
 
-  void open(Map<ResourceKind, WritePipeline<Command<?>, Answer<?>>> started) {
+  void open(
+      Map<ResourceKind, WritePipeline<Command<?>, Answer<?>>> started,
+      Consumer<Runnable> together) {
+    companions =
+        new Companions(
+            together,
+            CompletableFuture.delayedExecutor(LINGER_MILLIS, TimeUnit.MILLISECONDS, Runnable::run));
     pipelines = started;
   }
 
@@ -30,13 +44,32 @@ public class CommandBus {
    * Runs a command. Does not block. The stage completes after the commit, on a thread of an
    * executor.
    */
-  @SuppressWarnings("unchecked") // A command's answer has the command's type.
   public <T> CompletionStage<Answer<T>> run(Command<T> command) {
+    return run(command, null);
+  }
+
+  /**
+   * Runs a command of a consumer. During a lull, it first waits up to 5 ms for another command.
+   *
+   * @param lull null to run it now
+   */
+  @SuppressWarnings("unchecked") // A command's answer has the command's type.
+  public <T> CompletionStage<Answer<T>> run(Command<T> command, Lull lull) {
+    ResourceId resource = command.resources().iterator().next();
+    CompletableFuture<CompletionStage<Answer<?>>> submitted = new CompletableFuture<>();
+    Runnable submission = () -> submitted.complete(submit(resource.kind(), command));
+    if (lull == null) {
+      companions.lead(resource, command.phase(), submission);
+    } else {
+      companions.follow(resource, command.phase(), lull, submission);
+    }
+    return submitted.thenCompose(Function.identity()).thenApply(answer -> (Answer<T>) answer);
+  }
+
+  private CompletionStage<Answer<?>> submit(ResourceKind kind, Command<?> command) {
     Optional<RestanteException> refusal = command.refusalIn(gate.state());
-    CompletionStage<Answer<?>> answered =
-        refusal.isPresent()
-            ? CompletableFuture.failedStage(refusal.get())
-            : pipelines.get(command.resources().iterator().next().kind()).submit(command);
-    return answered.thenApply(answer -> (Answer<T>) answer);
+    return refusal.isPresent()
+        ? CompletableFuture.failedStage(refusal.get())
+        : pipelines.get(kind).submit(command);
   }
 }

@@ -55,7 +55,7 @@ public class CommandWorkers {
                 kind.kind().label(), Command::resources, Command::size, transaction::run));
       }
     }
-    bus.open(pipelines);
+    bus.open(pipelines, factory::together);
   }
 
   @PreDestroy

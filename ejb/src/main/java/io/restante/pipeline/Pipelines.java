@@ -62,6 +62,16 @@ public class Pipelines {
         new PipelineResources(threads, answers, lockWaits, meters, this.lanes));
   }
 
+  /** Runs submissions so that no worker begins a batch between them. They must not wait. */
+  public void together(Runnable submissions) {
+    lanes.lock().lock();
+    try {
+      submissions.run();
+    } finally {
+      lanes.lock().unlock();
+    }
+  }
+
   @PreDestroy
   void stop() {
     answers.shutdown();

@@ -3,12 +3,14 @@ package io.restante.amqp.resource;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
 import io.restante.body.MessageBody;
+import io.restante.command.Lull;
 import io.restante.idempotency.Answer;
 import io.restante.identifier.Address;
 import io.restante.pipeline.Decision;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.Settlement;
+import io.restante.queue.service.QueueService;
 import io.restante.queue.service.TimedDelivery;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +20,7 @@ import java.util.concurrent.CompletionStage;
 final class QueueFeed extends LeasedFeed {
   private final Feeds.Services services;
   private final QueueAddress queue;
+  private final Lull lull = new Lull();
 
   QueueFeed(Feeds.Services services, QueueAddress queue, boolean showsTokens) {
     super(showsTokens);
@@ -44,16 +47,17 @@ final class QueueFeed extends LeasedFeed {
   public CompletionStage<List<Outgoing>> next(Caller caller, Demand demand) {
     return services
         .queues()
-        .receiveTimed(caller, queue, request(demand), demand.patience(), demand.client())
+        .receiveTimed(caller, queue, request(demand), demand.patience(), demand.client(), lull)
         .thenApply(page -> page.stream().map(this::outgoing).toList());
   }
 
   @Override
   public CompletionStage<List<? extends Decision<?>>> settle(
       Caller caller, Settlement how, List<DeliverySettlement> deliveries) {
-    return services
-        .queues()
-        .settle(caller, queue, how, items(deliveries), Optional.empty())
+    QueueService queues = services.queues();
+    return (how == Settlement.ACK
+            ? queues.acknowledge(caller, queue, items(deliveries), lull)
+            : queues.settle(caller, queue, how, items(deliveries), Optional.empty()))
         .thenApply(Answer::outcome);
   }
 

@@ -243,8 +243,9 @@ class FramesIT {
     queue.put(Map.of("payloadLimitBytes", 50_000)).expect(200);
     peer.sendTo(0, queue.path());
 
-    assertThat(error(peer.transferAndWait(0, new Data(new Binary(new byte[50_001])))).getInfo())
-        .containsEntry(Symbol.valueOf("code"), "VALIDATION_FAILED");
+    Map<?, ?> info =
+        error(peer.transferAndWait(0, new Data(new Binary(new byte[50_001])))).getInfo();
+    assertThat(info.get(Symbol.valueOf("code"))).isEqualTo("VALIDATION_FAILED");
     assertThat(error(peer.transferAndWait(0, RawPeer.nested(5_000))).getDescription())
         .contains("32 levels");
     assertThatObject(error(peer.transferAndWait(0, RawPeer.nested(33))).getCondition())

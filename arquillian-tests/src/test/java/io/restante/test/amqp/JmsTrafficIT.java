@@ -149,7 +149,7 @@ class JmsTrafficIT {
             Map.of("protected", Map.of("fields", List.of("/card"), "headers", List.of("secret"))));
     String trusted = domain.principalWith("admin", "protected:read", "protected:write").token();
     Map<String, Object> order = Map.of("card", "4711", "item", "lamp");
-    try (JMSContext plain = Jms.connect(domain, JMSContext.CLIENT_ACKNOWLEDGE);
+    try (JMSContext plain = Jms.connect(domain, JMSContext.AUTO_ACKNOWLEDGE);
         JMSContext privileged = Jms.factory(Jms.Transport.TCP, domain, trusted).createContext()) {
       Queue orders = plain.createQueue(queue.name());
       assertThatThrownBy(() -> plain.createProducer().send(orders, order))
@@ -170,11 +170,12 @@ class JmsTrafficIT {
           .send(orders, order)
           .send(orders, order);
 
-      Message redacted = Jms.next(plain.createConsumer(orders));
+      JMSConsumer consumer = plain.createConsumer(orders);
+      Message redacted = Jms.next(consumer);
       assertThat(redacted.getBody(String.class)).isEqualTo("{\"item\":\"lamp\"}");
       assertThat(redacted.propertyExists("secret")).isFalse();
       assertThat(redacted.getObjectProperty("count")).isEqualTo(3);
-      plain.close();
+      consumer.close();
       Message whole = Jms.next(privileged.createConsumer(orders));
       assertThat(List.of(((MapMessage) whole).getString("card"), whole.getStringProperty("secret")))
           .containsOnly("4711");

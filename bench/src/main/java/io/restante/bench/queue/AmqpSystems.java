@@ -95,7 +95,7 @@ public final class AmqpSystems implements AutoCloseable {
   }
 
   private void addJms(String name, IntFunction<JmsQueues> withPrefetch, Supplier<Duration> cpu) {
-    JmsQueues steps = withPrefetch.apply(0);
+    JmsQueues steps = withPrefetch.apply(1);
     JmsQueues streams = withPrefetch.apply(MessageStream.WINDOW);
     started.add(
         new Broker(name, () -> steps.open(QUEUE), Optional.of(() -> streams.open(QUEUE)), cpu));

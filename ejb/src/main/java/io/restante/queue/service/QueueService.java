@@ -3,6 +3,7 @@ package io.restante.queue.service;
 import io.restante.access.Caller;
 import io.restante.command.CommandBus;
 import io.restante.command.ItemOrder;
+import io.restante.command.Lull;
 import io.restante.idempotency.Answer;
 import io.restante.idempotency.Replay;
 import io.restante.notification.Arrivals;
@@ -79,7 +80,7 @@ public class QueueService {
       ReceiveRequest request,
       Duration wait,
       WaitingClient client) {
-    return poll(new Poll(caller, queue, request, System.nanoTime() + wait.toNanos(), client))
+    return poll(new Poll(caller, queue, request, System.nanoTime() + wait.toNanos(), client, null))
         .thenApply(Page::deliveries);
   }
 
@@ -89,8 +90,9 @@ public class QueueService {
       QueueAddress queue,
       ReceiveRequest request,
       Duration wait,
-      WaitingClient client) {
-    return poll(new Poll(caller, queue, request, System.nanoTime() + wait.toNanos(), client))
+      WaitingClient client,
+      Lull lull) {
+    return poll(new Poll(caller, queue, request, System.nanoTime() + wait.toNanos(), client, lull))
         .thenApply(Page::timed);
   }
 
@@ -111,13 +113,25 @@ public class QueueService {
             caller, queue, settlement, deliveries, replay.map(r -> r.on(queue.resource(), false))));
   }
 
-  /** A receive, which is repeated until it gets messages or its time is over. */
+  /** Acknowledges deliveries whose consumer does not wait for the answer. */
+  public CompletionStage<Answer<List<Decision<MessageState>>>> acknowledge(
+      Caller caller, QueueAddress queue, List<Decision<DeliverySettlement>> deliveries, Lull lull) {
+    return bus.run(
+        commands.settle(caller, queue, Settlement.ACK, deliveries, Optional.empty()), lull);
+  }
+
+  /**
+   * A receive, which is repeated until it gets messages or its time is over.
+   *
+   * @param lull null for a single request
+   */
   private record Poll(
       Caller caller,
       QueueAddress queue,
       ReceiveRequest request,
       long deadline,
-      WaitingClient client) {
+      WaitingClient client,
+      Lull lull) {
     Duration left() {
       return Duration.ofNanos(Math.max(0, deadline - System.nanoTime()));
     }
@@ -161,8 +175,14 @@ public class QueueService {
                       : CompletableFuture.completedStage(page(command, answer.outcome())));
     }
     Arrivals.Waiter waiter = arrivals.listen(command.queue().resource());
-    return bus.run(command)
-        .whenComplete((answer, failure) -> leaveUnlessEmpty(waiter, answer))
+    return bus.run(command, poll.lull())
+        .whenComplete(
+            (answer, failure) -> {
+              leaveUnlessEmpty(waiter, answer);
+              if (poll.lull() != null) {
+                poll.lull().setEmpty(answer != null && answer.outcome().tookLast());
+              }
+            })
         .thenCompose(
             answer -> {
               if (answer.outcome().postponed()) {

@@ -64,13 +64,15 @@ public record ReceiveCommand(
    *     or if the receive got messages
    * @param arrivals the number of arrivals of the queue, for {@link Arrivals}
    * @param maxLeaseSeconds the limit of the queue
+   * @param tookLast whether it has leased messages, and no more wait
    */
   public record Received(
       QueueEntry queue,
       QueueReceives.Page page,
       Instant nextDue,
       long arrivals,
-      int maxLeaseSeconds) {
+      int maxLeaseSeconds,
+      boolean tookLast) {
 
     public List<Leased> leased() {
       return page.leased();
@@ -135,7 +137,12 @@ public record ReceiveCommand(
     receives.begin(request);
     if (!present.getAsBoolean()) {
       return new Received(
-          current, QueueReceives.Page.of(List.of()), null, locked.counters().arrivals(), limit);
+          current,
+          QueueReceives.Page.of(List.of()),
+          null,
+          locked.counters().arrivals(),
+          limit,
+          false);
     }
     Optional<StoredReceive> earlier = key().flatMap(queues.storedReceives()::find);
     QueueReceives.Page page =
@@ -143,16 +150,16 @@ public record ReceiveCommand(
             ? receives.repeat(earlier.get().leasesFor(request.fingerprint()))
             : queues.decide(() -> receives.receive(request, principalId, forwards));
     if (page.postponed()) {
-      return new Received(current, page, null, 0, limit);
+      return new Received(current, page, null, 0, limit, false);
     }
     if (page.leased().isEmpty()) {
       Instant nextDue = waits ? next(locked, page) : null;
-      return new Received(current, page, nextDue, locked.counters().arrivals(), limit);
+      return new Received(current, page, nextDue, locked.counters().arrivals(), limit, false);
     }
     if (earlier.isEmpty()) {
       key().map(key -> stored(key, page, locked.now())).ifPresent(queues.storedReceives()::add);
     }
-    return new Received(current, page, null, 0, limit);
+    return new Received(current, page, null, 0, limit, locked.counters().waitingMessages() == 0);
   }
 
   private static Instant next(LockedQueue locked, QueueReceives.Page page) {

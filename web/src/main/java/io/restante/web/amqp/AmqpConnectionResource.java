@@ -61,7 +61,7 @@ public class AmqpConnectionResource {
       return new ConnectionView(
           report.id(),
           report.principalId(),
-          report.address(),
+          report.address().replaceFirst("/32$", ""),
           report.transport(),
           report.container(),
           report.client(),

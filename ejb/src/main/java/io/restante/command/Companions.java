@@ -1,0 +1,96 @@
+package io.restante.command;
+
+import io.restante.resource.ResourceId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.function.Consumer;
+
+/**
+ * The commands that wait a moment for the next command of their resource, to share its transaction.
+ * So the acknowledgement of one message, the send of the next one and its lease need one commit
+ * instead of three (ADR 51). A crash loses the waiting commands, as it loses those in a pipeline.
+ */
+final class Companions {
+  /** Resources that share a counter only end each other's lulls. */
+  private final AtomicLongArray writes = new AtomicLongArray(4_096);
+
+  private final Map<ResourceId, List<Runnable>> waiting = new ConcurrentHashMap<>();
+  private final Consumer<Runnable> together;
+  private final Executor later;
+
+  /**
+   * @param together runs submissions so that no worker begins a batch between them
+   * @param later runs a task when commands have waited long enough
+   */
+  Companions(Consumer<Runnable> together, Executor later) {
+    this.later = later;
+    this.together = together;
+  }
+
+  /** Submits a command now, and with it those that wait for its resource. */
+  void lead(ResourceId resource, Command.Phase phase, Runnable submission) {
+    if (phase == Command.Phase.WRITE) {
+      writes.incrementAndGet(slot(resource));
+    }
+    List<Runnable> others = waiting.remove(resource);
+    if (others == null) {
+      submission.run();
+    } else {
+      together.accept(
+          () -> {
+            submission.run();
+            others.forEach(Runnable::run);
+          });
+    }
+  }
+
+  /** Submits a command of a consumer: now, or during a lull with the next command. */
+  void follow(ResourceId resource, Command.Phase phase, Lull lull, Runnable submission) {
+    Runnable noted =
+        () -> {
+          if (phase == Command.Phase.RECEIVE) {
+            lull.receivesAfter(writes.get(slot(resource)));
+          }
+          submission.run();
+        };
+    if (!lull.lastsAt(writes.get(slot(resource)))) {
+      lead(resource, phase, noted);
+      return;
+    }
+    List<Runnable> first = new ArrayList<>(List.of(noted));
+    waiting.compute(
+        resource,
+        (same, earlier) -> {
+          if (earlier == null) {
+            later.execute(() -> submit(resource, first));
+            return first;
+          }
+          earlier.add(noted);
+          return earlier;
+        });
+  }
+
+  /** Submits a list whose time is over, unless a command has taken it along. */
+  @SuppressWarnings("ReferenceEquality")
+  private void submit(ResourceId resource, List<Runnable> due) {
+    AtomicBoolean isLeft = new AtomicBoolean();
+    waiting.computeIfPresent(
+        resource,
+        (same, present) -> {
+          isLeft.set(present == due);
+          return isLeft.get() ? null : present;
+        });
+    if (isLeft.get()) {
+      together.accept(() -> due.forEach(Runnable::run));
+    }
+  }
+
+  private int slot(ResourceId resource) {
+    return Math.floorMod(resource.hashCode(), writes.length());
+  }
+}
