@@ -46,8 +46,7 @@ public final class AmqpCodec {
 
   private AmqpCodec() {
     AMQPDefinedTypes.registerAllTypes(decoder, encoder);
-    // The section around the value is a level, too.
-    decoder.setMaxDecodeDepth(MAX_DEPTH + 1);
+    decoder.setMaxDecodeDepth(MAX_DEPTH);
   }
 
   /** Returns the values, one after the other. Leaves out those that are null. */

@@ -89,13 +89,13 @@ public final class AmqpMessage {
   /**
    * Returns a stored message for a receiver.
    *
-   * @param header changes the header of the sender, or a durable one if there was none
+   * @param header changes the header of the sender, or a new one
    * @param annotations replace all earlier annotations of Restante
    */
   public static byte[] forReceiver(
       byte[] stored, Consumer<Header> header, Map<Symbol, Object> annotations) {
     AmqpMessage start = new AmqpMessage(stored, CHANGEABLE::contains);
-    Header sent = start.first(Header.class).orElseGet(AmqpMessage::durable);
+    Header sent = start.header();
     header.accept(sent);
     int rest = start.sections.isEmpty() ? 0 : start.sections.get(start.sections.size() - 1).end();
     ByteArrayOutputStream message = new ByteArrayOutputStream(stored.length + 256);
@@ -105,12 +105,6 @@ public final class AmqpMessage {
             key -> !String.valueOf(key).startsWith(OWN_ANNOTATIONS), annotations));
     message.write(stored, rest, stored.length - rest);
     return message.toByteArray();
-  }
-
-  private static Header durable() {
-    Header header = new Header();
-    header.setDurable(true);
-    return header;
   }
 
   public Header header() {

@@ -60,6 +60,8 @@ public final class Links {
       link.open();
       active.add(attached);
       peer.shared().metrics().addLinks(1);
+      // A sender gets its credit before the next frame, which may be its first transfer.
+      attached.work();
     } catch (RuntimeException failure) {
       refuse(link, Conditions.refusal(failure));
     }

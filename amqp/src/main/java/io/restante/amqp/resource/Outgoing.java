@@ -34,6 +34,7 @@ public record Outgoing(
     private final String id;
     private final Properties properties = new Properties();
     private final Map<Symbol, Object> annotations = new LinkedHashMap<>();
+    private boolean hasOwnHeader;
     private int attempt = 1;
     private Instant expiresAt;
     private UnsignedInteger ttl;
@@ -75,6 +76,7 @@ public record Outgoing(
     }
 
     Outgoing build(MessageBody content, String token, long position) {
+      hasOwnHeader = content.amqp() != null;
       return build(AmqpBodies.sections(content, properties), token, position);
     }
 
@@ -85,6 +87,9 @@ public record Outgoing(
 
     private void complete(Header header) {
       header.setDeliveryCount(UnsignedInteger.valueOf(attempt - 1));
+      if (!hasOwnHeader) {
+ header.setDurable(true);
+}
       header.setFirstAcquirer(null);
       header.setTtl(ttl);
     }

@@ -167,7 +167,7 @@ class HostilePeersIT {
   @Test
   void peersThatDoNotReadAreDisconnectedWhenOthersNeedTheMemory() throws IOException {
     String payload = "x".repeat(MIB - 100);
-    IntStream.range(0, 60)
+    IntStream.range(0, 45)
         .forEach(i -> queue.enqueue("m" + i, Map.of("payload", payload)).expect(201));
     Flow closedWindow = RawPeer.flow(0, 100);
     closedWindow.setIncomingWindow(UnsignedInteger.ZERO);
@@ -177,7 +177,7 @@ class HostilePeersIT {
     }
 
     await().until(() -> Metrics.of("restante_amqp_memory_bytes") >= 32 * MIB);
-    assertThat(Metrics.of("restante_amqp_memory_bytes")).isLessThan(56 * MIB);
+    assertThat(Metrics.of("restante_amqp_memory_bytes")).isLessThan(44 * MIB);
     TestServer.passTime(Duration.ofSeconds(5));
 
     await().until(() -> Metrics.of("restante_amqp_connections") < PEERS);

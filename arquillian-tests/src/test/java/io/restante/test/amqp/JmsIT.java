@@ -1,5 +1,7 @@
 package io.restante.test.amqp;
 
+import jakarta.jms.TransactionRolledBackException;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -143,7 +145,7 @@ class JmsIT {
       assertThat(Jms.next(consumer).getIntProperty("JMSXDeliveryCount")).isEqualTo(2);
 
       jms.createProducer().send(next, "one").send(next, "too many");
-      assertThatThrownBy(jms::commit).isInstanceOf(TransactionRolledBackRuntimeException.class);
+      assertThatThrownBy(jms::commit).hasCauseInstanceOf(TransactionRolledBackException.class);
       assertThat(shipping.counter("storedMessages")).isZero();
 
       assertThat(Jms.next(consumer).getIntProperty("JMSXDeliveryCount")).isEqualTo(3);

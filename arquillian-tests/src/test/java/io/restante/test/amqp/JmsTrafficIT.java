@@ -1,5 +1,7 @@
 package io.restante.test.amqp;
 
+import jakarta.jms.TransactionRolledBackException;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -77,7 +79,7 @@ class JmsTrafficIT {
     try (JMSContext jms = Jms.connect(domain, JMSContext.SESSION_TRANSACTED)) {
       Queue orders = jms.createQueue(queue.name());
       IntStream.range(0, 101).forEach(i -> jms.createProducer().send(orders, "m" + i));
-      assertThatThrownBy(jms::commit).isInstanceOf(TransactionRolledBackRuntimeException.class);
+      assertThatThrownBy(jms::commit).hasCauseInstanceOf(TransactionRolledBackException.class);
 
       IntStream.range(0, 100).forEach(i -> jms.createProducer().send(orders, "m" + i));
       jms.commit();
