@@ -3,4 +3,4 @@
 -- temporary_until: NULL for a usual queue. The node of the connection extends it, and any node deletes the queue after
 -- this time.
 ALTER TABLE queue ADD COLUMN IF NOT EXISTS temporary_until DATETIME(3) NULL;
-CREATE INDEX IF NOT EXISTS queue_temporary ON queue (temporary_until);
+ALTER TABLE queue ADD KEY IF NOT EXISTS queue_temporary (temporary_until);
