@@ -46,7 +46,7 @@ class ReleasedNamesTest {
     for (Path file : files(SCRIPTS)) {
       SCRIPT_WORD.matcher(code(file)).results().forEach(word -> TEXTS.add(word.group()));
     }
-    for (String module : List.of("api", "ejb", "web", "client", "jms-config", "server")) {
+    for (String module : List.of("api", "ejb", "amqp", "web", "client", "jms-config", "server")) {
       for (Path file : files(Path.of("..", module))) {
         if (file.toString().matches(".*/src/main/.*\\.java")) {
           JAVA_TEXT.matcher(code(file)).results().map(ReleasedNamesTest::text).forEach(TEXTS::add);
@@ -75,7 +75,7 @@ class ReleasedNamesTest {
       strings = {
         "setting restante.stream.limit",
         "variable RESTANTE_DB_ADDRESS",
-        "metric restante_queue_damaged",
+        "metric restante_queue_unsound",
         "audit mailbox.destroy",
         "jndi java:global/restante/restante-ejb/LettersBean!io.restante.mailbox.Mailboxes",
         "jms-queue restante.dlq.letters",

@@ -30,6 +30,7 @@ class TimersIT {
     "apply due transitions of messages, *",
     "delete old receipts, 4/10",
     "count the backlogs of queues, 7/10",
+    "delete abandoned temporary queues, 6/10",
     "delete finished redrives, 4/10",
     "redrive dead letters, *",
     "forward messages, *",
