@@ -3,6 +3,7 @@ package io.restante.body;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.restante.content.AmqpForm;
+import io.restante.content.Payloads;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Headers;
 import jakarta.json.JsonObject;
@@ -24,7 +25,7 @@ import java.util.TreeMap;
  * The content of a message or an event. As bytes, its length counts against the limits of the queue
  * or topic.
  *
- * @param contentType null for JSON: see {@link io.restante.content.Payloads}
+ * @param contentType null for JSON: see {@link Payloads}
  * @param amqp the message that an AMQP client has sent, or null. The other fields are read from it
  */
 public record MessageBody(
@@ -78,7 +79,8 @@ public record MessageBody(
     }
     // No JSON text begins with a media type.
     return Optional.of(
-        withoutTrace().asJson(contentType == null ? payload : contentType + '\n' + payload));
+        withoutTrace()
+            .asJson(contentType == null ? payload : contentType + '\n' + payloadAsRead()));
   }
 
   /**
@@ -101,6 +103,16 @@ public record MessageBody(
     return new MessageBody(
         new String(bytes, start, bytes.length - start, UTF_8),
         first == 0 ? Map.of() : headersOf(headers));
+  }
+
+  /** Returns text or bytes as receivers get them, with other escapes or without line breaks. */
+  private String payloadAsRead() {
+    if (amqp != null) {
+      return payload;
+    }
+    return Payloads.isText(contentType)
+        ? Payloads.quote(Payloads.text(contentType, payload))
+        : Payloads.ofBytes(contentType, Payloads.bytes(contentType, payload));
   }
 
   private MessageBody withoutTrace() {
