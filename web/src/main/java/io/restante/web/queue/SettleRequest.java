@@ -35,7 +35,7 @@ public record SettleRequest(
         "generation",
     "position", "sequence", "eventId", "type", "key", "schemaVersion", "occurredAt",
         "correlationId",
-    "causationId", "publishedAt"
+    "causationId", "publishedAt", "contentType", "redacted"
   })
   @Schema(name = "SettleItem")
   public record Item(
