@@ -1,9 +1,6 @@
 package io.restante.spring;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.restante.client.RestanteClient;
-import io.restante.client.request.AtomicCommand;
 import io.restante.client.worker.CommandHandler;
 import io.restante.client.worker.MailboxWorkerBuilder;
 import io.restante.client.worker.ReceivedEvent;
@@ -15,7 +12,6 @@ import io.restante.mailbox.PendingEnvelope;
 import io.restante.queue.QueueAddress;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.TopicAddress;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -41,25 +37,20 @@ record ListenerDefinition(
       QueueAddress address = new QueueAddress(domain, queue.get());
       return configure(
           client.worker(address),
-          message -> call(address.resource(), message, message.headers(), message.payload()));
+          message ->
+              traces.process(address.resource(), message.headers(), () -> method.call(message)));
     }
     if (topic.isPresent()) {
       method.requireHandlerOf(ReceivedEvent.class);
       GroupAddress address = new GroupAddress(new TopicAddress(domain, topic.get()), group.get());
       return configure(
           client.worker(address),
-          event -> call(address.resource(), event, event.headers(), event.payload()));
+          event -> traces.process(address.resource(), event.headers(), () -> method.call(event)));
     }
     method.requireHandlerOf(PendingEnvelope.class);
     MailboxWorkerBuilder worker = client.worker(new MailboxAddress(domain, mailbox.get()));
     resolve(annotation.concurrency()).map(Integer::valueOf).ifPresent(worker::concurrency);
     return worker.handler(method::call)::start;
-  }
-
-  private AtomicCommand call(
-      String resource, Object message, Map<String, String> headers, String payload)
-      throws Exception {
-    return traces.process(resource, headers, () -> method.call(message, payload.getBytes(UTF_8)));
   }
 
   private <T> Supplier<Worker> configure(WorkerBuilder<T> worker, CommandHandler<T> call) {

@@ -77,7 +77,16 @@ final class ListenerMethod {
   }
 
   /** Calls the method, and returns its command or null. */
-  AtomicCommand call(Object message, byte[] body) throws Exception {
+  AtomicCommand call(ReceivedMessage message) throws Exception {
+    return call(message, message.bytes());
+  }
+
+  /** Calls the method, and returns its command or null. */
+  AtomicCommand call(ReceivedEvent event) throws Exception {
+    return call(event, event.bytes());
+  }
+
+  private AtomicCommand call(Object message, byte[] body) throws Exception {
     Object[] arguments =
         Stream.of(declared.getGenericParameterTypes())
             .map(type -> argument(type, message, body))

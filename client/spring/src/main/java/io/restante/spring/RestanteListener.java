@@ -15,8 +15,9 @@ import java.lang.annotation.Target;
  * and {@link #group}, or {@link #mailbox}. All attributes accept placeholders.
  *
  * <p>A parameter of the type {@link ReceivedMessage}, {@link ReceivedEvent} or {@link
- * PendingEnvelope} gets the message. A {@code String} or {@code byte[]} gets the unchanged payload.
- * Any other type is read from its JSON.
+ * PendingEnvelope} gets the message. A {@code String} or {@code byte[]} gets the content: the JSON,
+ * or the text or bytes of a payload with a content type. Any other type is read from this content
+ * as JSON.
  *
  * <p>If the method returns, the message is acknowledged. If it returns an {@link AtomicCommand},
  * the acknowledgement is part of this command. Exceptions have the same outcomes as in any handler.
