@@ -1,12 +1,8 @@
 package io.restante.messaging;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.restante.client.RestanteClient;
 import io.restante.client.worker.Handler;
 import io.restante.client.worker.MailboxWorkerBuilder;
-import io.restante.client.worker.ReceivedEvent;
-import io.restante.client.worker.ReceivedMessage;
 import io.restante.client.worker.Worker;
 import io.restante.client.worker.WorkerBuilder;
 import io.restante.client.worker.WorkerState;
@@ -41,8 +37,8 @@ final class IncomingChannel implements Publisher<Message<?>> {
     this.type = settings.payloadType();
     this.starter =
         switch (settings.kind()) {
-          case QUEUE -> starter(client.worker(settings.queue()), ReceivedMessage::payload);
-          case TOPIC -> starter(client.worker(settings.group()), ReceivedEvent::payload);
+          case QUEUE -> starter(client.worker(settings.queue()));
+          case TOPIC -> starter(client.worker(settings.group()));
           case MAILBOX -> starter(client.worker(settings.mailbox()));
         };
   }
@@ -104,19 +100,17 @@ final class IncomingChannel implements Publisher<Message<?>> {
     return workers.get(handover);
   }
 
-  private <T> Function<Handover, Worker> starter(
-      WorkerBuilder<T> worker, Function<T, String> payload) {
+  private <T> Function<Handover, Worker> starter(WorkerBuilder<T> worker) {
     settings.concurrency().ifPresent(worker::concurrency);
     settings.duration("lease-duration").ifPresent(worker::leaseDuration);
     settings.duration("handler-timeout").ifPresent(worker::handlerTimeout);
-    Function<T, byte[]> body = payload.andThen(text -> text.getBytes(UTF_8));
-    return handover -> worker.handler(handler(handover, body)).start();
+    return handover -> worker.handler(handler(handover)).start();
   }
 
   private Function<Handover, Worker> starter(MailboxWorkerBuilder worker) {
     settings.concurrency().ifPresent(worker::concurrency);
     return handover -> {
-      Handler<PendingEnvelope> handler = handler(handover, PendingEnvelope::body);
+      Handler<PendingEnvelope> handler = handler(handover);
       return worker
           .handler(
               envelope -> {
@@ -131,7 +125,7 @@ final class IncomingChannel implements Publisher<Message<?>> {
     };
   }
 
-  private <T> Handler<T> handler(Handover handover, Function<T, byte[]> body) {
-    return received -> handover.deliver(payloads.read(received, body.apply(received), type));
+  private <T> Handler<T> handler(Handover handover) {
+    return received -> handover.deliver(payloads.read(received, type));
   }
 }

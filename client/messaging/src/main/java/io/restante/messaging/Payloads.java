@@ -2,6 +2,9 @@ package io.restante.messaging;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.restante.client.worker.ReceivedEvent;
+import io.restante.client.worker.ReceivedMessage;
+import io.restante.mailbox.PendingEnvelope;
 import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
@@ -15,10 +18,11 @@ class Payloads {
   private Jsonb mapper;
 
   /** Returns the received message itself if it has the type, otherwise its converted body. */
-  Object read(Object received, byte[] body, Class<?> type) {
+  Object read(Object received, Class<?> type) {
     if (type == received.getClass()) {
       return received;
     }
+    byte[] body = body(received);
     if (type == byte[].class) {
       return body;
     }
@@ -35,6 +39,16 @@ class Payloads {
 
   byte[] bytes(Object payload) {
     return payload instanceof byte[] bytes ? bytes : text(payload).getBytes(UTF_8);
+  }
+
+  /** Returns the JSON, or the text or bytes of a payload with a content type. */
+  private static byte[] body(Object received) {
+    if (received instanceof ReceivedMessage message) {
+      return message.bytes();
+    }
+    return received instanceof ReceivedEvent event
+        ? event.bytes()
+        : ((PendingEnvelope) received).body();
   }
 
   private synchronized Jsonb mapper() {
