@@ -58,6 +58,25 @@ class MessageCommandsIT {
   }
 
   @Test
+  void contentTypeSendsTextOrBytes() throws IOException {
+    Files.write(directory.resolve("logo.png"), new byte[] {0, -1});
+    ctl.ok("create topic news");
+
+    ctl.reading("<ü/>\n").ok("send hello --content-type text/xml");
+    ctl.ok("send topics/news --type logo --content-type image/png --file logo.png");
+
+    JsonNode text = ctl.json("receive hello");
+    assertThat(text.path("contentType").asText()).isEqualTo("text/xml");
+    assertThat(text.path("payload").asText()).isEqualTo("<ü/>\n");
+    JsonNode bytes = ctl.json("tail news");
+    assertThat(bytes.path("contentType").asText()).isEqualTo("image/png");
+    assertThat(bytes.path("payload").asText()).isEqualTo("AP8=");
+    assertThat(ctl.run("send hello 1 --content-type xml").expect(2).err()).contains("media type");
+    assertThat(ctl.run("send hello --content-type text/xml --file logo.png").expect(2).err())
+        .contains("charset");
+  }
+
+  @Test
   void repeatedIdIsADuplicateAndJsonHasTheHeadersButNoLeaseToken() {
     ctl.ok("send hello 1 --id a/1 --header region=eu");
 

@@ -131,11 +131,20 @@ record WideIdsIT(TestDomain domain) {
     String deep = "{\"messageId\":\"deep\",\"payload\":" + "[".repeat(17) + "]".repeat(17) + "}";
     Map<String, ?> daily =
         Map.of("cron", "@daily", "send", Map.of("queue", queue.name(), "payload", 1));
+    Map<String, ?> text = Map.of("contentType", "text/plain", "payload", "lamp");
+    Map<String, ?> textItem =
+        Map.of("queue", queue.name(), "contentType", "text/plain", "payload", "");
     List<Supplier<Reply>> requests =
         List.of(
             () -> queue.enqueue("a/b"),
             () -> queue.caller().post(queue.path() + "/messages", deep),
             () -> topic.publish("e", Map.of("key", "a/b")),
+            () -> queue.enqueue("text", text),
+            () -> topic.publish("text", text),
+            () ->
+                domain
+                    .admin()
+                    .put(base + "/schedules/text", Map.of("every", "PT24H", "send", textItem)),
             () -> domain.mailbox().submit("a/b"),
             () ->
                 domain
@@ -149,7 +158,7 @@ record WideIdsIT(TestDomain domain) {
     EarlierBuild.during(
         () -> {
           requests.forEach(request -> Refusals.require(request.get(), 503, "UNAVAILABLE"));
-          queue.enqueue("a.b").expect(201);
+          queue.enqueue("a.b", Map.of("contentType", "application/json")).expect(201);
         });
 
     requests.forEach(request -> request.get().expect(201));

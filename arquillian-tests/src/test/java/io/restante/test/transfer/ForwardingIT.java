@@ -64,6 +64,17 @@ class ForwardingIT extends ForwardCase {
   }
 
   @Test
+  void messageKeepsItsContentType() {
+    source.enqueue("m", Map.of("contentType", "image/png", "payload", "AP8=")).expect(201);
+    String content = source.payload("m").expect(200).text();
+
+    forward(source, target).expect(201);
+
+    awaitEmpty(source);
+    assertThat(target.payload("m").text()).isEqualTo(content).contains("image/png");
+  }
+
+  @Test
   @Tag("slow")
   void backlogOfLargeMessagesIsSplitIntoBatches() {
     List<String> ids = ids("m", 30);

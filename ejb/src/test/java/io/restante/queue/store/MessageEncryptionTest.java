@@ -2,6 +2,7 @@ package io.restante.queue.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.restante.body.EncryptedBody;
 import io.restante.body.MessageBody;
 import io.restante.keys.KeyedDigest;
 import io.restante.keys.Keys;
@@ -55,6 +56,21 @@ class MessageEncryptionTest {
 
     assertThat(digest(1, "p", later).recognizes(digest(1, "p", first).toBytes())).isTrue();
     assertThat(digest(1, "p", first).toBytes()).hasSize(12);
+  }
+
+  @Test
+  void textAndBytesSurviveAReEncryption() {
+    for (String type : List.of("text/plain", "image/png")) {
+      MessageBody content =
+          new MessageBody("\"AP8=\"", Map.of("amqp.subject", "s", "a", "b"), type, null);
+
+      EncryptedBody again =
+          encryption
+              .encryptAgain(1, "m", encryption.encrypt(1, "m", content.bytes()))
+              .orElseThrow();
+
+      assertThat(encryption.decrypt(1, "m", again)).hasValue(content);
+    }
   }
 
   private KeyedDigest digest(long queueId, String producer, OutgoingMessage message) {

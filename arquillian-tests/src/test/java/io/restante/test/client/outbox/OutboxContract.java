@@ -17,6 +17,7 @@ import io.restante.client.outbox.OnRejected;
 import io.restante.client.outbox.Outbox;
 import io.restante.client.outbox.OutboxItem;
 import io.restante.queue.OutgoingMessage;
+import io.restante.queue.QueueAddress;
 import io.restante.test.harness.TestServer;
 import io.restante.test.harness.Together;
 import io.restante.test.mailbox.RestMailbox;
@@ -54,13 +55,16 @@ abstract class OutboxContract extends UpgradeContract {
   }
 
   @Test
-  void keepsTheContentOfEventsAndSendsARepeatedEnvelopeOnce() throws SQLException {
+  void keepsTheContentOfItemsAndSendsARepeatedEnvelopeOnce() throws SQLException {
     RestTopic topic = RestTopic.in(domain, Map.of());
     RestMailbox mailbox = domain.mailbox();
     Outbox outbox = outbox().start();
     outbox.send(
         OutgoingEvent.of(
             new TopicAddress(topic.domain(), topic.name()), "e", "placed", null, "\"ü📦\\u0000\""));
+    outbox.send(
+        OutgoingMessage.ofText(
+            new QueueAddress(queue.domain(), queue.name()), "m", "text/xml", "<a/>"));
     try (Connection connection = database.begin()) {
       for (String id : List.of("a", "a", "b")) {
         outbox.send(connection, envelope(mailbox, id));
@@ -69,6 +73,7 @@ abstract class OutboxContract extends UpgradeContract {
     }
     awaitTransfers(outbox);
     assertThat(topic.readAll(1).get(0).get("payload").asText()).isEqualTo("ü📦\0");
+    assertThat(queue.payload("m").text("contentType")).isEqualTo("text/xml");
     assertThat(mailbox.pendingIds()).containsExactly("a", "b");
     assertThat(database.column("SELECT id FROM restante_outbox")).isEmpty();
   }

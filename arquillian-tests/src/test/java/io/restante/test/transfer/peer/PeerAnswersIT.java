@@ -120,6 +120,20 @@ class PeerAnswersIT extends PeerCase {
   }
 
   @Test
+  void peerGetsTheContentType() {
+    transfer
+        .source()
+        .enqueue("m", Map.of("contentType", "text/xml", "payload", "<ü/>"))
+        .expect(201);
+    String content = transfer.source().payload("m").expect(200).text();
+
+    transfer.forwardTo(peer);
+
+    transfer.awaitAcknowledged();
+    assertThat(transfer.target().payload("m").text()).isEqualTo(content).contains("text/xml");
+  }
+
+  @Test
   void messageThatExpiresOnItsWayIsNotParked() {
     Instant expiresAt = TestServer.now().plusSeconds(20);
     transfer.source().enqueue("late", Map.of("expiresAt", expiresAt.toString())).expect(201);
