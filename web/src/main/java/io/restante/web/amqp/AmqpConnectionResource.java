@@ -1,10 +1,12 @@
 package io.restante.web.amqp;
 
+import io.restante.access.service.Authorization;
 import io.restante.amqp.connection.AmqpNode;
 import io.restante.amqp.connection.ConnectionReport;
 import io.restante.amqp.link.LinkReport;
 import io.restante.node.ThisNode;
 import io.restante.ratelimit.RateLimit;
+import io.restante.web.idempotency.Writes;
 import io.restante.web.request.Limited;
 import io.restante.web.request.RequestFacts;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -21,6 +23,7 @@ import jakarta.ws.rs.core.Response;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -36,8 +39,12 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 public class AmqpConnectionResource {
   private static final int SHOWN_LINKS = 100;
 
+  /** How long a close waits for the release of messages. A slower release continues afterwards. */
+  private static final int RELEASE_SECONDS = 5;
+
   @Inject private AmqpNode amqp;
   @Inject private ThisNode node;
+  @Inject private Writes writes;
 
   /** The connections, the oldest first. */
   @Schema(name = "AmqpConnections")
@@ -61,7 +68,7 @@ public class AmqpConnectionResource {
       return new ConnectionView(
           report.id(),
           report.principalId(),
-          report.address(),
+          report.address().replaceFirst("/32$", ""),
           report.transport(),
           report.container(),
           report.client(),
@@ -103,15 +110,23 @@ public class AmqpConnectionResource {
   }
 
   @DELETE
-  @Path("/{connection}")
+  @Path("{connection}")
   @Operation(
       operationId = "closeAmqpConnection",
       summary = "Close an AMQP connection of this node",
       description = "Its messages are released. A client with failover connects again.")
+  @Produces(MediaType.WILDCARD)
   @APIResponse(responseCode = "204", description = "The connection is closed")
-  public CompletionStage<Response> close(
+  public Response close(
       @Context HttpServletRequest http, @PathParam("connection") String connection) {
-    return amqp.close(RequestFacts.of(http).caller(), connection)
-        .thenApply(closed -> Response.noContent().build());
+    RequestFacts facts = RequestFacts.of(http);
+    return writes.runWithoutTransaction(
+        facts,
+        Authorization.administrator("amqp.close"),
+        () ->
+            amqp.close(facts.caller(), connection)
+                .toCompletableFuture()
+                .completeOnTimeout(null, RELEASE_SECONDS, TimeUnit.SECONDS)
+                .join());
   }
 }

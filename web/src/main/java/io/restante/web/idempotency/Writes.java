@@ -89,6 +89,24 @@ public class Writes {
         writes.runInBatches(write(request, body, authorization, false), batches, end));
   }
 
+  /**
+   * Runs a write without a request body, outside of a transaction. Responds with 204.
+   *
+   * @param work must be safe to repeat
+   */
+  public Response runWithoutTransaction(
+      RequestFacts request, Authorization authorization, Runnable work) {
+    return runInBatches(
+        request,
+        new Nothing(),
+        authorization,
+        () -> {
+          work.run();
+          return null;
+        },
+        nothing -> Responses.NO_CONTENT);
+  }
+
   private Response run(RequestFacts request, IdempotentWrite write, Supplier<StoredAnswer> work) {
     Answer<StoredAnswer> answer =
         writes.run(write, refusal -> Responses.problem(refusal, request.requestId()), work);
