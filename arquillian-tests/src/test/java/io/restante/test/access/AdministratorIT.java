@@ -97,11 +97,11 @@ class AdministratorIT {
     TestPrincipal administrator = fixture.principal(new TestDomain.Grant("*", "admin", "*"));
     TestPrincipal target = fixture.principal(fixture.grant("mailbox:submit", "mailboxes/x"));
 
-    Reply reply =
-        ApiCalls.send(
-            administrator.client(),
-            route,
-            AdministrationCalls.parameters(fixture, administrator.client(), parametersOf(target)));
+    Map<String, String> parameters =
+        AdministrationCalls.parameters(fixture, administrator.client(), parametersOf(target));
+    parameters.putAll(AdministrationCalls.connectionFor(route));
+
+    Reply reply = ApiCalls.send(administrator.client(), route, parameters);
 
     assertThat(reply.status()).as(reply.toString()).isBetween(200, 204);
   }

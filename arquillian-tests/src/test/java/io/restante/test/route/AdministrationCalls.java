@@ -1,8 +1,10 @@
 package io.restante.test.route;
 
+import io.restante.test.fixture.AmqpClient;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
+import io.restante.test.harness.TestServer;
 import io.restante.test.outbox.DeadEvent;
 import java.util.HashMap;
 import java.util.List;
@@ -18,6 +20,8 @@ public final class AdministrationCalls {
 
   static final Route PAUSE = new Route("POST", "/restante/v1/admin/dispatch/pause");
 
+  private static final String CONNECTIONS = "/restante/v1/admin/amqp/connections";
+  private static final Route CLOSE = new Route("DELETE", CONNECTIONS + "/{connection}");
   private static final String PRINCIPAL = "/restante/v1/principals/{principal}";
   private static final String CHANGES = "/restante/v1/admin/retention-changes";
 
@@ -51,6 +55,8 @@ public final class AdministrationCalls {
           new Sample("GET", "/restante/v1/admin/features", ADMINISTRATOR, null),
           new Sample("POST", "/restante/v1/admin/features/{feature}/enable", ADMINISTRATOR, null),
           new Sample("GET", "/restante/v1/admin/nodes", ADMINISTRATOR, null),
+          new Sample("GET", CONNECTIONS, ADMINISTRATOR, null),
+          new Sample("DELETE", CLOSE.template(), ADMINISTRATOR, null),
           new Sample("GET", "/restante/v1/admin/audit", ADMINISTRATOR, null),
           new Sample("GET", "/restante/v1/admin/encryption", ADMINISTRATOR, null),
           new Sample("GET", "/restante/v1/admin/sealing", ADMINISTRATOR, null),
@@ -79,6 +85,13 @@ public final class AdministrationCalls {
           new Sample("DELETE", PRINCIPAL + "/tokens/{token}", ADMINISTRATOR, null));
 
   private AdministrationCalls() {}
+
+  /** Opens an AMQP connection if the route closes one, and returns its parameter. */
+  public static Map<String, String> connectionFor(Route route) {
+    return route.equals(CLOSE)
+        ? Map.of("connection", new AmqpClient(TestServer.adminToken()).id())
+        : Map.of();
+  }
 
   /**
    * Adds the parameters that the routes for administrators need. For this, it creates a mailbox

@@ -28,6 +28,7 @@ import java.util.stream.Stream;
  *   <li>{@code home}, a domain that has a mailbox {@code stays}
  *   <li>{@code change} and {@code confirmation} of a retention change that the caller has previewed
  *   <li>{@code event}, the id of an outbox event that failed too often
+ *   <li>{@code connection}, the id of an AMQP connection
  * </ul>
  */
 public final class ApiCalls {
@@ -106,6 +107,7 @@ public final class ApiCalls {
     parameters.put("collection", "orders");
     parameters.put("schedule", "nightly");
     parameters.put("saga", "order-17");
+    parameters.put("connection", "none");
     parameters.putAll(some);
     return parameters;
   }

@@ -45,6 +45,7 @@ public final class WriteParameters {
     if (ScheduleCalls.covers(route)) {
       parameters.putAll(ScheduleCalls.create(fixture));
     }
+    parameters.putAll(AdministrationCalls.connectionFor(route));
     return AdministrationCalls.parameters(fixture, caller, parameters);
   }
 }

@@ -8,7 +8,9 @@ import io.restante.client.json.JsonObject;
 import io.restante.client.request.AdminRequests;
 import io.restante.client.request.InboxRequests;
 import io.restante.client.request.PrincipalRequests;
+import io.restante.test.fixture.AmqpClient;
 import io.restante.test.fixture.TestDomain;
+import io.restante.test.harness.TestServer;
 import io.restante.test.outbox.DeadEvent;
 import java.time.Duration;
 import java.util.List;
@@ -22,6 +24,7 @@ record AdminScenarios(RestanteClient client, TestDomain fixture) {
         this::principals,
         this::inspect,
         this::maintain,
+        this::closeConnection,
         this::pause,
         this::changeRetention,
         this::inbox);
@@ -72,6 +75,17 @@ record AdminScenarios(RestanteClient client, TestDomain fixture) {
     // A valid request would change every resource of the shared server.
     assertThatThrownBy(() -> admin.restored(JsonObject.of("skip", -1)))
         .hasMessageContainingAll("VALIDATION_FAILED", "skip");
+  }
+
+  private void closeConnection() {
+    AdminRequests admin = client.admin();
+    try (AmqpClient amqp = new AmqpClient(TestServer.adminToken())) {
+      assertThat(admin.amqpConnections().objects("connections"))
+          .extracting(connection -> connection.text("connectionId"))
+          .contains(amqp.id());
+      admin.closeAmqpConnection(amqp.id());
+      assertThat(amqp.listed()).isEmpty();
+    }
   }
 
   private void pause() {

@@ -69,6 +69,16 @@ public final class AdminRequests {
     return transport.send(Request.get("/admin/nodes"), answer -> answer.objects("nodes"));
   }
 
+  /** Returns the AMQP {@code connections} of the {@code node} that answers. */
+  public JsonObject amqpConnections() {
+    return transport.send(Request.get("/admin/amqp/connections")).body();
+  }
+
+  /** Closes an AMQP connection, and releases its messages. Only its own node knows it. */
+  public void closeAmqpConnection(String connectionId) {
+    transport.send(Request.delete("/admin/amqp/connections/{}", connectionId));
+  }
+
   /** Returns the encryption keys and the tables that use them. */
   public JsonObject encryption() {
     return transport.send(Request.get("/admin/encryption")).body();

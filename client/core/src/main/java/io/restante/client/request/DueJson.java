@@ -63,7 +63,8 @@ final class DueJson {
   private static JsonObject json(SendItem item) {
     if (item instanceof SendItem.ToQueue message) {
       return JsonObject.of("queue", message.queue())
-          .withJson("payload", message.payload()).with("contentType", message.contentType())
+          .withJson("payload", message.payload())
+          .with("contentType", message.contentType())
           .with("headers", message.headers())
           .with("orderingKey", message.orderingKey());
     }
@@ -71,7 +72,8 @@ final class DueJson {
       return JsonObject.of("topic", event.topic())
           .with("type", event.type())
           .with("key", event.key())
-          .withJson("payload", event.payload()).with("contentType", event.contentType())
+          .withJson("payload", event.payload())
+          .with("contentType", event.contentType())
           .with("headers", event.headers())
           .with("schemaVersion", event.details().schemaVersion())
           .with("correlationId", event.details().correlationId())

@@ -42,7 +42,8 @@ public final class ItemJson {
     MessageOrigin origin = message.origin();
     return JsonObject.EMPTY
         .with("messageId", message.messageId())
-        .withJson("payload", message.payload()).with("contentType", message.contentType())
+        .withJson("payload", message.payload())
+        .with("contentType", message.contentType())
         .with("headers", message.headers())
         .with("orderingKey", message.orderingKey())
         .with("notBefore", message.notBefore())
@@ -57,7 +58,8 @@ public final class ItemJson {
         .with("eventId", event.eventId())
         .with("type", event.type())
         .with("key", event.key())
-        .withJson("payload", event.payload()).with("contentType", event.contentType())
+        .withJson("payload", event.payload())
+        .with("contentType", event.contentType())
         .with("headers", event.headers())
         .with("schemaVersion", event.details().schemaVersion())
         .with("occurredAt", event.details().occurredAt())
@@ -124,7 +126,9 @@ public final class ItemJson {
         json.integer("attempt"),
         json.instant("leaseUntil"),
         json.integer("generation"),
-        json.object("redacted", ItemJson::protection), json.text("contentType"), null);
+        json.object("redacted", ItemJson::protection),
+        json.text("contentType"),
+        null);
   }
 
   public static EventDelivery eventDelivery(JsonObject json) {
@@ -148,7 +152,9 @@ public final class ItemJson {
         details(json),
         json.instant("publishedAt"),
         null,
-        json.object("redacted", ItemJson::protection), json.text("contentType"), null);
+        json.object("redacted", ItemJson::protection),
+        json.text("contentType"),
+        null);
   }
 
   public static PendingEnvelope envelope(JsonObject json) {
