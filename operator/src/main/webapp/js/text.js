@@ -142,6 +142,9 @@ export const T = {
   targetQueue: "Target queue",
 
   // actions/installation.js
+  closeConnection: "Close connection",
+  closeConnectionFrom: "Close the connection from {address}",
+  closeConnectionMeans: "Its messages are released. A client with failover connects again.",
   confirmTheRestore: "Confirm the restore",
   overdueSagas: "Overdue sagas",
   overdueSchedules: "Overdue schedules",
@@ -522,6 +525,7 @@ export const T = {
   whatHappens: "What happens",
 
   // pages/audit.js
+  amqpAny: "AMQP: connections",
   collectionAny: "Collection: anything",
   deadLettersRedriven: "Dead letters: redriven",
   dispatchAny: "Installation: paused or resumed",
@@ -584,7 +588,13 @@ export const T = {
 
   // pages/health.js
   allPass: "All pass",
+  amqpConnections: "AMQP connections",
+  amqpIsOff: "AMQP is switched off on this node.",
   checks: "Checks",
+  client: "Client",
+  clientAddress: "Address",
+  clientId: "Client id",
+  connectionsOfNode: "Only those of the node {node}",
   countersChecked: "Counters checked",
   databaseConnections: "Database connections",
   encryptionKeys: "Encryption keys",
@@ -593,7 +603,10 @@ export const T = {
   keyIsUnused: "No row has this key. It may be retired.",
   keyIsUsed: "Still in use in: {tables}",
   lastReport: "Last report",
+  links: "Links",
+  noConnections: "No client is connected.",
   nodes: "Nodes",
+  opened: "Opened",
   outboxIs: "Acknowledgements and webhook calls that follow a commit",
   outboxIsEmpty: "No event waits in the outbox.",
   reEncryption: "Re-encryption",
@@ -602,6 +615,8 @@ export const T = {
   schema: "Schema",
   started: "Started",
   timers: "Timers",
+  transport: "Transport",
+  unsettled: "Unsettled",
 
   // pages/inbox.js
   deadMessages: "Dead messages",

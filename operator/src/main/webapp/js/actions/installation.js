@@ -1,6 +1,8 @@
 /** The actions for the whole installation. */
 
 import { Facts } from "../components/facts.js";
+import { Who } from "../components/links.js";
+import { UserText } from "../components/user-text.js";
 import { numberText } from "../format.js";
 import { fill, html } from "../html.js";
 import { T } from "../text.js";
@@ -64,5 +66,28 @@ export function retryOutboxEvent({ id }) {
     title: fill(T.retryEvent, { id }),
     describe: () => T.retryEventMeans,
     call: () => ({ method: "POST", path: `/admin/outbox/${id}/retry` }),
+  };
+}
+
+/**
+ * @param {Item} connection an AMQP connection of the node that answers
+ * @returns {Action}
+ */
+export function closeConnection({ connectionId, principalId, address, container, unsettled }) {
+  return {
+    label: T.closeConnection,
+    title: fill(T.closeConnectionFrom, { address }),
+    danger: true,
+    describe: () => html`
+      <p>${T.closeConnectionMeans}</p>
+      <${Facts}
+        of=${[
+          [T.principal, html`<${Who} id=${principalId} />`],
+          [T.clientId, html`<${UserText} text=${container} />`],
+          [T.unsettled, numberText(unsettled)],
+        ]}
+      />
+    `,
+    call: () => ({ method: "DELETE", path: `/admin/amqp/connections/${encodeURIComponent(connectionId)}` }),
   };
 }

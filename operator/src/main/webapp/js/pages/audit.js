@@ -35,6 +35,7 @@ const ACTIONS = [
   ["token.*", T.tokenAny],
   ["authenticate", T.tokenInvalid],
   ["dispatch.*", T.dispatchAny],
+  ["amqp.*", T.amqpAny],
 ];
 
 export function AuditPage() {

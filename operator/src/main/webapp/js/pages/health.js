@@ -1,10 +1,11 @@
-import { pauseDispatch } from "../actions/installation.js";
+import { closeConnection, pauseDispatch } from "../actions/installation.js";
 import { State, stateText } from "../components/badge.js";
 import { DeadOutboxEvents } from "../components/dead-outbox-events.js";
+import { Who } from "../components/links.js";
 import { Loaded } from "../components/loaded.js";
 import { Page } from "../components/page.js";
 import { Panel } from "../components/panel.js";
-import { numberColumn, Table, textColumn, timeColumn } from "../components/table.js";
+import { actionColumn, numberColumn, Table, textColumn, timeColumn } from "../components/table.js";
 import { SLOWLY, useData } from "../data.js";
 import { NONE } from "../format.js";
 import { fill, html } from "../html.js";
@@ -44,6 +45,18 @@ const NODE_COLUMNS = [
 ];
 
 /** @type {Column[]} */
+const CONNECTION_COLUMNS = [
+  { label: T.principal, cell: (connection) => html`<${Who} id=${connection.principalId} />` },
+  textColumn(T.clientAddress, "address"),
+  textColumn(T.transport, "transport"),
+  { ...textColumn(T.client, "client"), style: "wide" },
+  numberColumn(T.links, "linkCount"),
+  numberColumn(T.unsettled, "unsettled"),
+  timeColumn(T.opened, "openedAt"),
+  actionColumn((connection) => [closeConnection(connection)]),
+];
+
+/** @type {Column[]} */
 const OUTBOX_COLUMNS = [
   { label: T.type, cell: (count) => stateText(count.type) },
   { label: T.state, style: "wide", cell: (count) => html`<${State} of=${count.state} />` },
@@ -80,6 +93,7 @@ export function HealthPage() {
             />`}
         <//>
       <//>
+      <${AmqpConnections} />
       <${Panel} title=${T.outbox} note=${T.outboxIs}>
         <${Loaded} state=${useData("/admin/outbox", { every: SLOWLY / 2 })}>
           ${(/** @type {Item} */ { counts, dead }) => html`
@@ -109,6 +123,25 @@ export function HealthPage() {
         <ul class="links">
           ${SERVER_PAGES.map(([label, page]) => html`<li><a href=${`${server.replace(/\/$/, "")}/index.html#${page}`} target="_blank" rel="noreferrer">${label}</a></li>`)}
         </ul>
+      <//>
+    <//>
+  `;
+}
+
+function AmqpConnections() {
+  const state = useData("/admin/amqp/connections", { every: SLOWLY / 2 });
+  const node = state.data?.node;
+  return html`
+    <${Panel} title=${T.amqpConnections} note=${node && fill(T.connectionsOfNode, { node })}>
+      <${Loaded} state=${state}>
+        ${(/** @type {Item} */ { enabled, connections }) =>
+          html`<${Table}
+            label=${T.amqpConnections}
+            rows=${connections}
+            keyOf=${(/** @type {Item} */ connection) => connection.connectionId}
+            columns=${CONNECTION_COLUMNS}
+            empty=${enabled ? T.noConnections : T.amqpIsOff}
+          />`}
       <//>
     <//>
   `;

@@ -7,7 +7,9 @@ import static org.awaitility.Awaitility.await;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.options.AriaRole;
 import io.restante.test.encryption.StoredBodies;
+import io.restante.test.fixture.AmqpClient;
 import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.group.RestGroup;
 import io.restante.test.harness.Dispatch;
 import io.restante.test.harness.RestClient;
@@ -262,6 +264,35 @@ class ResourceActionsIT extends BrowserCase {
     String token = tab.dialog().locator(".secret").innerText();
     tab.confirm("Close");
     return RestClient.as(token);
+  }
+
+  @Test
+  void amqpConnectionIsClosedAndItsMessageIsShownAsText() {
+    RestQueue queue = queue("orders", Map.of());
+    queue.enqueue("xml", Map.of("contentType", "text/xml", "payload", "<b>\"a\"</b>")).expect(201);
+    TestPrincipal consumer = domain.principalWith("queue:consume");
+    String name = domain.admin().get("/principals/" + consumer.id()).text("name");
+    try (AmqpClient client = new AmqpClient(consumer.token(), "<i>till 1</i>")) {
+      client.hold(queue);
+
+      open("health").shows(name);
+      assertThat(tab.row(name)).containsText("QpidJMS");
+      tab.begin(tab.row(name), "Close connection")
+          .says("<i>till 1</i>")
+          .confirm("Close connection");
+
+      assertThat(tab.row(name)).hasCount(0);
+      assertThat(queue.state("xml")).isEqualTo("READY");
+    }
+    queue.enqueue("png", Map.of("contentType", "image/png", "payload", "AP8=")).expect(201);
+    tab.show(at("queues/orders/messages/xml"), "Headers and payload");
+    Tab.button(tab.main(), "Show").click();
+    tab.shows("text/xml");
+    assertThat(Tab.field(tab.main(), "Content")).hasText("<b>\"a\"</b>");
+    tab.show(at("queues/orders/messages/png"), "png");
+    Tab.button(tab.main(), "Show").click();
+    tab.shows("image/png, in base64");
+    assertThat(Tab.field(tab.main(), "Content")).hasText("AP8=");
   }
 
   @Test
