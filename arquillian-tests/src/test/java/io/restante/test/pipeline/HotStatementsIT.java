@@ -76,6 +76,7 @@ class HotStatementsIT {
           "ORDER BY due_at, first_sequence LIMIT",
           "DELETE m FROM JSON_TABLE",
           "DELETE FROM queue_receipt",
+          "temporary_until<",
           "DELETE FROM topic_body",
           "p.received_at <=",
           "DELETE FROM topic_event");
@@ -106,7 +107,7 @@ class HotStatementsIT {
           q.max_stored_messages, q.max_stored_bytes, q.max_in_flight_messages,
           q.max_in_flight_bytes, q.max_lease_seconds, q.retry_base_millis, q.retry_max_millis,
           q.retry_factor, q.retry_jitter, q.max_dead_letter_messages, q.max_dead_letter_bytes,
-          q.ordering, q.parked_head, q.payload_limit_bytes, q.paused, q.created_at, NULL, NULL
+          q.ordering, q.parked_head, q.payload_limit_bytes, q.paused, q.created_at, NULL, NULL, NULL
           FROM (SELECT * FROM queue LIMIT 1) q JOIN seq_1_to_1000 s
       """;
 
