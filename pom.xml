@@ -99,6 +99,9 @@
     <version.elasticmq>1.6.14</version.elasticmq>
     <version.qpid.jms>2.10.0</version.qpid.jms>
     <version.protonj2>1.5.0</version.protonj2>
+    <version.camel>4.22.3</version.camel>
+    <!-- The version on which Camel depends. -->
+    <version.spring.jms>7.0.11</version.spring.jms>
     <version.kafka>4.2.0</version.kafka>
     <version.rabbitmq.client>5.38.0</version.rabbitmq.client>
     <version.slf4j>2.0.17</version.slf4j>
