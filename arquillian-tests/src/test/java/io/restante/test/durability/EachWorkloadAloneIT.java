@@ -2,6 +2,7 @@ package io.restante.test.durability;
 
 import io.restante.test.atomic.AtomicWorkload;
 import io.restante.test.client.worker.WorkerWorkload;
+import io.restante.test.failover.AmqpWorkload;
 import io.restante.test.harness.FaultServer;
 import io.restante.test.harness.OnFaultServer;
 import io.restante.test.harness.OwnServer;
@@ -64,6 +65,11 @@ class EachWorkloadAloneIT {
   @Test
   void eachMovedDeadLetterArrivesOnce() throws IOException, SQLException {
     killDuring(new MoveWorkload(own), 4);
+  }
+
+  @Test
+  void eachOrderOfAmqpClientsIsShippedOnce() throws IOException, SQLException {
+    killDuring(new AmqpWorkload(own), 10);
   }
 
   /** Kills the database and the node in turn. */

@@ -46,6 +46,11 @@ final class Relay implements AutoCloseable {
     links.forEach(Link::close);
   }
 
+  /** Closes each open connection when the server next sends on it. The client gets none of that. */
+  void cutAnswers() {
+    links.forEach(link -> link.cutsAnswer = true);
+  }
+
   /**
    * Closes the connections of the next commits, when the server has answered and the node has not
    * heard it.

@@ -3,6 +3,8 @@ package io.restante.test.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.restante.test.durability.Workload;
+import io.restante.test.failover.AmqpWorkload;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.LiveSettings;
 import io.restante.test.harness.OnTwoNodes;
@@ -10,6 +12,8 @@ import io.restante.test.harness.OwnServer;
 import io.restante.test.harness.RestClient;
 import io.restante.test.harness.TwoNodes;
 import io.restante.test.queue.RestQueue;
+import java.io.IOException;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -24,18 +28,21 @@ class KillIT {
       Map.of("retryJitter", "FULL", "retryBaseMillis", YEAR, "retryMaxMillis", YEAR);
 
   /**
-   * The test also checks two effects of a crash:
+   * The test also checks three effects of a crash:
    *
    * <ul>
    *   <li>The rate limits of the killed node begin again. Those of the other node do not change.
    *   <li>Messages keep the retry times that they had before the crash.
+   *   <li>AMQP clients continue on the other node, and no message is lost or doubled.
    * </ul>
    */
   @Test
-  void nodeAndDatabaseServeAgainAfterTheyWereKilled() {
+  void nodeAndDatabaseServeAgainAfterTheyWereKilled() throws IOException, SQLException {
     OwnServer own = TwoNodes.running();
     try (LiveSettings first = own.settings(0);
-        LiveSettings second = own.settings(1)) {
+        LiveSettings second = own.settings(1);
+        Workload amqp = new AmqpWorkload(own)) {
+      amqp.start();
       for (LiveSettings node : List.of(first, second)) {
         node.set("restante.ratelimit.refused.per-minute", "1")
             .set("restante.ratelimit.refused.burst", "2")
@@ -46,12 +53,15 @@ class KillIT {
       List<String> retryTimes = createRetries(queue);
       String token = domain.principal().token();
       useUpRefusals(own.admin(0).withToken(token));
+      amqp.awaitProgress();
       own.node(0).kill();
       assertThat(own.admin(1).put("/domains/main/mailboxes/hello", "{}").status()).isIn(200, 201);
+      amqp.awaitProgress();
 
       own.node(0).start().awaitReady();
       useUpRefusals(own.admin(0).withToken(token));
       useUpRefusals(own.admin(1).withToken(token));
+      amqp.awaitProgress();
       own.database().kill();
       own.database().start();
 
@@ -60,6 +70,8 @@ class KillIT {
       assertThat(own.admin(0).put("/domains/main/mailboxes/hello", "{}").status()).isIn(200, 201);
       assertThat(readRetryTimes(queue)).isEqualTo(retryTimes);
       assertThat(readRetryTimes(queue.as(own.admin(0)))).isEqualTo(retryTimes);
+      amqp.awaitProgress();
+      amqp.verify();
     }
   }
 
