@@ -163,6 +163,11 @@ public final class AmqpConnection implements Peer {
   }
 
   @Override
+  public String client() {
+    return engine.client();
+  }
+
+  @Override
   public Executor strand() {
     return strand;
   }
@@ -382,14 +387,14 @@ public final class AmqpConnection implements Peer {
   }
 
   private void write() {
-    if (engine == null
-        || !active
-        || state == State.CLOSING
-        || state == State.CLOSED
-        || disconnected) {
+    if (engine == null || !active || state == State.CLOSING || state == State.CLOSED) {
       return;
     }
     for (ByteBuffer bytes = engine.output(); bytes != null; bytes = engine.output()) {
+      if (disconnected) {
+        // The engine reads the frames after a login only when its answer was taken.
+        continue;
+      }
       if (memory.held(Memory.Use.OUTPUT) == 0) {
         lastProgress = now();
       }

@@ -35,10 +35,11 @@ final class Engine {
   private final TransportImpl transport = new TransportImpl();
   private final Connection connection = Connection.Factory.create();
   private final Collector events = Collector.Factory.create();
+  private final Echoes echoes = new Echoes(transport);
   private final Sasl sasl;
 
   Engine(AmqpConfig config, String container, Consumer<ErrorCondition> onViolation) {
-    transport.setFrameHandler(new FrameRules(transport, config.sessions(), onViolation));
+    transport.setFrameHandler(new FrameRules(transport, echoes, config.sessions(), onViolation));
     transport.setMaxFrameSize(AmqpConfig.FRAME_BYTES);
     transport.setOutboundFrameSizeLimit(AmqpConfig.FRAME_BYTES);
     // This is also the limit for the frames of SASL. The default of 512 bytes is too small for a
@@ -79,6 +80,10 @@ final class Engine {
   /** Returns the next bytes for the client, or null. */
   ByteBuffer output() {
     int pending = transport.pending();
+    if (pending == 0 && !echoes.isEmpty() && !hasFailed()) {
+      echoes.write();
+      pending = transport.pending();
+    }
     if (pending <= 0) {
       return null;
     }

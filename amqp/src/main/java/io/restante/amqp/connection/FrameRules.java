@@ -32,6 +32,7 @@ final class FrameRules implements FrameHandler {
   private static final Symbol TRANSACTION = Symbol.valueOf("txn-id");
 
   private final TransportImpl engine;
+  private final Echoes echoes;
   private final int sessions;
   private final Consumer<ErrorCondition> onViolation;
 
@@ -40,8 +41,10 @@ final class FrameRules implements FrameHandler {
 
   private boolean opened;
 
-  FrameRules(TransportImpl engine, int sessions, Consumer<ErrorCondition> onViolation) {
+  FrameRules(
+      TransportImpl engine, Echoes echoes, int sessions, Consumer<ErrorCondition> onViolation) {
     this.engine = engine;
+    this.echoes = echoes;
     this.sessions = sessions;
     this.onViolation = onViolation;
   }
@@ -51,6 +54,9 @@ final class FrameRules implements FrameHandler {
     ErrorCondition violation =
         frame.getBody() instanceof EmptyFrame ? null : check(frame.getChannel(), frame.getBody());
     if (violation == null) {
+      if (frame.getBody() instanceof Flow flow && flow.getEcho()) {
+        echoes.add(frame.getChannel(), flow.getHandle());
+      }
       return engine.handleFrame(frame);
     }
     onViolation.accept(violation);

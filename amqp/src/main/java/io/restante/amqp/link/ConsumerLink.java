@@ -9,6 +9,7 @@ import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.notification.WaitingClient;
 import io.restante.pipeline.Decision;
+import io.restante.queue.QueueAddress;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -35,6 +36,7 @@ final class ConsumerLink extends AmqpLink {
   private final Feed feed;
   private final Leases leases;
   private final Unsettled unsettled;
+  private final Reserve reserve;
 
   /** The deliveries that wait for the session window. */
   private final Deque<Delivery> unwritten = new ArrayDeque<>();
@@ -43,6 +45,9 @@ final class ConsumerLink extends AmqpLink {
   private long tags;
   private Receive receive;
   private boolean pausing;
+
+  /** Whether the receiver has had credit for several messages. Only then it gets a reserve. */
+  private boolean prefetches;
 
   /** Whether a receive since the last flow frame has found no more messages. */
   private boolean exhausted;
@@ -54,12 +59,19 @@ final class ConsumerLink extends AmqpLink {
     this.feed = feed;
     this.leases = new Leases(peer, feed);
     this.unsettled = new Unsettled(peer, feed, leases, transactions, showsTokens);
+    this.reserve = new Reserve(peer, this::releaseReserved);
   }
 
   /** One request for messages. */
   private final class Receive implements WaitingClient {
     private volatile boolean cancelled;
     private volatile Runnable wake = () -> {};
+
+    /** Whether messages beyond the credit go to the reserve. */
+    private boolean reserves;
+
+    /** Whether earlier messages were released. Its own messages must not overtake them. */
+    private boolean overtaken;
 
     @Override
     public boolean isThere() {
@@ -99,6 +111,7 @@ final class ConsumerLink extends AmqpLink {
   @Override
   void onFlow() {
     exhausted = false;
+    prefetches |= sender.getCredit() > 1;
     if (receive != null && (sender.getDrain() || sender.getCredit() <= 0)) {
       receive.cancel();
     }
@@ -107,15 +120,24 @@ final class ConsumerLink extends AmqpLink {
   @Override
   void work() {
     leases.submit();
-    if (receive != null || hasEnded() || sender.getCredit() <= 0 || isDrained()) {
+    while (!reserve.isEmpty() && sender.getCredit() > 0 && unsettled.room() > 0) {
+      transfer(reserve.take());
+    }
+    int ahead = ahead();
+    int credit = Math.max(0, sender.getCredit());
+    if (receive != null || hasEnded() || credit + ahead <= 0 || isDrained()) {
       return;
     }
-    int wanted = Math.min(sender.getCredit(), unsettled.room());
+    int wanted =
+        Math.min(Math.min(credit, Unsettled.MOST) + ahead, unsettled.room()) - reserve.size();
     if (wanted <= 0 || pausing) {
       exhausted = sender.getDrain();
     } else if (peer.memory().mayLease()) {
       Receive next = new Receive();
-      Feed.Demand demand = new Feed.Demand(wanted, sender.getDrain() ? Duration.ZERO : WAIT, next);
+      next.reserves = wanted > credit;
+      Duration patience = next.reserves ? Reserve.HOLD : WAIT;
+      Feed.Demand demand =
+          new Feed.Demand(wanted, sender.getDrain() ? Duration.ZERO : patience, next);
       Optional<Duration> lease = feed.lease();
       receive = next;
       peer.call(
@@ -139,6 +161,7 @@ final class ConsumerLink extends AmqpLink {
     if (receive != null) {
       receive.cancel();
     }
+    reserve.releaseAll();
     unsettled.end(ending);
     unwritten.clear();
     countUnwritten(0);
@@ -155,6 +178,21 @@ final class ConsumerLink extends AmqpLink {
         "RECEIVER", Addresses.of(feed.address()), sender.getCredit(), unsettled.size());
   }
 
+  /** Returns how many messages the link may lease beyond its credit. */
+  private int ahead() {
+    return prefetches && !sender.getDrain() && feed.address() instanceof QueueAddress
+        ? reserve.target()
+        : 0;
+  }
+
+  private void releaseReserved(Outgoing message) {
+    leases.release(leases.add(message.token()));
+    if (receive != null && !receive.overtaken) {
+      receive.overtaken = true;
+      receive.cancel();
+    }
+  }
+
   private boolean isDrained() {
     return exhausted && sender.getDrain();
   }
@@ -166,7 +204,8 @@ final class ConsumerLink extends AmqpLink {
   }
 
   private void onPage(Feed.Demand demand, Optional<Duration> lease, Decision<List<Outgoing>> page) {
-    boolean complete = receive.isThere();
+    Receive ended = receive;
+    boolean complete = ended.isThere();
     receive = null;
     if (page.refusal() != null) {
       onRefusal(page.refusal(), lease);
@@ -177,14 +216,17 @@ final class ConsumerLink extends AmqpLink {
     boolean isRewound = false;
     for (Outgoing message : page.result()) {
       requireSmallEnough(message);
-      if (!hasEnded() && sender.getCredit() > 0) {
+      boolean keeps = !hasEnded() && !ended.overtaken;
+      if (keeps && reserve.isEmpty() && sender.getCredit() > 0) {
         transfer(message);
-        continue;
-      }
-      leases.release(leases.add(message.token()));
-      if (!isRewound) {
-        feed.rewind(message);
-        isRewound = true;
+      } else if (keeps && (ended.reserves || !reserve.isEmpty())) {
+        reserve.add(message);
+      } else {
+        leases.release(leases.add(message.token()));
+        if (!isRewound) {
+          feed.rewind(message);
+          isRewound = true;
+        }
       }
     }
   }
@@ -220,6 +262,7 @@ final class ConsumerLink extends AmqpLink {
     sender.sendNoCopy(ReadableBuffer.ByteBufferReader.wrap(message.sections()));
     sender.advance();
     unwritten.add(delivery);
+    reserve.countTransfer();
     countUnwritten(unwrittenBytes + message.sections().capacity());
     peer.shared().metrics().delivered();
   }

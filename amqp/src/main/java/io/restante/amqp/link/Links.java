@@ -98,9 +98,9 @@ public final class Links {
   }
 
   public void work() {
-    for (AmqpLink link : active) {
-      link.work();
-    }
+    // Receivers are first, so that their commands can join the sends of the same step.
+    active.stream().filter(ConsumerLink.class::isInstance).forEach(AmqpLink::work);
+    active.stream().filter(IncomingLink.class::isInstance).forEach(AmqpLink::work);
     active.removeIf(AmqpLink::finish);
   }
 

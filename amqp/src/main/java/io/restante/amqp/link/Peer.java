@@ -29,6 +29,9 @@ public interface Peer {
   /** Returns the caller without a check, to give back what it holds. */
   Caller owner();
 
+  /** Returns the product and the version that the client has named, or null. */
+  String client();
+
   /** Returns the executor that runs the work of this connection, one task at a time. */
   Executor strand();
 

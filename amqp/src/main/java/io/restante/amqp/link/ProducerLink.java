@@ -40,6 +40,12 @@ final class ProducerLink extends IncomingLink {
   /** The memory of a transfer beside its bytes. */
   private static final int OVERHEAD = 512;
 
+  /** A command waits for more transfers as long as the last one took, but at most this time. */
+  private static final Duration LONGEST_GATHERING = Duration.ofMillis(4);
+
+  /** With so much in a command, a larger one saves little. */
+  private static final int MOST_GATHERED = 32;
+
   private final Address target;
   private final Transactions transactions;
   private final boolean needsGrant;
@@ -47,6 +53,14 @@ final class ProducerLink extends IncomingLink {
   private int running;
   private boolean pausing;
   private long checked;
+
+  /**
+   * How many transfers were unanswered at the last answer. The client has a window of this size.
+   */
+  private int window;
+
+  private long gathersUntil;
+  private boolean gathering;
 
   /**
    * A transfer that has no answer yet.
@@ -99,13 +113,14 @@ final class ProducerLink extends IncomingLink {
 
   @Override
   void work() {
-    if (running == 0 && !pausing && !waiting.isEmpty()) {
+    if (running == 0 && !pausing && !waiting.isEmpty() && !awaitsMore()) {
       List<Sent> batch = nextBatch();
       running = batch.size();
+      long begun = peer.now();
       peer.call(
           () ->
               peer.shared().targets().send(peer.caller(), batch.stream().map(Sent::item).toList()),
-          results -> onResults(batch, results));
+          results -> onResults(batch, begun, results));
     }
     replenish(
         running + waiting.size(),
@@ -148,6 +163,22 @@ final class ProducerLink extends IncomingLink {
             sent.properties().getTo(), JMS_TOPIC.equals(sent.annotation(JMS_DESTINATION)));
   }
 
+  /**
+   * Returns true if the client probably fills its window again soon. Then all its transfers share
+   * one commit. A client that waits for each answer is never delayed.
+   */
+  private boolean awaitsMore() {
+    long left = gathersUntil - peer.now();
+    if (waiting.size() >= window || hasEnded() || left <= 0) {
+      return false;
+    }
+    if (!gathering) {
+      gathering = true;
+      peer.later(Duration.ofNanos(left), () -> gathering = false);
+    }
+    return true;
+  }
+
   private List<Sent> nextBatch() {
     List<Sent> batch = new ArrayList<>();
     while (!waiting.isEmpty() && batch.size() < CREDIT && fits(waiting.peek().item(), batch)) {
@@ -160,9 +191,12 @@ final class ProducerLink extends IncomingLink {
     return batch.stream().allMatch(earlier -> earlier.item().fitsWith(next));
   }
 
-  private void onResults(List<Sent> batch, Decision<List<? extends Decision<?>>> results) {
+  private void onResults(
+      List<Sent> batch, long begun, Decision<List<? extends Decision<?>>> results) {
+    window = Math.min(running + waiting.size(), MOST_GATHERED);
     running = 0;
     checked = peer.now();
+    gathersUntil = checked + Math.min(checked - begun, LONGEST_GATHERING.toNanos());
     Deque<Sent> repeated = new ArrayDeque<>();
     for (int i = 0; i < batch.size(); i++) {
       Sent sent = batch.get(i);

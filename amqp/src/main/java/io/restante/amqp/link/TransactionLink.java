@@ -19,6 +19,7 @@ import org.apache.qpid.proton.amqp.transaction.Declared;
 import org.apache.qpid.proton.amqp.transaction.Discharge;
 import org.apache.qpid.proton.amqp.transaction.TransactionErrors;
 import org.apache.qpid.proton.amqp.transport.ConnectionError;
+import org.apache.qpid.proton.amqp.transport.ErrorCondition;
 import org.apache.qpid.proton.engine.Delivery;
 import org.apache.qpid.proton.engine.Receiver;
 
@@ -115,7 +116,17 @@ final class TransactionLink extends IncomingLink {
       // Clients take each rejection for a rollback, but a lost connection for doubt.
       peer.fail(Conditions.of(ConnectionError.CONNECTION_FORCED, refusal));
     } else {
-      answer(delivery, rejected(Conditions.of(TransactionErrors.TRANSACTION_ROLLBACK, refusal)));
+      answer(delivery, rejected(rollback(refusal)));
     }
+  }
+
+  /**
+   * AMQP demands the condition {@code amqp:transaction:rollback}. But Qpid JMS reports this one
+   * condition as a transaction in doubt, and each other as a rollback.
+   */
+  private ErrorCondition rollback(RestanteException refusal) {
+    return Objects.toString(peer.client(), "").startsWith("QpidJMS")
+        ? Conditions.of(refusal)
+        : Conditions.of(TransactionErrors.TRANSACTION_ROLLBACK, refusal);
   }
 }

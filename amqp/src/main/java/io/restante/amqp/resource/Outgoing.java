@@ -88,8 +88,8 @@ public record Outgoing(
     private void complete(Header header) {
       header.setDeliveryCount(UnsignedInteger.valueOf(attempt - 1));
       if (!hasOwnHeader) {
- header.setDurable(true);
-}
+        header.setDurable(true);
+      }
       header.setFirstAcquirer(null);
       header.setTtl(ttl);
     }

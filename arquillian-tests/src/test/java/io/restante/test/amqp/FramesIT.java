@@ -198,6 +198,26 @@ class FramesIT {
   }
 
   @Test
+  void flowWithEchoGetsTheStateOfItsLinkOrItsSession() throws IOException {
+    queue.enqueue("m1").expect(201);
+    receive(1);
+    Flow flow = RawPeer.flow(0, 5);
+    flow.setEcho(true);
+
+    peer.send(flow);
+    Flow ofLink = peer.expect(Flow.class);
+    flow.setHandle(null);
+    flow.setLinkCredit(null);
+    peer.send(flow);
+    Flow ofSession = peer.expect(Flow.class);
+
+    assertThat(List.of(ofLink.getDeliveryCount().intValue(), ofLink.getLinkCredit().intValue()))
+        .containsExactly(1, 4);
+    assertThat(ofSession.getHandle()).isNull();
+    assertThat(List.of(ofLink.getEcho(), ofSession.getEcho())).containsOnly(false);
+  }
+
+  @Test
   void leaseIsRenewedUntilItsLinkHasSettledNothingForHalfAnHour() throws IOException {
     queue.put(Map.of("maxLeaseSeconds", 2)).expect(200);
     queue.enqueue("m1").expect(201);

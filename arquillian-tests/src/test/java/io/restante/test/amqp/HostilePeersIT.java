@@ -221,6 +221,16 @@ class HostilePeersIT {
     othersGoOn();
   }
 
+  @Test
+  void conversationWithoutMutationStoresItsMessage() throws IOException {
+    try (RawPeer peer = RawPeer.open(hostile.token())) {
+      peer.write(conversation().toArray(byte[][]::new));
+
+      assertThat(peer.expect(Close.class).getError()).isNull();
+    }
+    assertThat(queue.counter("storedMessages")).isOne();
+  }
+
   /** Returns frames of all kinds, which are valid in this order. */
   private List<byte[]> conversation() {
     Attach coordinator = RawPeer.attach(2, Role.SENDER, null);

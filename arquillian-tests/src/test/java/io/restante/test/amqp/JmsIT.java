@@ -1,7 +1,5 @@
 package io.restante.test.amqp;
 
-import jakarta.jms.TransactionRolledBackException;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -24,7 +22,7 @@ import jakarta.jms.Queue;
 import jakarta.jms.StreamMessage;
 import jakarta.jms.TemporaryQueue;
 import jakarta.jms.Topic;
-import jakarta.jms.TransactionRolledBackRuntimeException;
+import jakarta.jms.TransactionRolledBackException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

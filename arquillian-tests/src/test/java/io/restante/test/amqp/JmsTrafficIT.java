@@ -1,7 +1,5 @@
 package io.restante.test.amqp;
 
-import jakarta.jms.TransactionRolledBackException;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -18,7 +16,7 @@ import jakarta.jms.MapMessage;
 import jakarta.jms.Message;
 import jakarta.jms.Queue;
 import jakarta.jms.ResourceAllocationRuntimeException;
-import jakarta.jms.TransactionRolledBackRuntimeException;
+import jakarta.jms.TransactionRolledBackException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -120,6 +118,38 @@ class JmsTrafficIT {
     assertThat(handled.values())
         .hasSize(8)
         .allSatisfy(numbers -> assertThat(numbers).isSorted().doesNotHaveDuplicates());
+  }
+
+  /** While the consumer is fast, its link leases more than its credit. */
+  @Test
+  void consumerThatPausesKeepsOnlyItsPrefetchAndGetsTheRestInOrder() throws JMSException {
+    RestQueue queue = RestQueue.in(domain, Map.of());
+    int messages = 1_500;
+    try (JMSContext jms =
+        Jms.connect(
+            domain,
+            JMSContext.AUTO_ACKNOWLEDGE,
+            "jms.forceAsyncSend=true",
+            "jms.prefetchPolicy.all=16")) {
+      Queue orders = jms.createQueue(queue.name());
+      IntStream.range(0, messages).forEach(i -> jms.createProducer().send(orders, "" + i));
+      await().until(() -> queue.counter("storedMessages") == messages);
+
+      JMSConsumer consumer = jms.createConsumer(orders);
+      for (int i = 0; i < messages; i++) {
+        Message message = Jms.next(consumer);
+        assertThat(number(message)).isEqualTo(i);
+        assertThat(message.getJMSRedelivered()).isFalse();
+        if (i % 300 == 250) {
+          int left = messages - i - 1;
+          await()
+              .until(
+                  () ->
+                      queue.counter("storedMessages") == left
+                          && queue.counter("inFlightMessages") <= 16);
+        }
+      }
+    }
   }
 
   /** More than the memory of a connection, in both directions. */

@@ -61,7 +61,9 @@ record AmqpConnectionsIT(TestDomain domain, RestQueue queue) {
 
       assertThat(queue.take().attempt()).isEqualTo(1);
       assertThat(client.listed()).isEmpty();
-      await().until(() -> client.failure().contains("An administrator has closed"));
+      await()
+          .untilAsserted(
+              () -> assertThat(client.failure()).contains("An administrator has closed"));
       assertThat(admin.get("/admin/audit?action=amqp.close").expect(200).json().path("records"))
           .filteredOn(record -> record.path("resource").asText().equals("amqp/connections/" + id))
           .extracting(record -> record.path("outcome").asText())
