@@ -375,10 +375,12 @@ public final class WildFlyServer implements AutoCloseable {
 
     /**
      * Configures the JVM for a short life: the start takes half the processor time, but the server
-     * is slower.
+     * is slower. This is only for tests, because the JVM does not verify the classes. That saves
+     * another quarter.
      */
     public Builder shortLived() {
-      return jvmOptions(WildFlyHome.SHORT_LIVED);
+      return jvmOptions(WildFlyHome.SHORT_LIVED)
+          .jvmOptions(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote"));
     }
 
     /** Uses the JVM options of a node in production. */
