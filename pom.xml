@@ -32,6 +32,7 @@
     <module>client</module>
     <module>client/messaging</module>
     <module>client/spring</module>
+    <module>client/junit</module>
     <module>ctl</module>
     <module>release</module>
     <module>bench</module>
@@ -772,6 +773,9 @@
           <name>env.CI</name>
         </property>
       </activation>
+      <modules>
+        <module>client/spring-tests</module>
+      </modules>
       <properties>
         <phase.checks>package</phase.checks>
         <restante.baselines>${maven.multiModuleProjectDirectory}/compatibility</restante.baselines>
@@ -911,6 +915,7 @@
       <id>system</id>
       <modules>
         <module>client/messaging/quarkus-shop</module>
+        <module>client/spring-tests</module>
       </modules>
       <properties>
         <skip.unit.tests>true</skip.unit.tests>

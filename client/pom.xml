@@ -13,6 +13,11 @@
   <name>Restante: libraries for clients</name>
   <description>The libraries that applications use. With -Pchecks, each has jars of its sources and its Javadoc.</description>
 
+  <properties>
+    <version.spring.boot>4.2.0</version.spring.boot>
+    <version.spring.boot3>3.5.16</version.spring.boot3>
+  </properties>
+
   <modules>
     <module>core</module>
     <module>sessions</module>

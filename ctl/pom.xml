@@ -21,6 +21,12 @@
     <dependency>
       <groupId>io.restante</groupId>
       <artifactId>restante-client</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>jakarta.ejb</groupId>
+          <artifactId>jakarta.ejb-api</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>

@@ -15,6 +15,8 @@
   <properties>
     <restante.project>${maven.multiModuleProjectDirectory}</restante.project>
     <restante.with.javadoc>false</restante.with.javadoc>
+    <test.server.artifact>${project.build.directory}/restante-${project.version}/maven/io/restante/restante-test-server/${project.version}/restante-test-server-${project.version}</test.server.artifact>
+    <phase.test.server>none</phase.test.server>
     <!-- The tests need the zip, which only some profiles build. -->
     <phase.tests>none</phase.tests>
   </properties>
@@ -57,6 +59,19 @@
     <dependency>
       <groupId>io.restante</groupId>
       <artifactId>restante-inbox-guard</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.restante</groupId>
+      <artifactId>restante-junit</artifactId>
       <version>${project.version}</version>
       <type>pom</type>
       <scope>provided</scope>
@@ -275,6 +290,24 @@
           </execution>
         </executions>
       </plugin>
+      <!-- With this name and type, the server zip is on the class path of an application's tests. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-install-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>test-server</id>
+            <phase>${phase.test.server}</phase>
+            <goals>
+              <goal>install-file</goal>
+            </goals>
+            <configuration>
+              <file>${test.server.artifact}.jar</file>
+              <pomFile>${test.server.artifact}.pom</pomFile>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
@@ -296,6 +329,7 @@
         <phase.zip.contents>prepare-package</phase.zip.contents>
         <phase.release>package</phase.release>
         <restante.with.javadoc>true</restante.with.javadoc>
+        <phase.test.server>install</phase.test.server>
       </properties>
     </profile>
     <profile>

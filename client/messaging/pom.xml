@@ -14,6 +14,7 @@
 
   <properties>
     <module.name>io.restante.messaging</module.name>
+    <version.opentelemetry>1.58.0</version.opentelemetry>
   </properties>
 
   <dependencies>
@@ -38,6 +39,19 @@
       <artifactId>microprofile-reactive-streams-operators-api</artifactId>
       <version>3.0.1</version>
       <scope>provided</scope>
+    </dependency>
+    <!-- Only for applications that have OpenTelemetry. -->
+    <dependency>
+      <groupId>io.opentelemetry</groupId>
+      <artifactId>opentelemetry-api</artifactId>
+      <version>${version.opentelemetry}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.opentelemetry</groupId>
+      <artifactId>opentelemetry-sdk-testing</artifactId>
+      <version>${version.opentelemetry}</version>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>

@@ -15,7 +15,6 @@
   <!-- Spring Boot's BOM is not imported: Maven would download its many BOMs before it builds any module. -->
   <properties>
     <module.name>io.restante.spring</module.name>
-    <version.spring.boot>4.2.0</version.spring.boot>
     <version.spring>7.1.0</version.spring>
     <!-- The versions of Spring Boot replace those of WildFly. -->
     <version.hibernate>7.2.0.Final</version.hibernate>
@@ -42,20 +41,48 @@
       <groupId>io.restante</groupId>
       <artifactId>restante-client</artifactId>
     </dependency>
+    <!-- Spring Boot 3 and 4 both have these two, so the BOM of an application sets their versions. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>
-      <artifactId>spring-boot-starter-jackson</artifactId>
+      <artifactId>spring-boot-starter-json</artifactId>
       <version>${version.spring.boot}</version>
     </dependency>
     <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-messaging</artifactId>
+      <version>${version.spring}</version>
+    </dependency>
+    <dependency>
       <groupId>org.springframework.boot</groupId>
-      <artifactId>spring-boot-starter-jdbc</artifactId>
+      <artifactId>spring-boot-health</artifactId>
       <version>${version.spring.boot}</version>
       <optional>true</optional>
     </dependency>
     <dependency>
+      <groupId>io.micrometer</groupId>
+      <artifactId>micrometer-core</artifactId>
+    </dependency>
+    <!-- The types of Spring Boot 3 for JSON and for health. -->
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
       <groupId>org.springframework.boot</groupId>
-      <artifactId>spring-boot-starter-actuator</artifactId>
+      <artifactId>spring-boot-actuator</artifactId>
+      <version>${version.spring.boot3}</version>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-jdbc</artifactId>
       <version>${version.spring.boot}</version>
       <optional>true</optional>
     </dependency>
@@ -64,28 +91,6 @@
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-test</artifactId>
       <version>${version.spring.boot}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.springframework.boot</groupId>
-      <artifactId>spring-boot-micrometer-tracing-brave</artifactId>
-      <version>${version.spring.boot}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.micrometer</groupId>
-      <artifactId>micrometer-tracing-bridge-brave</artifactId>
-      <version>1.8.0</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.restante</groupId>
-      <artifactId>restante-server</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.mariadb.jdbc</groupId>
-      <artifactId>mariadb-java-client</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -126,25 +131,4 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <profiles>
-    <!-- ./mvnw -Psystem verify runs the tests that start Restante. -->
-    <profile>
-      <id>system</id>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-failsafe-plugin</artifactId>
-            <configuration>
-              <systemPropertyVariables>
-                <restante.distribution>${maven.multiModuleProjectDirectory}/server/target/server</restante.distribution>
-                <restante.ear>${maven.multiModuleProjectDirectory}/ear/target/restante.ear</restante.ear>
-              </systemPropertyVariables>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
 </project>

@@ -16,6 +16,7 @@ public final class ReleaseFolder {
           "restante-api", "api",
           "restante-client", "client/core",
           "restante-inbox-guard", "client/inbox-guard",
+          "restante-junit", "client/junit",
           "restante-messaging", "client/messaging",
           "restante-sessions", "client/sessions",
           "restante-spring", "client/spring",
@@ -42,6 +43,7 @@ public final class ReleaseFolder {
     release.addServer();
     release.addLibraries(
         Boolean.parseBoolean(arguments[2]) ? List.of("", "-sources", "-javadoc") : List.of(""));
+    release.addTestServer();
     Checksums.write(release.folder);
     System.out.println("The release is in " + release.folder);
   }
@@ -73,6 +75,24 @@ public final class ReleaseFolder {
         copy(library.getValue() + "/target/" + jar.getFileName(), jar);
       }
     }
+  }
+
+  /** Adds the server zip as a jar, in which the JUnit extension finds it. */
+  private void addTestServer() throws IOException {
+    String name = "restante-test-server";
+    copy("release/target/restante-server-" + version + ".zip", artifact(name, ".jar"));
+    Files.writeString(
+        artifact(name, ".pom"),
+        """
+        <project xmlns="http://maven.apache.org/POM/4.0.0">
+          <modelVersion>4.0.0</modelVersion>
+          <groupId>io.restante</groupId>
+          <artifactId>%s</artifactId>
+          <version>%s</version>
+          <description>The server zip, for restante-junit. It has the licences of its parts.</description>
+        </project>
+        """
+            .formatted(name, version));
   }
 
   private Path artifact(String name, String ending) {

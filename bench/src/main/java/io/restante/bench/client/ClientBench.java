@@ -14,6 +14,7 @@ import io.restante.client.outbox.Outbox;
 import io.restante.client.outbox.OutboxBuilder;
 import io.restante.client.outbox.OutboxState;
 import io.restante.client.worker.Worker;
+import io.restante.client.worker.WorkerBuilder;
 import io.restante.queue.OutgoingMessage;
 import io.restante.queue.QueueAddress;
 import java.sql.Connection;
@@ -29,6 +30,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import org.mariadb.jdbc.MariaDbPoolDataSource;
 
@@ -78,9 +81,31 @@ public final class ClientBench {
     measure(
         form.warmUp().multipliedBy(3).dividedBy(4),
         List.of(
-            into -> into.add("handle.worker", handleWithWorker(client)),
+            into ->
+                into.add(
+                    "handle.worker",
+                    handleWithWorker(
+                        done ->
+                            client
+                                .worker(WORKER_QUEUE)
+                                .concurrency(form.connections())
+                                .handler(message -> done.accept(1)))),
+            into ->
+                into.add(
+                    "handle.single",
+                    handleWithWorker(
+                        done -> client.worker(WORKER_QUEUE).handler(message -> done.accept(1)))),
+            into ->
+                into.add(
+                    "handle.batches",
+                    handleWithWorker(
+                        done ->
+                            client
+                                .worker(WORKER_QUEUE)
+                                .batchHandler(100, batch -> done.accept(batch.size())))),
             into -> into.add("handle.driver", handleWithDriver(() -> "")),
             into -> into.add("handle.driverWithIds", handleWithDriver(ClientBench::requestId))));
+    figures.ratio("batches.vsSingle", "handle.batches", "handle.single");
     figures.ratio("worker.vsDriver", "handle.worker", "handle.driver");
     figures.ratio("worker.vsDriverWithIds", "handle.worker", "handle.driverWithIds");
   }
@@ -103,18 +128,16 @@ public final class ClientBench {
   }
 
   /** Includes the start of the worker, and its close, which waits for the last acknowledgements. */
-  private double handleWithWorker(RestanteClient client) {
+  private double handleWithWorker(Function<IntConsumer, WorkerBuilder<?>> counting) {
     queues.fill(WORKER_QUEUE.queue(), messages);
     AtomicInteger handled = new AtomicInteger();
     CompletableFuture<Void> done = new CompletableFuture<>();
     long began = System.nanoTime();
     Worker worker =
-        client
-            .worker(WORKER_QUEUE)
-            .concurrency(form.connections())
-            .handler(
-                message -> {
-                  if (handled.incrementAndGet() == messages) {
+        counting
+            .apply(
+                count -> {
+                  if (handled.addAndGet(count) == messages) {
                     done.complete(null);
                   }
                 })

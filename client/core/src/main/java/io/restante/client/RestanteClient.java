@@ -4,6 +4,7 @@ import io.restante.client.database.Database;
 import io.restante.client.http.Endpoints;
 import io.restante.client.http.Transport;
 import io.restante.client.lifecycle.Started;
+import io.restante.client.mapper.PayloadMapper;
 import io.restante.client.monitor.ClientListener;
 import io.restante.client.monitor.Listeners;
 import io.restante.client.outbox.OutboxBuilder;
@@ -51,8 +52,11 @@ public final class RestanteClient implements AutoCloseable {
   private final Transport transport;
   private final Listeners listeners;
   private final Started started;
+  private final PayloadMapper mapper;
 
-  private RestanteClient(Transport transport, Listeners listeners, Started started) {
+  private RestanteClient(
+      Transport transport, Listeners listeners, Started started, PayloadMapper mapper) {
+    this.mapper = mapper;
     this.transport = transport;
     this.listeners = listeners;
     this.started = started;
@@ -63,11 +67,11 @@ public final class RestanteClient implements AutoCloseable {
   }
 
   public QueueRequests queues() {
-    return new QueueRequests(transport);
+    return new QueueRequests(transport, mapper);
   }
 
   public TopicRequests topics() {
-    return new TopicRequests(transport);
+    return new TopicRequests(transport, mapper);
   }
 
   public GroupRequests groups() {
@@ -115,7 +119,7 @@ public final class RestanteClient implements AutoCloseable {
    * client. Its workers and outboxes do not use the key.
    */
   public RestanteClient withIdempotencyKey(String key) {
-    return new RestanteClient(transport.withKey(key), listeners, started);
+    return new RestanteClient(transport.withKey(key), listeners, started, mapper);
   }
 
   /** Returns the builder of a worker that handles the messages of a queue. */
@@ -153,6 +157,11 @@ public final class RestanteClient implements AutoCloseable {
     return new OutboxBuilder(() -> Database.of(file), transport, listeners, started);
   }
 
+  /** Returns the mapper of typed payloads. */
+  public PayloadMapper mapper() {
+    return mapper;
+  }
+
   /** Returns the transport, for requests that have no method. */
   public Transport transport() {
     return transport;
@@ -177,7 +186,7 @@ public final class RestanteClient implements AutoCloseable {
 
   private WorkerContext context(String domain, String resource) {
     return new WorkerContext(
-        transport.withoutRetries(), listeners, started, domain + '/' + resource);
+        transport.withoutRetries(), listeners, started, domain + '/' + resource, mapper);
   }
 
   /** The settings of a client. Endpoint and token are required. */
@@ -185,6 +194,7 @@ public final class RestanteClient implements AutoCloseable {
     private final List<ClientListener> listeners = new ArrayList<>();
     private List<String> endpoints = List.of();
     private Supplier<String> token;
+    private PayloadMapper mapper = PayloadMapper.NONE;
     private Duration timeout = Duration.ofSeconds(30);
     private HttpClient.Builder http =
         HttpClient.newBuilder()
@@ -226,6 +236,12 @@ public final class RestanteClient implements AutoCloseable {
       return this;
     }
 
+    /** Sets the mapper for payloads that are objects. By default there is none. */
+    public Builder mapper(PayloadMapper payloads) {
+      mapper = Objects.requireNonNull(payloads);
+      return this;
+    }
+
     /** Adds a listener. */
     public Builder listener(ClientListener listener) {
       listeners.add(listener);
@@ -242,7 +258,8 @@ public final class RestanteClient implements AutoCloseable {
       return new RestanteClient(
           new Transport(new Endpoints(endpoints, token, http.build()), timeout, all),
           all,
-          new Started());
+          new Started(),
+          mapper);
     }
 
     private static String requireUrl(String url) {

@@ -19,7 +19,10 @@ class ClientArchitectureTest {
 
   @Test
   void usesNoReflectionProxiesOrServiceLoaders() {
+    // A mapper only passes a generic type on.
     noClasses()
+        .that()
+        .resideOutsideOfPackage("..mapper")
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage("java.lang.reflect", "java.lang.invoke")
@@ -37,10 +40,10 @@ class ClientArchitectureTest {
   }
 
   @Test
-  void onlyThePackageJsonAndTheMetricsUseALibrary() {
+  void onlyJsonTheMappersAndTheMetricsUseALibrary() {
     classes()
         .that()
-        .resideOutsideOfPackage("..json")
+        .resideOutsideOfPackages("..json", "..mapper")
         .and()
         .doNotHaveSimpleName("ClientMetrics")
         .should()

@@ -52,6 +52,17 @@ record ChannelSettings(Config config) {
     return new MailboxAddress(domain(), required("mailbox"));
   }
 
+  /** Returns the resource of an incoming channel, with its domain. */
+  String source() {
+    return domain()
+        + '/'
+        + switch (kind()) {
+          case QUEUE -> queue().resource();
+          case TOPIC -> group().resource();
+          case MAILBOX -> mailbox().resource();
+        };
+  }
+
   String eventType() {
     return text("event-type").orElseGet(this::name);
   }

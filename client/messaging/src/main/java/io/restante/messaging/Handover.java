@@ -3,6 +3,8 @@ package io.restante.messaging;
 import io.restante.client.worker.DeadLetterException;
 import io.restante.client.worker.DiscardException;
 import io.restante.client.worker.ReleaseException;
+import io.restante.client.worker.RetryLaterException;
+import io.restante.client.worker.Throttle;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
@@ -13,14 +15,16 @@ import org.reactivestreams.Subscription;
 /**
  * Passes messages from the handlers of a worker to one subscriber, one at a time and only on
  * demand. A handler waits until its message is settled, so the worker renews the lease and limits
- * the messages in flight.
+ * the messages in flight. The throttle lets the worker lease only for the demand.
  */
 final class Handover implements Subscription {
   private static final int MAX_CAUSES = 20;
 
   private final Subscriber<? super Message<?>> subscriber;
   private final Consumer<Handover> onCancel;
+  private final Throttle throttle = new Throttle();
   private long demand;
+  private int unsettled;
   private boolean signalling;
   private boolean open = true;
   private IllegalArgumentException violation;
@@ -32,24 +36,36 @@ final class Handover implements Subscription {
 
   /** Returns when the subscriber acknowledges the message. Throws the reason of a nack. */
   void deliver(Object payload) throws Exception {
+    deliver(payload, Spans.Span.NONE);
+  }
+
+  /** Delivers with the span as the current one. */
+  void deliver(Object payload, Spans.Span span) throws Exception {
     CompletableFuture<Void> settled = new CompletableFuture<>();
     awaitTurn();
     try {
-      subscriber.onNext(message(payload, settled));
-    } finally {
-      endTurn();
-    }
-    try {
+      try {
+        span.around(() -> subscriber.onNext(message(payload, settled)));
+      } finally {
+        endTurn();
+      }
       settled.get();
     } catch (ExecutionException nacked) {
       throw reasonOf(nacked);
+    } finally {
+      endDelivery();
     }
+  }
+
+  Throttle throttle() {
+    return throttle;
   }
 
   @Override
   public synchronized void request(long count) {
     if (count > 0) {
       demand += Math.min(count, Long.MAX_VALUE - demand);
+      allowHandlers();
       notifyAll();
     } else if (open) {
       violation =
@@ -85,6 +101,7 @@ final class Handover implements Subscription {
       throw new ReleaseException();
     }
     demand--;
+    unsettled++;
     signalling = true;
   }
 
@@ -92,6 +109,15 @@ final class Handover implements Subscription {
     signalling = false;
     notifyAll();
     reportViolation();
+  }
+
+  private synchronized void endDelivery() {
+    unsettled--;
+    allowHandlers();
+  }
+
+  private void allowHandlers() {
+    throttle.allow((int) Math.min(demand, Integer.MAX_VALUE - unsettled) + unsettled);
   }
 
   private void reportViolation() {
@@ -129,6 +155,7 @@ final class Handover implements Subscription {
 
   private static boolean namesOutcome(Exception reason) {
     return reason instanceof ReleaseException
+        || reason instanceof RetryLaterException
         || reason instanceof DeadLetterException
         || reason instanceof DiscardException;
   }

@@ -3,6 +3,8 @@ package io.restante.messaging;
 import io.restante.client.RestanteClient;
 import io.restante.client.worker.Handler;
 import io.restante.client.worker.MailboxWorkerBuilder;
+import io.restante.client.worker.ReceivedEvent;
+import io.restante.client.worker.ReceivedMessage;
 import io.restante.client.worker.Worker;
 import io.restante.client.worker.WorkerBuilder;
 import io.restante.client.worker.WorkerState;
@@ -24,6 +26,7 @@ final class IncomingChannel implements Publisher<Message<?>> {
 
   private final ChannelSettings settings;
   private final Payloads payloads;
+  private final Spans spans;
   private final Class<?> type;
   private final Function<Handover, Worker> starter;
   private final Map<Handover, Worker> workers = new ConcurrentHashMap<>();
@@ -31,7 +34,8 @@ final class IncomingChannel implements Publisher<Message<?>> {
   private volatile boolean subscribed;
   private boolean closed;
 
-  IncomingChannel(ChannelSettings settings, RestanteClient client, Payloads payloads) {
+  IncomingChannel(ChannelSettings settings, RestanteClient client, Payloads payloads, Spans spans) {
+    this.spans = spans;
     this.settings = settings;
     this.payloads = payloads;
     this.type = settings.payloadType();
@@ -104,7 +108,7 @@ final class IncomingChannel implements Publisher<Message<?>> {
     settings.concurrency().ifPresent(worker::concurrency);
     settings.duration("lease-duration").ifPresent(worker::leaseDuration);
     settings.duration("handler-timeout").ifPresent(worker::handlerTimeout);
-    return handover -> worker.handler(handler(handover)).start();
+    return handover -> worker.throttle(handover.throttle()).handler(handler(handover)).start();
   }
 
   private Function<Handover, Worker> starter(MailboxWorkerBuilder worker) {
@@ -126,6 +130,23 @@ final class IncomingChannel implements Publisher<Message<?>> {
   }
 
   private <T> Handler<T> handler(Handover handover) {
-    return received -> handover.deliver(payloads.read(received, type));
+    String resource = settings.source();
+    return received -> {
+      Spans.Span span = spans.process(resource, headersOf(received));
+      try {
+        handover.deliver(payloads.read(received, type), span);
+      } catch (Throwable failure) {
+        span.end(failure);
+        throw failure;
+      }
+      span.end(null);
+    };
+  }
+
+  private static Map<String, String> headersOf(Object received) {
+    if (received instanceof ReceivedMessage message) {
+      return message.headers();
+    }
+    return received instanceof ReceivedEvent event ? event.headers() : Map.of();
   }
 }

@@ -10,6 +10,7 @@ import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.Shutdown;
 import jakarta.enterprise.event.Startup;
 import jakarta.enterprise.inject.Instance;
+import jakarta.enterprise.inject.spi.CDI;
 import jakarta.inject.Inject;
 import jakarta.interceptor.Interceptor;
 import java.time.Duration;
@@ -43,7 +44,8 @@ public class RestanteConnector implements IncomingConnectorFactory, OutgoingConn
 
   @Override
   public PublisherBuilder<? extends Message<?>> getPublisherBuilder(Config config) {
-    IncomingChannel channel = new IncomingChannel(new ChannelSettings(config), client, payloads);
+    IncomingChannel channel =
+        new IncomingChannel(new ChannelSettings(config), client, payloads, Spans.of(CDI.current()));
     incoming.add(channel);
     return ReactiveStreams.fromPublisher(channel);
   }
@@ -55,7 +57,8 @@ public class RestanteConnector implements IncomingConnectorFactory, OutgoingConn
       throw settings.invalid("has outbox=true. Produce one bean of the type Outbox.");
     }
     ItemSender sender = settings.usesOutbox() ? ItemSender.to(outbox.get()) : ItemSender.to(client);
-    OutgoingChannel channel = new OutgoingChannel(settings, sender, payloads);
+    OutgoingChannel channel =
+        new OutgoingChannel(settings, sender, payloads, Spans.of(CDI.current()));
     outgoing.add(channel);
     return ReactiveStreams.<Message<?>>builder().flatMapCompletionStage(channel::send).ignore();
   }

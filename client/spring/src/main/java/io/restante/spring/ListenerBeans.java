@@ -1,9 +1,11 @@
 package io.restante.spring;
 
 import java.lang.System.Logger.Level;
+import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -21,19 +23,56 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
 final class ListenerBeans implements BeanPostProcessor {
   private static final System.Logger LOG = System.getLogger(ListenerBeans.class.getName());
 
-  private final Map<Class<?>, Map<Method, RestanteListener>> byClass = new ConcurrentHashMap<>();
+  private final Map<Class<?>, Found> byClass = new ConcurrentHashMap<>();
   private final Set<String> created = ConcurrentHashMap.newKeySet();
   private volatile Set<String> found;
 
+  /**
+   * The annotations of one class.
+   *
+   * @param handlers the methods of the listener that the class itself is
+   */
+  record Found(
+      Map<Method, RestanteListener> methods,
+      Optional<RestanteListener> ofClass,
+      Map<Method, RestanteHandler> handlers) {
+
+    static Found in(Class<?> type) {
+      Found found =
+          new Found(
+              methodsWith(RestanteListener.class, type),
+              Optional.ofNullable(
+                  AnnotatedElementUtils.findMergedAnnotation(type, RestanteListener.class)),
+              methodsWith(RestanteHandler.class, type));
+      if (found.ofClass.isPresent() == found.handlers.isEmpty()) {
+        throw new IllegalStateException(
+            type.getName()
+                + " needs both @RestanteListener on the class, and @RestanteHandler on a method.");
+      }
+      return found;
+    }
+
+    boolean isEmpty() {
+      return methods.isEmpty() && ofClass.isEmpty();
+    }
+
+    private static <A extends Annotation> Map<Method, A> methodsWith(
+        Class<A> annotation, Class<?> type) {
+      MethodIntrospector.MetadataLookup<A> lookup =
+          method -> AnnotatedElementUtils.findMergedAnnotation(method, annotation);
+      return MethodIntrospector.selectMethods(type, lookup);
+    }
+  }
+
   /** Returns the listeners by the name of their bean. */
-  Map<String, Map<Method, RestanteListener>> find(ConfigurableListableBeanFactory beans) {
+  Map<String, Found> find(ConfigurableListableBeanFactory beans) {
     String[] names = beans.getBeanNamesForType(Object.class, true, false);
     for (String name : names) {
       if (hidesItsClass(beans, name)) {
         create(beans, name);
       }
     }
-    Map<String, Map<Method, RestanteListener>> listeners = new TreeMap<>();
+    Map<String, Found> listeners = new TreeMap<>();
     for (String name : names) {
       Class<?> type = AutoProxyUtils.determineTargetClass(beans, name);
       // The target of a scoped proxy is called through the proxy, which is a singleton.
@@ -69,10 +108,8 @@ final class ListenerBeans implements BeanPostProcessor {
     }
   }
 
-  private Map<Method, RestanteListener> listenersOf(Class<?> type) {
-    MethodIntrospector.MetadataLookup<RestanteListener> annotation =
-        method -> AnnotatedElementUtils.findMergedAnnotation(method, RestanteListener.class);
-    return byClass.computeIfAbsent(type, key -> MethodIntrospector.selectMethods(key, annotation));
+  private Found listenersOf(Class<?> type) {
+    return byClass.computeIfAbsent(type, Found::in);
   }
 
   /** Returns true for a lazy singleton of the application whose method declares no class. */

@@ -6,12 +6,13 @@ import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 
 /** Is down while the worker of any listener is failing. A paused queue or group is no failure. */
-record ListenerHealth(ListenerWorkers workers) implements HealthIndicator {
+record ListenerHealth(RestanteListeners listeners) implements HealthIndicator {
+
   @Override
   public Health health() {
-    Map<String, WorkerState> states = workers.states();
-    boolean failing =
-        states.values().stream().anyMatch(state -> state.status() == WorkerState.Status.FAILING);
-    return (failing ? Health.down() : Health.up()).withDetails(states).build();
+    Map<String, WorkerState> states = listeners.states();
+    return (RestanteListeners.isFailing(states) ? Health.down() : Health.up())
+        .withDetails(states)
+        .build();
   }
 }

@@ -1,29 +1,26 @@
 package io.restante.spring;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import io.restante.client.mapper.PayloadMapper;
 import io.restante.client.request.AtomicCommand;
-import io.restante.client.worker.ReceivedEvent;
-import io.restante.client.worker.ReceivedMessage;
+import io.restante.client.worker.Batch;
+import io.restante.client.worker.BatchHandler;
 import io.restante.mailbox.EnvelopeKind;
 import io.restante.mailbox.PendingEnvelope;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
-import java.lang.reflect.Type;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
+import java.util.function.Function;
 import org.springframework.aop.support.AopUtils;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.util.ReflectionUtils;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Calls a listener with arguments from a received message. */
 final class ListenerMethod {
-  private static final Set<Class<?>> MESSAGE_TYPES =
-      Set.of(ReceivedMessage.class, ReceivedEvent.class, PendingEnvelope.class);
-
   /** With {@code @EnableAsync}, Spring runs a method with one of these in another thread. */
   private static final Set<String> ASYNCHRONOUS =
       Set.of(
@@ -34,35 +31,70 @@ final class ListenerMethod {
   private final Object bean;
   private final Method declared;
   private final Method invocable;
-  private final JsonMapper json;
+  private final Arguments arguments;
 
-  ListenerMethod(Object bean, Method method, JsonMapper json) {
+  ListenerMethod(
+      Object bean,
+      ResolvableType type,
+      Method method,
+      PayloadMapper mapper,
+      ConfigurableListableBeanFactory beans) {
     this.bean = bean;
     this.declared = method;
     // The call passes the bean's proxy, so a transaction commits before the acknowledgement.
     this.invocable = AopUtils.selectInvocableMethod(method, bean.getClass());
-    this.json = json;
     ReflectionUtils.makeAccessible(invocable);
+    try {
+      this.arguments = new Arguments(method, type, mapper, beans);
+    } catch (IllegalArgumentException unresolved) {
+      throw invalid(unresolved.getMessage());
+    }
   }
 
-  /** Checks that the method can handle messages of this type. */
+  /** Checks that the method can handle single messages of this type. */
   void requireHandlerOf(Class<?> messageType) {
     if (declared.getReturnType() != void.class
         && (!returnsCommand() || messageType == PendingEnvelope.class)) {
       throw invalid("must return void, or an AtomicCommand for a queue or group.");
     }
-    if (isAsynchronous(declared) || isAsynchronous(AopUtils.getTargetClass(bean))) {
-      throw invalid(
-          "is asynchronous, so its message would be acknowledged before it is handled."
-              + " Remove @Async, and set the concurrency of the listener.");
+    requireSynchronous();
+    for (ResolvableType type : arguments.types()) {
+      requireOriginal(type, messageType);
+      if (type.toClass() == Batch.class
+          || Arguments.ORIGINALS.contains(type.asCollection().getGeneric().toClass())) {
+        throw invalid("takes several messages. Set its batchSize.");
+      }
     }
-    if (MESSAGE_TYPES.stream().anyMatch(type -> type != messageType && takes(type))) {
-      throw invalid("gets a " + messageType.getSimpleName() + ". Change its parameter.");
+  }
+
+  /**
+   * Checks that the method can handle batches of this type, and returns the function that calls it.
+   */
+  BatchHandler<Incoming> asBatchHandlerOf(Class<?> messageType) {
+    List<ResolvableType> types = arguments.types();
+    if (declared.getReturnType() != void.class
+        || types.size() != 1
+        || !types.get(0).toClass().isAssignableFrom(Batch.class)) {
+      throw invalid("has a batchSize. It must return void, and take one List or Batch.");
     }
+    requireSynchronous();
+    ResolvableType element = types.get(0).getGeneric();
+    requireOriginal(element, messageType);
+    Function<Incoming, Object> conversion = arguments.conversion(element);
+    return batch -> {
+      Batch<Object> converted = batch.map(conversion);
+      if (!converted.isEmpty()) {
+        invoke(new Object[] {converted});
+      }
+    };
   }
 
   boolean returnsCommand() {
     return declared.getReturnType() == AtomicCommand.class;
+  }
+
+  Optional<Class<?>> payloadClass() {
+    return arguments.payloadClass();
   }
 
   /**
@@ -71,34 +103,14 @@ final class ListenerMethod {
    */
   void call(PendingEnvelope envelope) throws Exception {
     if ((envelope.kind() != EnvelopeKind.ACK && envelope.body() != null)
-        || (declared.getParameterCount() == 1 && takes(PendingEnvelope.class))) {
-      call(envelope, envelope.body());
+        || List.of(declared.getParameterTypes()).equals(List.of(PendingEnvelope.class))) {
+      call(Incoming.of(envelope));
     }
   }
 
   /** Calls the method, and returns its command or null. */
-  AtomicCommand call(ReceivedMessage message) throws Exception {
-    return call(message, message.bytes());
-  }
-
-  /** Calls the method, and returns its command or null. */
-  AtomicCommand call(ReceivedEvent event) throws Exception {
-    return call(event, event.bytes());
-  }
-
-  private AtomicCommand call(Object message, byte[] body) throws Exception {
-    Object[] arguments =
-        Stream.of(declared.getGenericParameterTypes())
-            .map(type -> argument(type, message, body))
-            .toArray();
-    try {
-      return (AtomicCommand) invocable.invoke(bean, arguments);
-    } catch (InvocationTargetException wrapper) {
-      if (wrapper.getCause() instanceof Error error) {
-        throw error;
-      }
-      throw wrapper.getCause() instanceof Exception failure ? failure : wrapper;
-    }
+  AtomicCommand call(Incoming message) throws Exception {
+    return (AtomicCommand) invoke(arguments.of(message));
   }
 
   IllegalStateException invalid(String problem) {
@@ -107,25 +119,34 @@ final class ListenerMethod {
             .formatted(declared.getDeclaringClass().getName(), declared.getName(), problem));
   }
 
+  private Object invoke(Object[] values) throws Exception {
+    try {
+      return invocable.invoke(bean, values);
+    } catch (InvocationTargetException wrapper) {
+      if (wrapper.getCause() instanceof Error error) {
+        throw error;
+      }
+      throw wrapper.getCause() instanceof Exception failure ? failure : wrapper;
+    }
+  }
+
+  private void requireOriginal(ResolvableType type, Class<?> messageType) {
+    if (type.toClass() != messageType && Arguments.ORIGINALS.contains(type.toClass())) {
+      throw invalid("gets a " + messageType.getSimpleName() + ". Change its parameter.");
+    }
+  }
+
+  private void requireSynchronous() {
+    if (isAsynchronous(declared) || isAsynchronous(AopUtils.getTargetClass(bean))) {
+      throw invalid(
+          "is asynchronous, so its message would be acknowledged before it is handled."
+              + " Remove @Async, and set the concurrency of the listener.");
+    }
+  }
+
   private static boolean isAsynchronous(AnnotatedElement element) {
     MergedAnnotations annotations =
         MergedAnnotations.from(element, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY);
     return ASYNCHRONOUS.stream().anyMatch(annotations::isPresent);
-  }
-
-  private boolean takes(Class<?> type) {
-    return List.of(declared.getParameterTypes()).contains(type);
-  }
-
-  private Object argument(Type type, Object message, byte[] body) {
-    if (type.equals(message.getClass())) {
-      return message;
-    }
-    if (type.equals(byte[].class)) {
-      return body;
-    }
-    return type.equals(String.class)
-        ? new String(body, UTF_8)
-        : json.readValue(body, json.constructType(type));
   }
 }

@@ -3,19 +3,24 @@ package io.restante.spring;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.observation.ObservationRegistry;
 import io.restante.client.RestanteClient;
+import io.restante.client.mapper.PayloadMapper;
 import io.restante.client.monitor.ClientListener;
 import io.restante.client.monitor.ClientMetrics;
 import io.restante.client.outbox.Outbox;
 import io.restante.identifier.Identifiers;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Supplier;
 import javax.sql.DataSource;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnExpression;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClass;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -25,19 +30,27 @@ import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitializat
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.DependsOn;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.JdbcTemplate;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Creates the beans of the starter. An application can define its own {@link RestanteClient} or
- * {@link Outbox}.
+ * Creates the beans of the starter. An application can define its own {@link RestanteClient},
+ * {@link Outbox} or {@link PayloadMapper}.
  */
 @AutoConfiguration(
-    afterName = "org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration")
-@EnableConfigurationProperties(RestanteAutoConfiguration.Settings.class)
+    afterName = {
+      "org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration",
+      "org.springframework.boot.autoconfigure.jdbc.DataSourceAutoConfiguration"
+    })
+@EnableConfigurationProperties({
+  RestanteAutoConfiguration.Settings.class,
+  RestanteAutoConfiguration.ListenerSettings.class
+})
 public final class RestanteAutoConfiguration {
+  private static final String DECLARATIONS = "restanteDeclarations";
+
   /**
    * The token is no component: it is read for each request, and {@code toString} must not show it.
    */
@@ -45,12 +58,27 @@ public final class RestanteAutoConfiguration {
   record Settings(
       @DefaultValue List<String> endpoint,
       @DefaultValue("30s") Duration timeout,
-      @DefaultValue(Identifiers.MAIN_DOMAIN) String domain) {}
+      @DefaultValue("true") boolean createResources) {}
+
+  @ConfigurationProperties("restante.listener")
+  record ListenerSettings(
+      @DefaultValue("true") boolean autoStartup,
+      @DefaultValue("30s") Duration shutdownTimeout,
+      @DefaultValue("false") boolean createResources) {}
+
+  @Bean
+  @ConditionalOnMissingBean
+  PayloadMapper restantePayloadMapper(BeanFactory beans) {
+    return Mappers.of(beans);
+  }
 
   @Bean
   @ConditionalOnMissingBean
   RestanteClient restanteClient(
-      Settings settings, Environment environment, ObjectProvider<ClientListener> listeners) {
+      Settings settings,
+      Environment environment,
+      PayloadMapper mapper,
+      ObjectProvider<ClientListener> listeners) {
     if (settings.endpoint().isEmpty() || !environment.containsProperty("restante.token")) {
       throw new IllegalStateException(
           "Set restante.endpoint and restante.token, or define a RestanteClient bean.");
@@ -59,7 +87,8 @@ public final class RestanteAutoConfiguration {
         RestanteClient.builder()
             .endpoint(settings.endpoint().toArray(String[]::new))
             .token(() -> environment.getRequiredProperty("restante.token"))
-            .timeout(settings.timeout());
+            .timeout(settings.timeout())
+            .mapper(mapper);
     listeners.orderedStream().forEach(client::listener);
     return client.build();
   }
@@ -76,10 +105,27 @@ public final class RestanteAutoConfiguration {
     return new DirectSender(client);
   }
 
+  /** The template and the outbox depend on it, so that no item is sent before its target exists. */
+  @Bean(DECLARATIONS)
+  Declarations restanteDeclarations(
+      RestanteClient client,
+      Settings settings,
+      Environment environment,
+      ObjectProvider<RestanteResource> resources) {
+    Declarations declarations =
+        new Declarations(
+            client,
+            settings.createResources() ? resources.stream().toList() : List.of(),
+            domain(environment));
+    declarations.createMissing();
+    return declarations;
+  }
+
   @Bean
+  @DependsOn(DECLARATIONS)
   RestanteTemplate restanteTemplate(
-      Sender sender, JsonMapper json, Settings settings, Traces traces) {
-    return new RestanteTemplate(sender, json, settings.domain(), traces);
+      Sender sender, PayloadMapper mapper, Environment environment, Traces traces) {
+    return new RestanteTemplate(sender, mapper, domain(environment), traces);
   }
 
   @Bean
@@ -88,9 +134,19 @@ public final class RestanteAutoConfiguration {
   }
 
   @Bean
-  ListenerWorkers restanteListeners(
-      ConfigurableApplicationContext context, RestanteClient client, JsonMapper json) {
-    return new ListenerWorkers(context, client, json);
+  RestanteListeners restanteListeners(
+      ConfigurableApplicationContext context,
+      RestanteClient client,
+      PayloadMapper mapper,
+      Declarations declarations,
+      ListenerSettings settings) {
+    return new RestanteListeners(
+        new ListenerDefinitions(context, mapper), client, declarations, settings);
+  }
+
+  /** Reads the property for each use, because each test has its own domain. */
+  private static Supplier<String> domain(Environment environment) {
+    return () -> environment.getProperty("restante.domain", Identifiers.MAIN_DOMAIN);
   }
 
   /**
@@ -106,12 +162,19 @@ public final class RestanteAutoConfiguration {
     @Bean
     @Lazy(false)
     @ConditionalOnMissingBean
+    @DependsOn(DECLARATIONS)
     @DependsOnDatabaseInitialization
     Outbox restanteOutbox(RestanteClient client, DataSource database, Environment environment) {
-      return client
-          .outbox(database)
-          .migrate(environment.getProperty("restante.outbox.migrate", Boolean.class, true))
-          .start();
+      boolean migrate = environment.getProperty("restante.outbox.migrate", Boolean.class, true);
+      try {
+        return client.outbox(database).migrate(migrate).start();
+      } catch (IllegalArgumentException unsupported) {
+        // Without the cause, because Spring Boot and IDEs show the last one.
+        throw new IllegalStateException(
+            "The outbox cannot use the DataSource: "
+                + unsupported.getMessage()
+                + " Or set restante.outbox.enabled=false. Then a rollback does not undo a send.");
+      }
     }
 
     @Bean
@@ -139,8 +202,20 @@ public final class RestanteAutoConfiguration {
   static class WithHealth {
     @Bean
     @ConditionalOnEnabledHealthIndicator("restante")
-    HealthIndicator restanteHealthIndicator(ListenerWorkers workers) {
-      return new ListenerHealth(workers);
+    HealthIndicator restanteHealthIndicator(RestanteListeners listeners) {
+      return new ListenerHealth(listeners);
+    }
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(name = "org.springframework.boot.actuate.health.HealthIndicator")
+  @ConditionalOnMissingClass("org.springframework.boot.health.contributor.HealthIndicator")
+  @ConditionalOnExpression(
+      "${management.health.restante.enabled:${management.health.defaults.enabled:true}}")
+  static class WithHealthOfBoot3 {
+    @Bean
+    Boot3ListenerHealth restanteHealthIndicator(RestanteListeners listeners) {
+      return new Boot3ListenerHealth(listeners);
     }
   }
 }

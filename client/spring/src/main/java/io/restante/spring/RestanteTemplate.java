@@ -1,11 +1,14 @@
 package io.restante.spring;
 
+import io.restante.client.mapper.PayloadMapper;
+import io.restante.content.Payloads;
 import io.restante.mailbox.Submission;
 import io.restante.queue.OutgoingMessage;
 import io.restante.queue.QueueAddress;
 import io.restante.topic.OutgoingEvent;
 import io.restante.topic.TopicAddress;
-import tools.jackson.databind.json.JsonMapper;
+import java.util.Map;
+import java.util.function.Supplier;
 
 /**
  * Sends messages, events and envelopes. The template is thread-safe.
@@ -13,15 +16,18 @@ import tools.jackson.databind.json.JsonMapper;
  * <p>With a {@code DataSource}, an item is stored in the outbox, as a part of the current
  * transaction if there is one. Without the outbox, a call returns when the server has the item.
  *
- * <p>A payload of the type {@code String} is JSON text. The application's mapper writes all others.
+ * <p>A payload of the type {@code String} is JSON text, and a {@code byte[]} is sent as bytes. The
+ * application's mapper writes all others.
  */
 public final class RestanteTemplate {
+  private static final String BYTES = "application/octet-stream";
+
   private final Sender sender;
-  private final JsonMapper json;
-  private final String domain;
+  private final PayloadMapper json;
+  private final Supplier<String> domain;
   private final Traces traces;
 
-  RestanteTemplate(Sender sender, JsonMapper json, String domain, Traces traces) {
+  RestanteTemplate(Sender sender, PayloadMapper json, Supplier<String> domain, Traces traces) {
     this.sender = sender;
     this.json = json;
     this.domain = domain;
@@ -30,12 +36,19 @@ public final class RestanteTemplate {
 
   /** Sends a message to a queue in the domain {@code restante.domain}. */
   public void enqueue(String queue, String messageId, Object payload) {
-    send(OutgoingMessage.of(new QueueAddress(domain, queue), messageId, text(payload)));
+    send(message(queue, messageId, payload));
+  }
+
+  /** Sends a message with the header {@code type}, which chooses its {@link RestanteHandler}. */
+  public void enqueue(String queue, String messageId, String type, Object payload) {
+    send(message(queue, messageId, payload).withHeaders(Map.of(Incoming.TYPE, type)));
   }
 
   /** Sends an event without a key to a topic in the domain {@code restante.domain}. */
   public void publish(String topic, String eventId, String type, Object payload) {
-    send(OutgoingEvent.of(new TopicAddress(domain, topic), eventId, type, null, text(payload)));
+    send(
+        OutgoingEvent.of(new TopicAddress(domain.get(), topic), eventId, type, null, text(payload))
+            .withContentType(typeOf(payload)));
   }
 
   public void send(OutgoingMessage message) {
@@ -66,7 +79,19 @@ public final class RestanteTemplate {
     return sender.once(scope, id);
   }
 
+  private OutgoingMessage message(String queue, String messageId, Object payload) {
+    return OutgoingMessage.of(new QueueAddress(domain.get(), queue), messageId, text(payload))
+        .withContentType(typeOf(payload));
+  }
+
+  private static String typeOf(Object payload) {
+    return payload instanceof byte[] ? BYTES : null;
+  }
+
   private String text(Object payload) {
-    return payload instanceof String text ? text : json.writeValueAsString(payload);
+    if (payload instanceof byte[] bytes) {
+      return Payloads.ofBytes(BYTES, bytes);
+    }
+    return payload instanceof String text ? text : json.write(payload);
   }
 }

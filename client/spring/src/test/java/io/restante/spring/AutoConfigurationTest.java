@@ -3,8 +3,14 @@ package io.restante.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.client.RestanteClient;
+import io.restante.client.json.JsonObject;
 import io.restante.client.worker.ReceivedEvent;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.jackson.autoconfigure.JacksonAutoConfiguration;
@@ -46,7 +52,10 @@ class AutoConfigurationTest {
     configured
         .withClassLoader(
             new FilteredClassLoader(
-                "org.springframework.jdbc", "io.micrometer", "org.springframework.boot.health"))
+                "org.springframework.jdbc",
+                "io.micrometer",
+                "org.springframework.boot.health",
+                "org.springframework.boot.actuate"))
         .run(
             context ->
                 assertThat(context)
@@ -78,6 +87,23 @@ class AutoConfigurationTest {
   @Test
   void aQueueHasNoEvents() {
     assertFailure(configured.withBean(WithWrongParameter.class), "gets a ReceivedMessage");
+  }
+
+  @Test
+  void theMetadataHasEachPropertyOfTheReadme() throws IOException {
+    List<String> documented =
+        Pattern.compile("(?m)^\\| `(restante\\.[a-z.-]+)` \\| (?!timer|counter|gauge)")
+            .matcher(Files.readString(Path.of("README.md")))
+            .results()
+            .map(match -> match.group(1))
+            .toList();
+    Path metadata = Path.of("src/main/resources/META-INF/spring-configuration-metadata.json");
+
+    assertThat(
+            JsonObject.parse(Files.readString(metadata))
+                .objects("properties", property -> property.text("name")))
+        .filteredOn(name -> name.startsWith("restante."))
+        .containsExactlyInAnyOrderElementsOf(documented);
   }
 
   private static void assertFailure(ApplicationContextRunner application, String text) {

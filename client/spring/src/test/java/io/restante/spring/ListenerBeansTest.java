@@ -27,7 +27,7 @@ class ListenerBeansTest {
         .withUserConfiguration(beans)
         .run(
             context ->
-                assertThat(context.getBean(ListenerWorkers.class).states())
+                assertThat(context.getBean(RestanteListeners.class).states())
                     .containsOnlyKeys("orders.handle()"));
   }
 

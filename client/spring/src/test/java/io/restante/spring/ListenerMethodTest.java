@@ -3,6 +3,7 @@ package io.restante.spring;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.restante.client.mapper.Jackson3Mapper;
 import io.restante.client.worker.ReceivedEvent;
 import io.restante.client.worker.ReceivedMessage;
 import io.restante.mailbox.PendingEnvelope;
@@ -16,6 +17,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
+import org.springframework.core.ResolvableType;
 import tools.jackson.databind.json.JsonMapper;
 
 class ListenerMethodTest {
@@ -23,8 +26,7 @@ class ListenerMethodTest {
 
   @Test
   void anEnvelopeOfAnUnknownKindIsAPayloadOnlyIfItHasABody() throws Exception {
-    ListenerMethod listener =
-        new ListenerMethod(this, getClass().getDeclaredMethod("listen", String.class), null);
+    ListenerMethod listener = listener(String.class);
 
     listener.call(ofUnknownKind(null));
     listener.call(ofUnknownKind("text".getBytes(UTF_8)));
@@ -71,17 +73,22 @@ class ListenerMethodTest {
 
   private ListenerMethod listener(Class<?> parameter) throws NoSuchMethodException {
     return new ListenerMethod(
-        this, getClass().getDeclaredMethod("listen", parameter), new JsonMapper());
+        this,
+        ResolvableType.forClass(getClass()),
+        getClass().getDeclaredMethod("listen", parameter),
+        new Jackson3Mapper(new JsonMapper()),
+        new DefaultListableBeanFactory());
   }
 
-  private static ReceivedMessage message(String contentType, String payload) {
-    return new ReceivedMessage(
-        new Delivery(
-            "m", payload, Map.of(), null, "t", 1, 1, Instant.EPOCH, 1, null, contentType, null),
-        () -> true);
+  private static Incoming message(String contentType, String payload) {
+    return Incoming.of(
+        new ReceivedMessage(
+            new Delivery(
+                "m", payload, Map.of(), null, "t", 1, 1, Instant.EPOCH, 1, null, contentType, null),
+            () -> true));
   }
 
-  private static ReceivedEvent event(String contentType, String payload) {
+  private static Incoming event(String contentType, String payload) {
     PublishedEvent event =
         new PublishedEvent(
             1,
@@ -97,7 +104,8 @@ class ListenerMethodTest {
             null,
             contentType,
             null);
-    return new ReceivedEvent(new EventDelivery(event, "t", 1, 1, Instant.EPOCH), () -> true);
+    return Incoming.of(
+        new ReceivedEvent(new EventDelivery(event, "t", 1, 1, Instant.EPOCH), () -> true));
   }
 
   private static PendingEnvelope ofUnknownKind(byte[] body) {

@@ -1,6 +1,7 @@
 package io.restante.client.database;
 
 import java.sql.Connection;
+import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
 
 /** The supported databases, and the SQL in which they differ. */
@@ -10,7 +11,12 @@ public enum Dialect {
   SQLITE;
 
   public static Dialect of(Connection connection) throws SQLException {
-    String product = connection.getMetaData().getDatabaseProductName();
+    DatabaseMetaData facts = connection.getMetaData();
+    // MySQL's driver names its own product.
+    String product =
+        facts.getDatabaseProductVersion().contains("MariaDB")
+            ? "MariaDB"
+            : facts.getDatabaseProductName();
     return switch (product) {
       case "MariaDB" -> MARIADB;
       case "PostgreSQL" -> POSTGRESQL;

@@ -28,6 +28,8 @@ import javax.net.ssl.SSLHandshakeException;
 public final class Endpoints {
   static final String TIMEOUT = "TIMEOUT";
 
+  private static final String USUAL_PATH = "/restante/v1";
+
   /** With these statuses, a server or proxy has not passed the request to Restante. */
   private static final Set<Integer> NO_ROUTE = Set.of(404, 405);
 
@@ -40,6 +42,7 @@ public final class Endpoints {
   private final Supplier<String> token;
   private final HttpClient http;
   private final AtomicInteger current = new AtomicInteger();
+  private volatile boolean hasSucceeded;
 
   public Endpoints(List<String> urls, Supplier<String> token, HttpClient http) {
     this.urls = List.copyOf(urls);
@@ -66,13 +69,25 @@ public final class Endpoints {
             .timeout(until(deadline))
             .build();
     try {
-      return read(request, exchange(attempt, key, deadline, stream), key);
+      Response response = read(request, exchange(attempt, key, deadline, stream), key);
+      hasSucceeded = true;
+      return response;
     } catch (RestanteClientException failure) {
       if (failure.code() == null || failure.code() == ErrorCode.UNAVAILABLE) {
         current.compareAndSet(used, (used + 1) % urls.size());
       }
       throw failure;
     }
+  }
+
+  /**
+   * Returns true if a retry would not help, because the endpoints have a wrong path. A node that
+   * starts also answers 404, so the usual path is never wrong, and neither is one that has worked.
+   */
+  boolean isWrongPath(RestanteClientException failure) {
+    return !hasSucceeded
+        && NO_ROUTE.stream().anyMatch(status -> failure.codeName().equals("HTTP_" + status))
+        && urls.stream().noneMatch(url -> url.endsWith(USUAL_PATH));
   }
 
   static JsonObject problem(String code, String detail) {
@@ -110,7 +125,7 @@ public final class Endpoints {
     }
   }
 
-  private static Response read(Request request, HttpResponse<String> answer, String key) {
+  private Response read(Request request, HttpResponse<String> answer, String key) {
     int status = answer.statusCode();
     Optional<JsonObject> body =
         status == 204 ? Optional.of(JsonObject.EMPTY) : parse(answer.body());
@@ -156,14 +171,18 @@ public final class Endpoints {
   }
 
   /** The server gives the same answer for all that is missing or hidden. */
-  private static JsonObject explained(JsonObject problem, Request request) {
+  private JsonObject explained(JsonObject problem, Request request) {
     if (!problem.text("code").equals(ErrorCode.NOT_FOUND.name())) {
       return problem;
     }
+    boolean pathIsRight = hasSucceeded || urls.stream().anyMatch(url -> url.endsWith(USUAL_PATH));
     return problem.with(
         "detail",
-        "%s The request was for %s. Check that it was created, and that you have a grant on it."
-            .formatted(problem.text("detail"), request.resource()));
+        "%s The request was for %s. Check that it was created, and that you have a grant on it.%s"
+            .formatted(
+                problem.text("detail"),
+                request.resource(),
+                pathIsRight ? "" : " Check that the endpoint ends in /restante/v1."));
   }
 
   private static Optional<JsonObject> parse(String body) {

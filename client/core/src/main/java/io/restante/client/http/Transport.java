@@ -208,7 +208,10 @@ public final class Transport implements AutoCloseable {
         hadNewToken = true;
         return Optional.of(Duration.ZERO);
       }
-      if (failure instanceof RequestRejectedException || !retries || async.isClosed()) {
+      if (failure instanceof RequestRejectedException
+          || !retries
+          || async.isClosed()
+          || endpoints.isWrongPath(failure)) {
         return Optional.empty();
       }
       Duration longest = time.longestDelay(System.nanoTime());

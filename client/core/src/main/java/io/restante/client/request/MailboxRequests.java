@@ -51,14 +51,21 @@ public final class MailboxRequests {
   public List<ItemResult<SubmitReceipt>> submit(List<Submission> envelopes) {
     return envelopes.isEmpty()
         ? List.of()
-        : transport.send(batch(envelopes), ItemResult.ofBatch(ItemJson::submitReceipt));
+        : transport.send(batch(envelopes, null), ItemResult.ofBatch(ItemJson::submitReceipt));
+  }
+
+  /** Sends a batch. If an item is refused, the later ones for its mailbox are refused too. */
+  public List<ItemResult<SubmitReceipt>> submitInOrder(List<Submission> envelopes) {
+    return envelopes.isEmpty()
+        ? List.of()
+        : transport.send(batch(envelopes, true), ItemResult.ofBatch(ItemJson::submitReceipt));
   }
 
   public CompletableFuture<List<ItemResult<SubmitReceipt>>> submitAsync(
       List<Submission> envelopes) {
     return envelopes.isEmpty()
         ? CompletableFuture.completedFuture(List.of())
-        : transport.sendAsync(batch(envelopes), ItemResult.ofBatch(ItemJson::submitReceipt));
+        : transport.sendAsync(batch(envelopes, null), ItemResult.ofBatch(ItemJson::submitReceipt));
   }
 
   /**
@@ -214,11 +221,13 @@ public final class MailboxRequests {
     return path(envelope.mailbox()).post("/envelopes").body(ItemJson.content(envelope));
   }
 
-  private static Request batch(List<Submission> envelopes) {
+  private static Request batch(List<Submission> envelopes, Boolean ordered) {
     String domain =
         ItemJson.domainOf(envelopes.stream().map(envelope -> envelope.mailbox().domain()));
     return Request.post("/domains/{}/envelopes", domain)
-        .body(JsonObject.of("items", envelopes.stream().map(ItemJson::item).toList()));
+        .body(
+            JsonObject.of("ordered", ordered)
+                .with("items", envelopes.stream().map(ItemJson::item).toList()));
   }
 
   private static Request pullRequest(PullQuery query, Duration wait) {

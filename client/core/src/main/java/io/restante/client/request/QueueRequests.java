@@ -6,6 +6,7 @@ import io.restante.access.Protection;
 import io.restante.client.http.Request;
 import io.restante.client.http.Transport;
 import io.restante.client.json.JsonObject;
+import io.restante.client.mapper.PayloadMapper;
 import io.restante.queue.Delivery;
 import io.restante.queue.DeliveryPage;
 import io.restante.queue.DeliverySettlement;
@@ -33,14 +34,25 @@ import java.util.function.Function;
 public final class QueueRequests {
 
   private final Transport transport;
+  private final PayloadMapper mapper;
 
   public QueueRequests(Transport transport) {
+    this(transport, PayloadMapper.NONE);
+  }
+
+  public QueueRequests(Transport transport, PayloadMapper mapper) {
     this.transport = transport;
+    this.mapper = mapper;
   }
 
   /** Sends one message. If the queue has it already, the receipt says {@code duplicate}. */
   public EnqueueReceipt enqueue(OutgoingMessage message) {
     return transport.send(single(message), ItemJson::enqueueReceipt);
+  }
+
+  /** Sends an object as JSON, written by the mapper of the client. */
+  public EnqueueReceipt enqueue(QueueAddress queue, String messageId, Object payload) {
+    return enqueue(OutgoingMessage.of(queue, messageId, mapper.write(payload)));
   }
 
   public CompletableFuture<EnqueueReceipt> enqueueAsync(OutgoingMessage message) {
@@ -51,14 +63,21 @@ public final class QueueRequests {
   public List<ItemResult<EnqueueReceipt>> enqueue(List<OutgoingMessage> messages) {
     return messages.isEmpty()
         ? List.of()
-        : transport.send(batch(messages), ItemResult.ofBatch(ItemJson::enqueueReceipt));
+        : transport.send(batch(messages, null), ItemResult.ofBatch(ItemJson::enqueueReceipt));
+  }
+
+  /** Sends a batch. If an item is refused, the later ones for its queue are refused too. */
+  public List<ItemResult<EnqueueReceipt>> enqueueInOrder(List<OutgoingMessage> messages) {
+    return messages.isEmpty()
+        ? List.of()
+        : transport.send(batch(messages, true), ItemResult.ofBatch(ItemJson::enqueueReceipt));
   }
 
   public CompletableFuture<List<ItemResult<EnqueueReceipt>>> enqueueAsync(
       List<OutgoingMessage> messages) {
     return messages.isEmpty()
         ? CompletableFuture.completedFuture(List.of())
-        : transport.sendAsync(batch(messages), ItemResult.ofBatch(ItemJson::enqueueReceipt));
+        : transport.sendAsync(batch(messages, null), ItemResult.ofBatch(ItemJson::enqueueReceipt));
   }
 
   /**
@@ -282,9 +301,11 @@ public final class QueueRequests {
     return path(message.queue()).post("/messages").body(ItemJson.content(message));
   }
 
-  private static Request batch(List<OutgoingMessage> messages) {
+  private static Request batch(List<OutgoingMessage> messages, Boolean ordered) {
     String domain = ItemJson.domainOf(messages.stream().map(message -> message.queue().domain()));
     return Request.post("/domains/{}/messages", domain)
-        .body(JsonObject.of("items", messages.stream().map(ItemJson::item).toList()));
+        .body(
+            JsonObject.of("ordered", ordered)
+                .with("items", messages.stream().map(ItemJson::item).toList()));
   }
 }

@@ -6,6 +6,7 @@ import io.restante.access.Protection;
 import io.restante.client.http.Request;
 import io.restante.client.http.Transport;
 import io.restante.client.json.JsonObject;
+import io.restante.client.mapper.PayloadMapper;
 import io.restante.topic.EventPage;
 import io.restante.topic.EventQuery;
 import io.restante.topic.OutgoingEvent;
@@ -27,14 +28,30 @@ import java.util.function.Predicate;
 public final class TopicRequests {
 
   private final Transport transport;
+  private final PayloadMapper mapper;
 
   public TopicRequests(Transport transport) {
+    this(transport, PayloadMapper.NONE);
+  }
+
+  public TopicRequests(Transport transport, PayloadMapper mapper) {
     this.transport = transport;
+    this.mapper = mapper;
   }
 
   /** Sends one event. If the topic has it already, the receipt says {@code duplicate}. */
   public PublishReceipt publish(OutgoingEvent event) {
     return transport.send(single(event), ItemJson::publishReceipt);
+  }
+
+  /**
+   * Publishes an object as JSON, written by the mapper of the client.
+   *
+   * @param key null for none
+   */
+  public PublishReceipt publish(
+      TopicAddress topic, String eventId, String type, String key, Object payload) {
+    return publish(OutgoingEvent.of(topic, eventId, type, key, mapper.write(payload)));
   }
 
   public CompletableFuture<PublishReceipt> publishAsync(OutgoingEvent event) {
@@ -45,14 +62,21 @@ public final class TopicRequests {
   public List<ItemResult<PublishReceipt>> publish(List<OutgoingEvent> events) {
     return events.isEmpty()
         ? List.of()
-        : transport.send(batch(events), ItemResult.ofBatch(ItemJson::publishReceipt));
+        : transport.send(batch(events, null), ItemResult.ofBatch(ItemJson::publishReceipt));
+  }
+
+  /** Sends a batch. If an item is refused, the later ones for its topic are refused too. */
+  public List<ItemResult<PublishReceipt>> publishInOrder(List<OutgoingEvent> events) {
+    return events.isEmpty()
+        ? List.of()
+        : transport.send(batch(events, true), ItemResult.ofBatch(ItemJson::publishReceipt));
   }
 
   public CompletableFuture<List<ItemResult<PublishReceipt>>> publishAsync(
       List<OutgoingEvent> events) {
     return events.isEmpty()
         ? CompletableFuture.completedFuture(List.of())
-        : transport.sendAsync(batch(events), ItemResult.ofBatch(ItemJson::publishReceipt));
+        : transport.sendAsync(batch(events, null), ItemResult.ofBatch(ItemJson::publishReceipt));
   }
 
   /**
@@ -206,9 +230,11 @@ public final class TopicRequests {
     return path(event.topic()).post("/events").body(ItemJson.content(event));
   }
 
-  private static Request batch(List<OutgoingEvent> events) {
+  private static Request batch(List<OutgoingEvent> events, Boolean ordered) {
     String domain = ItemJson.domainOf(events.stream().map(event -> event.topic().domain()));
     return Request.post("/domains/{}/events", domain)
-        .body(JsonObject.of("items", events.stream().map(ItemJson::item).toList()));
+        .body(
+            JsonObject.of("ordered", ordered)
+                .with("items", events.stream().map(ItemJson::item).toList()));
   }
 }

@@ -10,14 +10,9 @@ import io.restante.client.json.JsonObject;
 import io.restante.client.monitor.HandlerOutcome;
 import io.restante.client.request.AtomicCommand;
 import io.restante.error.ErrorCode;
-import io.restante.identifier.Identifiers;
-import io.restante.queue.DeliverySettlement;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /** Runs the handler under one lease, and turns its result into a decision or an atomic command. */
 final class HandlerRun<T> {
@@ -28,6 +23,7 @@ final class HandlerRun<T> {
   private final WorkerBuilder.Settings<T> settings;
   private final Leases leases;
   private final Lease lease;
+  private final Failures failures;
 
   /** A handler of either kind. */
   interface Work<T> {
@@ -40,6 +36,7 @@ final class HandlerRun<T> {
     this.settings = settings;
     this.leases = leases;
     this.lease = lease;
+    this.failures = new Failures(context, settings, leases);
   }
 
   void run(JsonObject delivery) {
@@ -57,27 +54,13 @@ final class HandlerRun<T> {
       for (int run = 1; lease.isHeld(); run++) {
         Optional<AtomicCommand> effects = settings.work().handle(message);
         if (effects.isPresent()) {
-          commit(effects.get(), run);
-        } else {
-          decide(HandlerOutcome.ACKNOWLEDGED);
+          commit(effects.get(), delivery, run);
+        } else if (lease.isHeld()) {
+          leases.decide(lease, HandlerOutcome.ACKNOWLEDGED, null);
         }
       }
-    } catch (ReleaseException release) {
-      decide(HandlerOutcome.RELEASED);
-    } catch (DeadLetterException deadLetter) {
-      decide(
-          HandlerOutcome.DEAD_LETTERED,
-          deadLetter.reason(),
-          null,
-          Objects.requireNonNullElse(deadLetter.getCause(), deadLetter));
-    } catch (RetryLaterException retry) {
-      Throwable failure = Objects.requireNonNullElse(retry.getCause(), retry);
-      decide(HandlerOutcome.FAILED, reasonFor(failure), retry.delay(), failure);
-    } catch (Throwable failure) {
-      if (lease.isHeld()) {
-        context.handlerFailed(failure);
-        decide(HandlerOutcome.FAILED, reasonFor(failure), null, failure);
-      }
+    } catch (Throwable thrown) {
+      failures.settle(lease, delivery, thrown);
     }
   }
 
@@ -85,7 +68,8 @@ final class HandlerRun<T> {
    * The command contains the acknowledgement. So at most one command commits for a lease, and none
    * after a nack or release.
    */
-  private void commit(AtomicCommand effects, int run) throws InterruptedException {
+  private void commit(AtomicCommand effects, JsonObject delivery, int run)
+      throws InterruptedException {
     lease.committing(true);
     try {
       sendUntilDecided(settings.source().acknowledging().apply(effects, lease.token()).toRequest());
@@ -96,8 +80,7 @@ final class HandlerRun<T> {
       } else if (code == ErrorCode.STALE_LEASE || code == ErrorCode.LEASE_EXPIRED) {
         leases.lose(lease);
       } else {
-        context.handlerFailed(rejected);
-        decide(HandlerOutcome.FAILED, rejected.codeName(), null, rejected);
+        failures.fail(lease, delivery, rejected.codeName(), rejected);
       }
     } finally {
       lease.committing(false);
@@ -118,46 +101,5 @@ final class HandlerRun<T> {
         Thread.sleep(RETRIES.withJitter(attempt, failure).toMillis());
       }
     }
-  }
-
-  private void decide(HandlerOutcome outcome) {
-    if (lease.isHeld()) {
-      leases.decide(lease, outcome, null);
-    }
-  }
-
-  private void decide(HandlerOutcome outcome, String reason, Duration delay, Throwable failure) {
-    if (lease.isHeld()) {
-      String detail = describe(settings.nackDetail(), failure);
-      boolean parks = outcome == HandlerOutcome.DEAD_LETTERED;
-      leases.settle(
-          lease,
-          outcome,
-          new DeliverySettlement(lease.token(), null, asIdentifier(reason), parks, delay, detail));
-    }
-  }
-
-  private String reasonFor(Throwable failure) {
-    return Objects.requireNonNullElse(
-        describe(settings.nackReason(), failure), failure.getClass().getSimpleName());
-  }
-
-  /** Returns the text of an application's function, or null if it fails too. */
-  private String describe(Function<Throwable, String> function, Throwable failure) {
-    try {
-      return function.apply(failure);
-    } catch (RuntimeException alsoFailed) {
-      context.handlerFailed(alsoFailed);
-      return null;
-    }
-  }
-
-  private static String asIdentifier(String reason) {
-    return reason
-        .codePoints()
-        .limit(Identifiers.MAX_LENGTH)
-        .mapToObj(Character::toString)
-        .map(character -> Identifiers.isValid(character) ? character : "_")
-        .collect(Collectors.joining());
   }
 }

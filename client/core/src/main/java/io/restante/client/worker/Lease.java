@@ -18,7 +18,7 @@ final class Lease {
   private final String token;
   private final Deadline handlerDeadline;
   private final long receivedNanos = System.nanoTime();
-  private final Cancellation handler = new Cancellation();
+  private final Cancellation handler;
   private State state = State.HANDLING;
   private Deadline end;
 
@@ -30,6 +30,14 @@ final class Lease {
   }
 
   Lease(String token, Deadline end, Duration handlerTimeout) {
+    this(token, end, handlerTimeout, new Cancellation());
+  }
+
+  /**
+   * @param handler interrupts the handler, which may have other leases too
+   */
+  Lease(String token, Deadline end, Duration handlerTimeout, Cancellation handler) {
+    this.handler = handler;
     this.token = token;
     this.end = end;
     this.handlerDeadline = Deadline.in(handlerTimeout);

@@ -1,15 +1,21 @@
 package io.restante.client.worker;
 
+import io.restante.client.concurrent.Cancellation;
 import io.restante.client.concurrent.Deadline;
 import io.restante.client.concurrent.HandlerThreads;
 import io.restante.client.concurrent.Loop;
+import io.restante.client.error.RequestRejectedException;
 import io.restante.client.error.RestanteClientException;
 import io.restante.client.http.Request;
 import io.restante.client.json.JsonObject;
 import io.restante.client.monitor.HandlerOutcome;
 import io.restante.client.request.DeliveryRoutes;
 import io.restante.client.request.ItemResult;
+import io.restante.queue.DeliverySettlement;
 import io.restante.queue.MessageState;
+import io.restante.queue.Settlement;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +42,13 @@ final class LeaseWorker<T> extends Worker {
   LeaseWorker(WorkerContext context, WorkerBuilder.Settings<T> settings) {
     super(context);
     this.settings = settings;
-    this.leases = new Leases(context, settings.concurrency(), settings.leaseDuration());
+    this.leases =
+        new Leases(
+            context,
+            settings.concurrency(),
+            settings.batchSize(),
+            settings.throttle(),
+            settings.leaseDuration());
     this.receiver = new Receiver(context.transport(), settings, leases);
     this.handlers =
         new HandlerThreads(
@@ -47,6 +59,7 @@ final class LeaseWorker<T> extends Worker {
 
   @Override
   void startThreads() {
+    settings.throttle().onChange(leases::wake);
     renewing.start(new LeaseRenewer(context, settings, leases)::check);
     settling.start(this::settle);
     polling.start(this::poll, this::releaseUnanswered);
@@ -84,29 +97,50 @@ final class LeaseWorker<T> extends Worker {
    * that get no handler.
    */
   private void dispatch(List<Receiver.Leased> deliveries) {
-    Map<Lease, JsonObject> waiting = new LinkedHashMap<>();
-    for (Receiver.Leased leased : deliveries) {
-      Lease lease = new Lease(leased.token(), leased.end(), settings.handlerTimeout());
-      leases.add(lease);
-      waiting.put(lease, leased.delivery());
+    Deque<Map<Lease, JsonObject>> waiting = new ArrayDeque<>();
+    for (int from = 0; from < deliveries.size(); from += settings.batchSize()) {
+      int to = Math.min(deliveries.size(), from + settings.batchSize());
+      waiting.add(register(deliveries.subList(from, to)));
     }
     try {
-      for (Lease lease : List.copyOf(waiting.keySet())) {
-        if (!polling.isStopped() && lease.isHeld()) {
-          JsonObject delivery = waiting.get(lease);
-          handlers.execute(
-              polling, () -> new HandlerRun<>(context, settings, leases, lease).run(delivery));
-          waiting.remove(lease);
+      while (!waiting.isEmpty() && !polling.isStopped()) {
+        Map<Lease, JsonObject> next = waiting.peek();
+        if (next.keySet().stream().allMatch(Lease::isHeld)) {
+          handlers.execute(polling, () -> run(next));
+        } else {
+          releaseUnhandled(next);
         }
+        waiting.remove();
       }
     } finally {
-      waiting.keySet().forEach(this::releaseUnhandled);
+      waiting.forEach(this::releaseUnhandled);
     }
   }
 
-  private void releaseUnhandled(Lease lease) {
+  /** Adds the leases of one call of the handler. */
+  private Map<Lease, JsonObject> register(List<Receiver.Leased> deliveries) {
+    Cancellation handler = new Cancellation();
+    Map<Lease, JsonObject> call = new LinkedHashMap<>();
+    for (Receiver.Leased leased : deliveries) {
+      call.put(
+          new Lease(leased.token(), leased.end(), settings.handlerTimeout(), handler),
+          leased.delivery());
+    }
+    leases.add(call.keySet());
+    return call;
+  }
+
+  private void run(Map<Lease, JsonObject> call) {
+    if (settings.batches() != null) {
+      new BatchRun<>(context, settings, leases).run(call);
+    } else {
+      call.forEach((lease, json) -> new HandlerRun<>(context, settings, leases, lease).run(json));
+    }
+  }
+
+  private void releaseUnhandled(Map<Lease, JsonObject> call) {
     leases.acksWaitForReceive(false);
-    leases.decide(lease, HandlerOutcome.RELEASED, null);
+    call.keySet().forEach(lease -> leases.decide(lease, HandlerOutcome.RELEASED, null));
     leases.handlerEnded();
   }
 
@@ -118,14 +152,9 @@ final class LeaseWorker<T> extends Worker {
   /** Needs no key, because a token settles only once. */
   private void settle() throws InterruptedException {
     List<Leases.Decision> batch = leases.awaitDecisions();
-    Request request =
-        settings
-            .source()
-            .routes()
-            .settle(batch.get(0).settlement(), batch.stream().map(Leases.Decision::item).toList());
     List<ItemResult<MessageState>> results;
     try {
-      results = context.transport().send(request.withoutKey(), DeliveryRoutes::settled);
+      results = send(batch.get(0).settlement(), batch.stream().map(Leases.Decision::item).toList());
     } catch (RuntimeException failure) {
       leases.repeat(batch);
       throw failure;
@@ -133,6 +162,20 @@ final class LeaseWorker<T> extends Worker {
     Optional<RestanteClientException> retryable = leases.answered(batch, results);
     if (retryable.isPresent()) {
       throw retryable.get();
+    }
+  }
+
+  /** An older node refuses the field {@code detail}, and gets the nacks without it. */
+  private List<ItemResult<MessageState>> send(Settlement how, List<DeliverySettlement> items) {
+    Request request = settings.source().routes().settle(how, items).withoutKey();
+    try {
+      return context.transport().send(request, DeliveryRoutes::settled);
+    } catch (RequestRejectedException rejected) {
+      if (!String.valueOf(rejected.detail()).contains("detail is not a known field")
+          || items.stream().allMatch(item -> item.detail() == null)) {
+        throw rejected;
+      }
+      return send(how, items.stream().map(item -> item.withDetail(null)).toList());
     }
   }
 }

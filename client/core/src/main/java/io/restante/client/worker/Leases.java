@@ -11,6 +11,7 @@ import io.restante.queue.MessageState;
 import io.restante.queue.ReceiveRequest;
 import io.restante.queue.Settlement;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -27,6 +28,8 @@ final class Leases {
 
   private final WorkerContext context;
   private final int concurrency;
+  private final int batchSize;
+  private final Throttle throttle;
   private final Set<Lease> held = new LinkedHashSet<>();
   private final Set<Decision> unsent = new LinkedHashSet<>();
   private int busyHandlers;
@@ -44,6 +47,16 @@ final class Leases {
    * @param length the length of leases, or null for the default
    */
   Leases(WorkerContext context, int concurrency, Duration length) {
+    this(context, concurrency, 1, Throttle.open(), length);
+  }
+
+  /**
+   * @param batchSize the most messages of one handler
+   */
+  Leases(
+      WorkerContext context, int concurrency, int batchSize, Throttle throttle, Duration length) {
+    this.batchSize = batchSize;
+    this.throttle = throttle;
     this.length = Objects.requireNonNullElse(length, ReceiveRequest.DEFAULT_LEASE);
     this.context = context;
     this.concurrency = concurrency;
@@ -66,10 +79,18 @@ final class Leases {
     return room();
   }
 
-  /** Adds a lease. It occupies a handler until {@link #handlerEnded}. */
-  synchronized void add(Lease lease) {
-    held.add(lease);
+  /** Adds the leases of one handler. They occupy it until {@link #handlerEnded}. */
+  synchronized void add(Collection<Lease> ofHandler) {
+    held.addAll(ofHandler);
     busyHandlers++;
+    if (needsOwnRequest(Settlement.ACK)) {
+      notifyAll();
+    }
+  }
+
+  /** Lets the threads notice a change of the throttle. */
+  synchronized void wake() {
+    notifyAll();
   }
 
   synchronized void handlerEnded() {
@@ -205,11 +226,11 @@ final class Leases {
   }
 
   /**
-   * Follows a change that adds at most one to the room. Threads wait only for the first room, or
-   * for the end of all work.
+   * Follows a change that adds at most one batch to the room. Threads wait only for the first room,
+   * or for the end of all work.
    */
   private void notifyIfAtLimit() {
-    if (room() <= 1 || busyHandlers == 0 || held.isEmpty()) {
+    if (room() <= batchSize || busyHandlers == 0 || held.isEmpty()) {
       notifyAll();
     }
   }
@@ -221,11 +242,13 @@ final class Leases {
   }
 
   /**
-   * If settlements are slow, the worker stops at three leases for each handler: running, decided,
+   * If settlements are slow, the worker stops at three batches for each handler: running, decided,
    * and being settled.
    */
   private int room() {
-    return (int)
-        Math.min(Math.min(BATCH, concurrency - busyHandlers), 3L * concurrency - held.size());
+    int free = Math.min(concurrency, throttle.handlers()) - busyHandlers;
+    // One receive fills one batch.
+    int wanted = batchSize == 1 || free <= 0 ? Math.min(BATCH, free) : batchSize;
+    return (int) Math.min(wanted, 3L * concurrency * batchSize - held.size());
   }
 }

@@ -149,7 +149,7 @@ final class MailboxWorker extends Worker {
       if (running.isCancelled()) {
         return Optional.empty();
       }
-      context.handlerFailed(failure);
+      context.handlerFailed(envelope.messageId(), attempt, failure);
       List<DiscardReason> reasons = new ArrayList<>();
       if (attempt >= FAILURES_BEFORE_ASKING) {
         context

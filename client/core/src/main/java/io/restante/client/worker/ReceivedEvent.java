@@ -1,5 +1,6 @@
 package io.restante.client.worker;
 
+import io.restante.client.mapper.PayloadMapper;
 import io.restante.topic.EventDelivery;
 import io.restante.topic.PublishedEvent;
 import java.util.Map;
@@ -9,9 +10,16 @@ import java.util.function.BooleanSupplier;
 public final class ReceivedEvent {
   private final EventDelivery delivery;
   private final BooleanSupplier leased;
+  private final PayloadMapper mapper;
 
   /** Creates an event. An application needs this only to test its handlers. */
   public ReceivedEvent(EventDelivery delivery, BooleanSupplier leased) {
+    this(delivery, leased, PayloadMapper.NONE);
+  }
+
+  /** Creates one whose payload can be read as an object. */
+  public ReceivedEvent(EventDelivery delivery, BooleanSupplier leased, PayloadMapper mapper) {
+    this.mapper = mapper;
     this.delivery = delivery;
     this.leased = leased;
   }
@@ -41,6 +49,11 @@ public final class ReceivedEvent {
   /** Returns the JSON value that the producer published, as text. */
   public String payload() {
     return event().payload();
+  }
+
+  /** Returns the content as an object, read by the mapper of the client. */
+  public <T> T payloadAs(Class<T> type) {
+    return mapper.readAs(bytes(), type);
   }
 
   /** Returns the media type of text or bytes, or null if the payload is any JSON value. */

@@ -1,6 +1,7 @@
 package io.restante.client.worker;
 
 import io.restante.access.Protection;
+import io.restante.client.mapper.PayloadMapper;
 import io.restante.queue.Delivery;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
@@ -9,9 +10,16 @@ import java.util.function.BooleanSupplier;
 public final class ReceivedMessage {
   private final Delivery delivery;
   private final BooleanSupplier leased;
+  private final PayloadMapper mapper;
 
   /** Creates a message. An application needs this only to test its handlers. */
   public ReceivedMessage(Delivery delivery, BooleanSupplier leased) {
+    this(delivery, leased, PayloadMapper.NONE);
+  }
+
+  /** Creates one whose payload can be read as an object. */
+  public ReceivedMessage(Delivery delivery, BooleanSupplier leased, PayloadMapper mapper) {
+    this.mapper = mapper;
     this.delivery = delivery;
     this.leased = leased;
   }
@@ -23,6 +31,11 @@ public final class ReceivedMessage {
   /** Returns the JSON value that the producer sent, as text. */
   public String payload() {
     return delivery.payload();
+  }
+
+  /** Returns the content as an object, read by the mapper of the client. */
+  public <T> T payloadAs(Class<T> type) {
+    return mapper.readAs(bytes(), type);
   }
 
   /** Returns the media type of text or bytes, or null if the payload is any JSON value. */

@@ -89,7 +89,7 @@ final class TopicReader extends Worker {
       failures = 0;
     } catch (Throwable failure) {
       failures++;
-      context.handlerFailed(failure);
+      context.handlerFailed(page.element().eventId(), failures, failure);
     }
     context.handled(failures == 0 ? HandlerOutcome.ACKNOWLEDGED : HandlerOutcome.FAILED, began);
   }

@@ -18,30 +18,40 @@ import java.util.function.Function;
 public final class WorkerBuilder<T> {
   static final int DEFAULT_CONCURRENCY = 8;
 
+  /** One batch is handled while the next one is received. */
+  private static final int DEFAULT_BATCHES = 2;
+
   /** The worker deducts a second from a new lease, so a shorter one could end on arrival. */
   private static final Duration SHORTEST_LEASE = Duration.ofSeconds(2);
 
   private final WorkerContext context;
   private final Source<T> source;
   private HandlerRun.Work<T> work;
-  private int concurrency = DEFAULT_CONCURRENCY;
+  private BatchHandler<T> batches;
+  private int batchSize = 1;
+  private Integer concurrency;
+  private Throttle throttle;
   private Duration leaseDuration;
   private Duration handlerTimeout = Duration.ofHours(1);
   private Executor executor;
   private boolean acceptsRedacted;
   private Function<Throwable, String> nackReason = failure -> null;
-  private Function<Throwable, String> nackDetail = failure -> null;
+  private Function<Throwable, String> nackDetail = Throwable::toString;
 
   /** The differences between a queue and a group. */
   record Source<T>(
       DeliveryRoutes routes,
+      Function<JsonObject, String> id,
       BiFunction<JsonObject, BooleanSupplier, T> message,
       BiFunction<AtomicCommand, String, AtomicCommand> acknowledging) {}
 
-  /** The settings at the start of a worker. */
+  /** The settings at the start of a worker. It has either {@code work} or {@code batches}. */
   record Settings<T>(
       Source<T> source,
       HandlerRun.Work<T> work,
+      BatchHandler<T> batches,
+      int batchSize,
+      Throttle throttle,
       int concurrency,
       Duration leaseDuration,
       Duration handlerTimeout,
@@ -61,7 +71,9 @@ public final class WorkerBuilder<T> {
         context,
         new Source<>(
             DeliveryRoutes.of(queue),
-            (json, leased) -> new ReceivedMessage(ItemJson.delivery(json), leased),
+            json -> json.text("messageId"),
+            (json, leased) ->
+                new ReceivedMessage(ItemJson.delivery(json), leased, context.mapper()),
             (command, token) -> command.acknowledge(queue, token)));
   }
 
@@ -71,7 +83,9 @@ public final class WorkerBuilder<T> {
         context,
         new Source<>(
             DeliveryRoutes.of(group),
-            (json, leased) -> new ReceivedEvent(ItemJson.eventDelivery(json), leased),
+            json -> json.text("eventId"),
+            (json, leased) ->
+                new ReceivedEvent(ItemJson.eventDelivery(json), leased, context.mapper()),
             (command, token) -> command.acknowledge(group, token)));
   }
 
@@ -82,12 +96,11 @@ public final class WorkerBuilder<T> {
    */
   public WorkerBuilder<T> handler(Handler<? super T> handler) {
     Objects.requireNonNull(handler);
-    work =
+    return single(
         message -> {
           handler.handle(message);
           return Optional.empty();
-        };
-    return this;
+        });
   }
 
   /**
@@ -96,11 +109,32 @@ public final class WorkerBuilder<T> {
    */
   public WorkerBuilder<T> commandHandler(CommandHandler<? super T> handler) {
     Objects.requireNonNull(handler);
-    work = message -> Optional.of(handler.handle(message));
+    return single(message -> Optional.of(handler.handle(message)));
+  }
+
+  /**
+   * Sets a handler that gets the messages of one receive together. It replaces {@link #handler}.
+   * The worker does not wait for a batch to fill.
+   *
+   * @param size the most messages of a batch, from 1 to 100
+   */
+  public WorkerBuilder<T> batchHandler(int size, BatchHandler<T> handler) {
+    if (size < 1 || size > Leases.BATCH) {
+      throw new IllegalArgumentException("The size of a batch must be 1 to 100.");
+    }
+    batches = Objects.requireNonNull(handler);
+    batchSize = size;
+    work = null;
     return this;
   }
 
-  /** Sets the number of handlers that run at the same time. Default: 8. */
+  /** Sets a second limit for the running handlers, which can change. It serves one worker. */
+  public WorkerBuilder<T> throttle(Throttle limit) {
+    throttle = Objects.requireNonNull(limit);
+    return this;
+  }
+
+  /** Sets the number of handlers that run at the same time. Default: 8, and 2 for batches. */
   public WorkerBuilder<T> concurrency(int handlers) {
     concurrency = requireConcurrency(handlers);
     return this;
@@ -150,8 +184,8 @@ public final class WorkerBuilder<T> {
   }
 
   /**
-   * Sets the free text that is stored with a dead letter, such as {@code Throwable::getMessage}. By
-   * default there is none. Nodes of the release {@code 4842a87} refuse a nack with a text.
+   * Sets the free text that is stored with a dead letter. By default, it is the class and the
+   * message of the exception. If the function returns null, there is none.
    */
   public WorkerBuilder<T> nackDetail(Function<Throwable, String> detail) {
     nackDetail = Objects.requireNonNull(detail);
@@ -173,8 +207,12 @@ public final class WorkerBuilder<T> {
             context,
             new Settings<>(
                 source,
-                requireHandler(work),
-                concurrency,
+                batches == null ? requireHandler(work) : null,
+                batches,
+                batchSize,
+                Objects.requireNonNullElseGet(throttle, Throttle::open),
+                Objects.requireNonNullElse(
+                    concurrency, batches == null ? DEFAULT_CONCURRENCY : DEFAULT_BATCHES),
                 leaseDuration,
                 handlerTimeout,
                 executor,
@@ -182,6 +220,13 @@ public final class WorkerBuilder<T> {
                 nackDetail,
                 acceptsRedacted))
         .start();
+  }
+
+  private WorkerBuilder<T> single(HandlerRun.Work<T> handler) {
+    work = handler;
+    batches = null;
+    batchSize = 1;
+    return this;
   }
 
   static int requireConcurrency(int handlers) {

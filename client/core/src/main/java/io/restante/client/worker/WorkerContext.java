@@ -2,6 +2,7 @@ package io.restante.client.worker;
 
 import io.restante.client.http.Transport;
 import io.restante.client.lifecycle.Started;
+import io.restante.client.mapper.PayloadMapper;
 import io.restante.client.monitor.HandlerOutcome;
 import io.restante.client.monitor.Listeners;
 import java.lang.System.Logger.Level;
@@ -14,8 +15,17 @@ import java.time.Duration;
  * @param resource the name in logs and for listeners, such as {@code main/queues/orders}
  */
 public record WorkerContext(
-    Transport transport, Listeners listeners, Started started, String resource) {
+    Transport transport,
+    Listeners listeners,
+    Started started,
+    String resource,
+    PayloadMapper mapper) {
   private static final System.Logger LOG = System.getLogger(Worker.class.getName());
+
+  /** Creates the context of a client without a mapper. */
+  public WorkerContext(Transport transport, Listeners listeners, Started started, String resource) {
+    this(transport, listeners, started, resource, PayloadMapper.NONE);
+  }
 
   String threadName(String role) {
     return "restante-" + role + ':' + resource;
@@ -26,11 +36,22 @@ public record WorkerContext(
     listeners.report(listener -> listener.messageHandled(resource, outcome, duration));
   }
 
+  void handlerFailed(String id, int attempt, Throwable failure) {
+    report(
+        "A handler of " + resource + " has failed for " + id + ", in attempt " + attempt + ".",
+        failure);
+  }
+
+  /** Reports the failure of a function that describes the failure of a handler. */
+  void functionFailed(Throwable failure) {
+    report("The nackReason or nackDetail of " + resource + " has failed.", failure);
+  }
+
   /** Logs only class and stack trace, because the message of an exception often quotes the body. */
-  void handlerFailed(Throwable failure) {
+  private void report(String text, Throwable failure) {
     Throwable trace = new Throwable(failure.getClass().getName());
     trace.setStackTrace(failure.getStackTrace());
-    LOG.log(Level.WARNING, "A handler of " + resource + " has failed.", trace);
+    LOG.log(Level.WARNING, text, trace);
     listeners.report(listener -> listener.handlerFailed(resource, failure));
   }
 

@@ -33,7 +33,7 @@ class LeasesTest {
 
   private Lease receive() {
     Lease lease = new Lease("token", Deadline.in(Duration.ofHours(1)), Duration.ofHours(1));
-    leases.add(lease);
+    leases.add(List.of(lease));
     return lease;
   }
 }

@@ -21,12 +21,13 @@ class WorkerContextTest {
     logger.addHandler(output);
 
     new WorkerContext(null, new Listeners(), new Started(), "main/queues/orders")
-        .handlerFailed(new IOException("secret", new IllegalStateException("secret")));
+        .handlerFailed(
+            "order-17", 3, new IOException("secret", new IllegalStateException("secret")));
 
     logger.removeHandler(output);
     output.close();
     assertThat(log.toString(UTF_8))
-        .contains("main/queues/orders", "IOException", "WorkerContextTest")
+        .contains("main/queues/orders", "order-17", "attempt 3", "IOException", "WorkerContextTest")
         .doesNotContain("secret");
   }
 }

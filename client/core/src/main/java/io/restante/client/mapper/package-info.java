@@ -1,0 +1,2 @@
+/** Payloads as objects of the application. */
+package io.restante.client.mapper;

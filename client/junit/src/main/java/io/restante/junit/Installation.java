@@ -1,0 +1,98 @@
+package io.restante.junit;
+
+import io.restante.client.RestanteClient;
+import io.restante.client.json.JsonObject;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The Restante that all tests of this JVM share.
+ *
+ * @param server null if the installation was running before
+ */
+record Installation(String endpoint, String token, RestanteClient client, DevServer server) {
+  private static final System.Logger LOG = System.getLogger(RestanteExtension.class.getName());
+
+  private static Installation shared;
+  private static RuntimeException failure;
+
+  /** Starts it at the first call. A failed start fails all later tests at once. */
+  static synchronized Installation shared() {
+    if (shared == null && failure == null) {
+      try {
+        shared = Options.get("endpoint").map(Installation::running).orElseGet(Installation::start);
+      } catch (RuntimeException e) {
+        failure = e;
+      }
+    }
+    if (failure != null) {
+      throw new IllegalStateException(failure.getMessage(), failure);
+    }
+    return shared;
+  }
+
+  /** Creates a domain, and returns its name. */
+  String newDomain() {
+    String name = "test-" + UUID.randomUUID().toString().replace("-", "").substring(0, 16);
+    client.admin().putDomain(name);
+    return name;
+  }
+
+  /** Returns the facts of {@code run.json}, which has the address and the login of MariaDB. */
+  JsonObject databaseFacts() {
+    if (server == null) {
+      throw new IllegalStateException(
+          "database = true needs the embedded server. With RESTANTE_TEST_ENDPOINT, set spring.datasource.url.");
+    }
+    return server.facts();
+  }
+
+  /** Leaves out the token. */
+  @Override
+  public String toString() {
+    return endpoint;
+  }
+
+  private static Installation running(String endpoint) {
+    String token =
+        Options.get("token")
+            .orElseThrow(
+                () ->
+                    new IllegalStateException(
+                        "Set RESTANTE_TEST_TOKEN to the token of an administrator."));
+    return of(endpoint, token, null);
+  }
+
+  private static Installation start() {
+    if (!System.getProperty("os.name").equals("Linux")) {
+      throw new IllegalStateException(
+          "The embedded server needs Linux. Start Restante elsewhere, and set RESTANTE_TEST_ENDPOINT and RESTANTE_TEST_TOKEN.");
+    }
+    long begun = System.nanoTime();
+    try {
+      DevServer server = new DevServer(ServerZip.program());
+      JsonObject facts = server.awaitReady();
+      LOG.log(
+          System.Logger.Level.INFO,
+          "Restante is ready at %s after %d ms."
+              .formatted(
+                  facts.text("baseUrl"), TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun)));
+      return of(facts.text("baseUrl"), facts.text("adminToken"), server);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException("The start of Restante was interrupted.", e);
+    }
+  }
+
+  private static Installation of(String endpoint, String token, DevServer server) {
+    return new Installation(
+        endpoint,
+        token,
+        RestanteClient.builder().endpoint(endpoint).token(() -> token).build(),
+        server);
+  }
+}

@@ -1,0 +1,2 @@
+/** A real Restante for the tests of an application. */
+package io.restante.junit;

@@ -1,0 +1,31 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.restante</groupId>
+    <artifactId>restante-spring-tests</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+  </parent>
+
+  <artifactId>restante-spring-tests-boot3</artifactId>
+  <name>Restante: tests with Spring Boot 3</name>
+  <description>Runs the tests of the parent on Spring Boot 3.</description>
+
+  <!-- The versions of Spring Boot replace those of the root pom. -->
+  <properties>
+    <version.spring.boot>${version.spring.boot3}</version.spring.boot>
+    <version.micrometer>1.15.12</version.micrometer>
+    <version.junit>5.12.2</version.junit>
+    <version.jackson>2.21.4</version.jackson>
+  </properties>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-failsafe-plugin</artifactId>
+      </plugin>
+    </plugins>
+  </build>
+</project>

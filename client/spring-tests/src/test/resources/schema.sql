@@ -1,0 +1,2 @@
+CREATE TABLE IF NOT EXISTS orders (id TEXT, item TEXT);
+CREATE TABLE IF NOT EXISTS shipments (id TEXT, item TEXT NOT NULL);
