@@ -877,6 +877,13 @@
                     <includeModules>
                       <includeModule>restante-(api|inbox-guard|client|sessions|testkit|messaging|spring)</includeModule>
                     </includeModules>
+                    <!-- These are new. The plugin takes them for abstract methods that old programs lack. -->
+                    <excludes combine.children="append">
+                      <exclude>io.restante.spring.RestanteListener#id()</exclude>
+                      <exclude>io.restante.spring.RestanteListener#autoStartup()</exclude>
+                      <exclude>io.restante.spring.RestanteListener#batchSize()</exclude>
+                      <exclude>io.restante.spring.RestanteListeners</exclude>
+                    </excludes>
                   </parameter>
                 </configuration>
               </execution>

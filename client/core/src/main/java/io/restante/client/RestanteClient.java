@@ -194,7 +194,7 @@ public final class RestanteClient implements AutoCloseable {
     private final List<ClientListener> listeners = new ArrayList<>();
     private List<String> endpoints = List.of();
     private Supplier<String> token;
-    private PayloadMapper mapper = PayloadMapper.NONE;
+    private PayloadMapper mapper = PayloadMapper.none();
     private Duration timeout = Duration.ofSeconds(30);
     private HttpClient.Builder http =
         HttpClient.newBuilder()

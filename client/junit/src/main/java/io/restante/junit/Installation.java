@@ -16,7 +16,7 @@ record Installation(String endpoint, String token, RestanteClient client, DevSer
   private static final System.Logger LOG = System.getLogger(RestanteExtension.class.getName());
 
   private static Installation shared;
-  private static RuntimeException failure;
+  private static String failure;
 
   /** Starts it at the first call. A failed start fails all later tests at once. */
   static synchronized Installation shared() {
@@ -24,11 +24,12 @@ record Installation(String endpoint, String token, RestanteClient client, DevSer
       try {
         shared = Options.get("endpoint").map(Installation::running).orElseGet(Installation::start);
       } catch (RuntimeException e) {
-        failure = e;
+        failure = e.toString();
+        throw e;
       }
     }
     if (failure != null) {
-      throw new IllegalStateException(failure.getMessage(), failure);
+      throw new IllegalStateException("Restante has not started for an earlier test: " + failure);
     }
     return shared;
   }

@@ -23,7 +23,7 @@ public class RestanteExtension implements BeforeEachCallback, AfterEachCallback,
 
   /** Creates the extension for {@code @ExtendWith}. Its clients have no mapper. */
   public RestanteExtension() {
-    this(PayloadMapper.NONE);
+    this(PayloadMapper.none());
   }
 
   /** Creates the extension for {@code @RegisterExtension}, with a mapper for typed payloads. */

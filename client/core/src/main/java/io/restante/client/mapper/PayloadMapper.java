@@ -7,8 +7,10 @@ import java.lang.reflect.Type;
  * Jackson2Mapper} and {@link Jackson3Mapper} implement it.
  */
 public interface PayloadMapper {
-  /** The mapper of a client that has none. It throws {@link IllegalStateException}. */
-  PayloadMapper NONE = new MissingMapper();
+  /** Returns the mapper of a client that has none. It throws {@link IllegalStateException}. */
+  static PayloadMapper none() {
+    return new MissingMapper();
+  }
 
   /** Returns the JSON of a value. */
   String write(Object value);

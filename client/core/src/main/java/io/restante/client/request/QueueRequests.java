@@ -37,7 +37,7 @@ public final class QueueRequests {
   private final PayloadMapper mapper;
 
   public QueueRequests(Transport transport) {
-    this(transport, PayloadMapper.NONE);
+    this(transport, PayloadMapper.none());
   }
 
   public QueueRequests(Transport transport, PayloadMapper mapper) {

@@ -31,7 +31,7 @@ public final class TopicRequests {
   private final PayloadMapper mapper;
 
   public TopicRequests(Transport transport) {
-    this(transport, PayloadMapper.NONE);
+    this(transport, PayloadMapper.none());
   }
 
   public TopicRequests(Transport transport, PayloadMapper mapper) {

@@ -14,7 +14,7 @@ public final class ReceivedEvent {
 
   /** Creates an event. An application needs this only to test its handlers. */
   public ReceivedEvent(EventDelivery delivery, BooleanSupplier leased) {
-    this(delivery, leased, PayloadMapper.NONE);
+    this(delivery, leased, PayloadMapper.none());
   }
 
   /** Creates one whose payload can be read as an object. */

@@ -24,7 +24,7 @@ public record WorkerContext(
 
   /** Creates the context of a client without a mapper. */
   public WorkerContext(Transport transport, Listeners listeners, Started started, String resource) {
-    this(transport, listeners, started, resource, PayloadMapper.NONE);
+    this(transport, listeners, started, resource, PayloadMapper.none());
   }
 
   String threadName(String role) {
