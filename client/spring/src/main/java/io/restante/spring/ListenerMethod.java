@@ -17,6 +17,7 @@ import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.messaging.Message;
 import org.springframework.util.ReflectionUtils;
 
 /** Calls a listener with arguments from a received message. */
@@ -60,8 +61,10 @@ final class ListenerMethod {
     requireSynchronous();
     for (ResolvableType type : arguments.types()) {
       requireOriginal(type, messageType);
+      Class<?> element = type.asCollection().getGeneric().toClass();
       if (type.toClass() == Batch.class
-          || Arguments.ORIGINALS.contains(type.asCollection().getGeneric().toClass())) {
+          || element == Message.class
+          || Arguments.ORIGINALS.contains(element)) {
         throw invalid("takes several messages. Set its batchSize.");
       }
     }

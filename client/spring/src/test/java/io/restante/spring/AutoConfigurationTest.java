@@ -16,6 +16,7 @@ import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.jackson.autoconfigure.JacksonAutoConfiguration;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.messaging.Message;
 import org.springframework.scheduling.annotation.Async;
 
 class AutoConfigurationTest {
@@ -90,6 +91,11 @@ class AutoConfigurationTest {
   }
 
   @Test
+  void aListOfMessagesNeedsABatchSize() {
+    assertFailure(configured.withBean(WithoutBatchSize.class), "Set its batchSize");
+  }
+
+  @Test
   void theMetadataHasEachPropertyOfTheReadme() throws IOException {
     List<String> documented =
         Pattern.compile("(?m)^\\| `(restante\\.[a-z.-]+)` \\| (?!timer|counter|gauge)")
@@ -109,6 +115,11 @@ class AutoConfigurationTest {
   private static void assertFailure(ApplicationContextRunner application, String text) {
     application.run(
         context -> assertThat(context).getFailure().rootCause().hasMessageContaining(text));
+  }
+
+  static class WithoutBatchSize {
+    @RestanteListener(queue = "orders")
+    void handle(List<Message<String>> orders) {}
   }
 
   static class WithoutGroup {
