@@ -104,13 +104,17 @@ class PreflightIT {
     Ctl second =
         ctl.with("RESTANTE_HTTP_PORT", Integer.toString(port))
             .with("RESTANTE_HTTPS_PORT", "https")
+            .with("RESTANTE_AMQP_PORT", Integer.toString(port))
+            .with("RESTANTE_AMQP_TLS_PORT", "0")
             .with("RESTANTE_MANAGEMENT_PORT", Integer.toString(Ports.free()));
 
     assertThat(second.run("preflight").expect(1).out())
         .contains(
             "Port " + port + " of 127.0.0.1 cannot be opened",
             "RESTANTE_HTTPS_PORT must be",
-            "is free");
+            "or set RESTANTE_AMQP_PORT",
+            "is free")
+        .doesNotContain("RESTANTE_AMQP_TLS_PORT");
     assertThat(failures(first)).contains("keys.json does not exist");
     assertThat(first.with("RESTANTE_KEYS_CREATE", "true").ok("preflight --no-ports"))
         .contains("will create");

@@ -52,12 +52,6 @@ class DurabilityIT {
 
   private static final Duration OUTAGE = Duration.ofSeconds(Soak.size(3, 60));
 
-  /** Each kind of failure is logged at once, and then at most once in this time. */
-  private static final Duration LOG_INTERVAL = Duration.ofSeconds(10);
-
-  /** Each background task fails in its own kind, and requests in a few more. */
-  private static final int MAX_KINDS = 50;
-
   /** The short form shares the machine. A stop that hangs is ended after a minute. */
   private static final Duration LONGEST_STOP = Duration.ofSeconds(Soak.size(40, 10));
 
@@ -139,11 +133,7 @@ class DurabilityIT {
     } while (System.nanoTime() - begin < OUTAGE.toNanos());
     own.database().start();
     traffic.awaitProgress();
-    List<String> lines = log.lines();
-    long intervals = 1 + Duration.ofNanos(System.nanoTime() - begin).dividedBy(LOG_INTERVAL);
-    assertThat(lines)
-        .noneMatch(line -> line.startsWith("\tat "))
-        .hasSizeLessThanOrEqualTo((int) (MAX_KINDS * intervals));
+    TroubledDatabaseIT.assertQuiet(log);
     assertThat(own.node(0).pid()).isEqualTo(pid);
   }
 

@@ -41,7 +41,10 @@ class TroubledDatabaseIT {
 
   private static final Duration LIMIT = Duration.ofMinutes(1);
 
-  /** The limit for the log while thousands of requests are refused. */
+  /**
+   * The limit for the log while thousands of requests are refused. Each background task has its own
+   * line, at once and then every ten seconds.
+   */
   private static final int MAX_LINES_IN_TEN_SECONDS = 60;
 
   private static final String QUOTED = "quoted-by-the-database";

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 
-/** Opens the three ports of a node for a moment. */
+/** Opens the ports of a node for a moment. */
 public final class PortCheck {
   private static final String CHECK = "port";
   private static final String LOOPBACK = "127.0.0.1";
@@ -20,18 +20,30 @@ public final class PortCheck {
   /** Holds all ports at once, so that two variables with the same port fail too. */
   public void run() {
     String address = variables.get("RESTANTE_BIND_ADDRESS", LOOPBACK);
+    String plainAddress = variables.get("RESTANTE_HTTP_ADDRESS", address);
     try (ServerSocket http = new ServerSocket();
         ServerSocket https = new ServerSocket();
-        ServerSocket management = new ServerSocket()) {
-      bind(http, variables.get("RESTANTE_HTTP_ADDRESS", address), "RESTANTE_HTTP_PORT", "8080");
+        ServerSocket management = new ServerSocket();
+        ServerSocket amqp = new ServerSocket();
+        ServerSocket amqps = new ServerSocket()) {
+      bind(http, plainAddress, "RESTANTE_HTTP_PORT", "8080");
       bind(https, address, "RESTANTE_HTTPS_PORT", "8443");
       bind(
           management,
           variables.get("RESTANTE_MANAGEMENT_ADDRESS", LOOPBACK),
           "RESTANTE_MANAGEMENT_PORT",
           "9990");
+      bindAmqp(amqp, plainAddress, "RESTANTE_AMQP_PORT");
+      bindAmqp(amqps, address, "RESTANTE_AMQP_TLS_PORT");
     } catch (IOException e) {
       findings.fail(CHECK, "This user cannot open a socket: " + e.getMessage() + ".");
+    }
+  }
+
+  /** A port of AMQP is off unless its variable has a number above 0. */
+  private void bindAmqp(ServerSocket socket, String usualAddress, String variable) {
+    if (!variables.get(variable, "0").strip().equals("0")) {
+      bind(socket, variables.get("RESTANTE_AMQP_ADDRESS", usualAddress), variable, "0");
     }
   }
 

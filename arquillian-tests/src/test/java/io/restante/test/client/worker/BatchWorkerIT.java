@@ -1,5 +1,7 @@
 package io.restante.test.client.worker;
 
+import io.restante.test.proxy.Fault;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -73,6 +75,27 @@ class BatchWorkerIT extends WorkerCase {
     assertThat(ids(2))
         .map(id -> queue.inspect(id).text("reason"))
         .containsExactly("FIRST", "OTHERS");
+  }
+
+  @Test
+  void aNackIsRepeatedWithoutItsDetailIfAnOlderNodeRefusesIt() throws IOException {
+    String refusal =
+        """
+        {"code":"VALIDATION_FAILED","detail":"items[0].detail is not a known field.",
+         "retryable":false,"status":400}""";
+    queue.enqueueAll(ids(1));
+
+    clientWith("/nack", once(Fault.answer(400, refusal)))
+        .worker(orders)
+        .handler(
+            message -> {
+              throw new IOException("No stock");
+            })
+        .start();
+
+    awaitState(queue, "m0", "DEAD_LETTERED");
+    assertThat(events.failureCodes).containsExactly("VALIDATION_FAILED");
+    assertThat(queue.inspect("m0").json().has("detail")).isFalse();
   }
 
   @Test
