@@ -1,7 +1,5 @@
 package io.restante.test.client.worker;
 
-import io.restante.test.proxy.Fault;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -16,6 +14,7 @@ import io.restante.client.worker.Worker;
 import io.restante.queue.OutgoingMessage;
 import io.restante.queue.QueueAddress;
 import io.restante.test.harness.TestServer;
+import io.restante.test.proxy.Fault;
 import io.restante.test.queue.RestQueue;
 import java.io.IOException;
 import java.time.Duration;
