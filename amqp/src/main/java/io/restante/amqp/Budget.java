@@ -32,4 +32,8 @@ public final class Budget {
   public long used() {
     return used.get();
   }
+
+  public long limit() {
+    return limit;
+  }
 }

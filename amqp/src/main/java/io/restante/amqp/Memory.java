@@ -2,6 +2,8 @@ package io.restante.amqp;
 
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
@@ -32,24 +34,36 @@ public final class Memory {
    *
    * @param finisher the one connection that may complete its message if the input is used up.
    *     Otherwise all could wait for each other
+   * @param outputOfPrincipals the bytes of each principal that holds output
    */
-  public record OfNode(Budget input, Budget output, AtomicReference<Memory> finisher) {
+  public record OfNode(
+      Budget input,
+      Budget output,
+      AtomicReference<Memory> finisher,
+      ConcurrentMap<String, Long> outputOfPrincipals) {
     public OfNode(long bytes) {
-      this(new Budget(bytes / 2), new Budget(bytes / 2), new AtomicReference<>());
+      this(
+          new Budget(bytes / 2),
+          new Budget(bytes / 2),
+          new AtomicReference<>(),
+          new ConcurrentHashMap<>());
     }
   }
 
   private final OfNode node;
   private final Map<Use, Long> held = new EnumMap<>(Use.class);
   private int readLimit = AmqpConfig.LOGIN_FRAME_BYTES;
+  private String principal;
   private boolean closed;
 
   public Memory(OfNode node) {
     this.node = node;
   }
 
-  public synchronized void loggedIn() {
+  public synchronized void loggedIn(String principalId) {
     readLimit = LIMIT;
+    principal = principalId;
+    addToPrincipal(held(Use.OUTPUT));
   }
 
   /** Counts bytes. A negative number frees them. */
@@ -58,7 +72,12 @@ public final class Memory {
       return;
     }
     long now = held.merge(use, bytes, Long::sum);
-    (use == Use.INPUT || use == Use.PARTIAL ? node.input() : node.output()).add(bytes);
+    if (use == Use.INPUT || use == Use.PARTIAL) {
+      node.input().add(bytes);
+    } else {
+      node.output().add(bytes);
+      addToPrincipal(bytes);
+    }
     if (use == Use.PARTIAL && now == 0) {
       node.finisher().compareAndSet(this, null);
     }
@@ -85,8 +104,14 @@ public final class Memory {
     return held(Use.LEASED) + held(Use.OUTPUT) < LIMIT && !isShortOfOutput();
   }
 
-  public boolean isShortOfOutput() {
-    return node.output().isUsedUp();
+  /**
+   * A principal gets half of the output. Otherwise its next receiver could take the bytes of each
+   * one that is closed, before a receiver of another principal.
+   */
+  public synchronized boolean isShortOfOutput() {
+    return node.output().isUsedUp()
+        || (principal != null
+            && node.outputOfPrincipals().getOrDefault(principal, 0L) >= node.output().limit() / 2);
   }
 
   /** Frees all bytes. Later changes are ignored. */
@@ -95,5 +120,12 @@ public final class Memory {
       add(use, -held(use));
     }
     closed = true;
+  }
+
+  private void addToPrincipal(long bytes) {
+    if (principal != null && bytes != 0) {
+      node.outputOfPrincipals()
+          .merge(principal, bytes, (before, more) -> before + more == 0 ? null : before + more);
+    }
   }
 }

@@ -313,7 +313,7 @@ public final class AmqpConnection implements Peer {
     } else if (host.admission().logIn(address, owner().principalId())) {
       countedFor = owner().principalId();
       state = State.OPEN;
-      memory.loggedIn();
+      memory.loggedIn(countedFor);
       engine.open(host.version());
       heartbeat();
     } else {

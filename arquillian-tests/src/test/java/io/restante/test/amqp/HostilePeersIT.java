@@ -165,7 +165,7 @@ class HostilePeersIT {
 
   /** Each peer could lease 4 MiB. The kernel takes a part of it. */
   @Test
-  void peersThatDoNotReadAreDisconnectedWhenOthersNeedTheMemory() throws IOException {
+  void peersThatDoNotReadGetTheShareOfTheirPrincipalAndAreDisconnected() throws IOException {
     String payload = "x".repeat(MIB - 100);
     IntStream.range(0, 45)
         .forEach(i -> queue.enqueue("m" + i, Map.of("payload", payload)).expect(201));
@@ -176,8 +176,9 @@ class HostilePeersIT {
       peer.send(closedWindow);
     }
 
-    await().until(() -> Metrics.of("restante_amqp_memory_bytes") >= 32 * MIB);
-    assertThat(Metrics.of("restante_amqp_memory_bytes")).isLessThan(44 * MIB);
+    await().until(() -> Metrics.of("restante_amqp_memory_bytes") >= 16 * MIB);
+    othersGoOn();
+    assertThat(Metrics.of("restante_amqp_memory_bytes")).isLessThan(32 * MIB);
     TestServer.passTime(Duration.ofSeconds(5));
 
     await().until(() -> Metrics.of("restante_amqp_connections") < PEERS);
