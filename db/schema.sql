@@ -336,6 +336,8 @@ CREATE TABLE `queue` (
   `protection` text DEFAULT NULL,
   `paused_at` datetime(3) DEFAULT NULL,
   `temporary_until` datetime(3) DEFAULT NULL,
+  `max_in_flight_per_key` int(11) DEFAULT NULL,
+  `max_leases_per_second` double DEFAULT NULL,
   PRIMARY KEY (`id`),
   UNIQUE KEY `queue_name` (`domain_id`,`name`),
   KEY `queue_temporary` (`temporary_until`),
@@ -377,6 +379,8 @@ CREATE TABLE `queue_counter` (
   `counted_stamp` bigint(20) DEFAULT NULL,
   `sent_messages` bigint(20) NOT NULL DEFAULT 0,
   `parked_messages` bigint(20) NOT NULL DEFAULT 0,
+  `turns` varchar(500) CHARACTER SET ascii COLLATE ascii_nopad_bin DEFAULT NULL,
+  `rate_until` bigint(20) DEFAULT NULL,
   PRIMARY KEY (`queue_id`),
   KEY `queue_counter_inconsistent_since` (`inconsistent_since`),
   CONSTRAINT `queue_counter_queue` FOREIGN KEY (`queue_id`) REFERENCES `queue` (`id`) ON DELETE CASCADE,
@@ -435,6 +439,8 @@ CREATE TABLE `queue_message` (
   `key_place` bigint(20) DEFAULT NULL,
   `expires_at` datetime(3) DEFAULT NULL,
   `reason` varchar(128) CHARACTER SET ascii COLLATE ascii_nopad_bin DEFAULT NULL,
+  `priority` tinyint(4) DEFAULT NULL,
+  `fairness_key` varchar(128) CHARACTER SET ascii COLLATE ascii_nopad_bin DEFAULT NULL,
   PRIMARY KEY (`queue_id`,`sequence`),
   UNIQUE KEY `queue_message_id` (`queue_id`,`message_id`),
   CONSTRAINT `queue_message_state` CHECK (`state` between 0 and 7),
@@ -722,6 +728,27 @@ CREATE TABLE `schedule_occurrence` (
   PRIMARY KEY (`schedule_id`,`due_at`,`origin`),
   KEY `schedule_occurrence_decided` (`decided_at`),
   CONSTRAINT `schedule_occurrence_range` CHECK (`last_due_at` >= `due_at` and `occurrences` >= 1 and (`outcome` <> 'SENT' or `occurrences` = 1))
+) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
+
+CREATE TABLE `subqueue` (
+  `queue_id` bigint(20) NOT NULL,
+  `fairness_key` varchar(128) CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,
+  `priority` tinyint(4) NOT NULL,
+  `ready` bigint(20) NOT NULL,
+  `in_flight` bigint(20) NOT NULL,
+  `first_place` bigint(20) NOT NULL,
+  `turn` bigint(20) DEFAULT NULL,
+  PRIMARY KEY (`queue_id`,`fairness_key`,`priority`),
+  KEY `subqueue_turn` (`queue_id`,`priority`,`turn`)
+) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
+
+CREATE TABLE `subqueue_place` (
+  `queue_id` bigint(20) NOT NULL,
+  `fairness_key` varchar(128) CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,
+  `priority` tinyint(4) NOT NULL,
+  `place` bigint(20) NOT NULL,
+  `sequence` bigint(20) NOT NULL,
+  PRIMARY KEY (`queue_id`,`fairness_key`,`priority`,`place`)
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
 
 CREATE TABLE `tombstone` (

@@ -44,6 +44,8 @@ export const QUEUE_FIELDS = [
   numberField("maxStoredBytes", T.sizeLimit),
   numberField("maxInFlightMessages", T.inFlightLimit),
   numberField("maxInFlightBytes", T.inFlightSizeLimit),
+  numberField("maxInFlightPerKey", T.inFlightLimitPerKey),
+  numberField("maxLeasesPerSecond", T.leaseRateLimit),
   numberField("maxDeadLetterMessages", T.deadLetterLimit),
   numberField("maxDeadLetterBytes", T.deadLetterSizeLimit),
   numberField("payloadLimitBytes", T.largestPayload),

@@ -84,6 +84,8 @@ function factsOf(queue, message) {
     [T.attempts, numberText(message.attempts)],
     [T.redrives, numberText(message.generation - 1)],
     [T.orderingKey, key && html`<${Link} to=${`queues/${queue}`} query=${{ show: "search", key }} text=${key} />`],
+    [T.priority, message.priority === undefined ? undefined : numberText(message.priority)],
+    [T.fairnessKey, message.fairnessKey],
     [T.lastFailure, message.reason],
     [T.expires, message.expiresAt && html`<${Time} of=${message.expiresAt} />`],
     [T.finished, message.finishedAt && html`<${Time} of=${message.finishedAt} />`],

@@ -27,6 +27,7 @@ import { QUEUE_CHARTS } from "./overview.js";
 import { QueueDeadLetters } from "./queue-dead-letters.js";
 import { QueueMessages } from "./queue-messages.js";
 import { Redrives } from "./queue-redrives.js";
+import { Subqueues } from "./queue-subqueues.js";
 /** @import { Item } from "../types.js" */
 
 /** After this time without a receive, a queue stands still. */
@@ -92,6 +93,7 @@ function QueueBody({ queue }) {
       ]}
     />
     <${Charts} path=${inDomain(`${resource}/samples`)} charts=${QUEUE_CHARTS} />
+    ${may("queue:inspect", resource) && html`<${Subqueues} queue=${queue} />`}
     <${QueueMessages} queue=${queue} />
     <${ResourceAccess} resource=${resource} />
     <${Settings} of=${queue} fields=${QUEUE_FIELDS} />

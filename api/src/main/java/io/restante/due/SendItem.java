@@ -4,8 +4,10 @@ import io.restante.content.Payloads;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Headers;
 import io.restante.identifier.Identifiers;
+import io.restante.queue.Subqueue;
 import io.restante.topic.EventDetails;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * A message, envelope or event that Restante sends later. It has no id and no points in time. Its
@@ -29,14 +31,26 @@ public sealed interface SendItem {
    * @param orderingKey if null, and if the queue needs one, it is the name of the schedule or saga
    * @param contentType null if the payload is any JSON value. Otherwise a media type: see {@link
    *     Payloads}
+   * @param subqueue the priority and the fairness key. Null for {@link Subqueue#PLAIN}
    */
   record ToQueue(
       String queue,
       String payload,
       Map<String, String> headers,
       String orderingKey,
-      String contentType)
+      String contentType,
+      Subqueue subqueue)
       implements SendItem {
+    /** Creates a message with the default priority and without a fairness key. */
+    public ToQueue(
+        String queue,
+        String payload,
+        Map<String, String> headers,
+        String orderingKey,
+        String contentType) {
+      this(queue, payload, headers, orderingKey, contentType, null);
+    }
+
     /** Creates a message with a JSON payload. */
     public ToQueue(String queue, String payload, Map<String, String> headers, String orderingKey) {
       this(queue, payload, headers, orderingKey, null);
@@ -47,6 +61,7 @@ public sealed interface SendItem {
      */
     public ToQueue {
       Identifiers.require("queue", queue);
+      subqueue = Objects.requireNonNullElse(subqueue, Subqueue.PLAIN);
       contentType = Payloads.requireType(contentType);
       headers = Headers.require(headers);
     }

@@ -24,6 +24,7 @@ import java.util.Map;
  * @param contentType null if the payload is any JSON value. Otherwise a media type: see {@link
  *     Payloads}
  * @param amqp null, unless an AMQP client has sent it
+ * @param subqueue the priority and the fairness key
  */
 public record Delivery(
     String messageId,
@@ -37,7 +38,38 @@ public record Delivery(
     int generation,
     Protection redacted,
     String contentType,
-    AmqpForm amqp) {
+    AmqpForm amqp,
+    Subqueue subqueue) {
+
+  /** Creates a delivery with the default priority and without a fairness key. */
+  public Delivery(
+      String messageId,
+      String payload,
+      Map<String, String> headers,
+      String orderingKey,
+      String token,
+      long fence,
+      int attempt,
+      Instant leaseUntil,
+      int generation,
+      Protection redacted,
+      String contentType,
+      AmqpForm amqp) {
+    this(
+        messageId,
+        payload,
+        headers,
+        orderingKey,
+        token,
+        fence,
+        attempt,
+        leaseUntil,
+        generation,
+        redacted,
+        contentType,
+        amqp,
+        Subqueue.PLAIN);
+  }
 
   /** Creates a delivery with a JSON payload. */
   public Delivery(

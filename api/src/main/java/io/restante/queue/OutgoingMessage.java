@@ -31,6 +31,7 @@ import java.util.Objects;
  * @param contentType null if the payload is any JSON value. Otherwise a media type: see {@link
  *     Payloads}
  * @param amqp null, unless an AMQP client has sent it
+ * @param subqueue the priority and the fairness key. Null for {@link Subqueue#PLAIN}
  */
 public record OutgoingMessage(
     QueueAddress queue,
@@ -42,7 +43,8 @@ public record OutgoingMessage(
     Instant expiresAt,
     MessageOrigin origin,
     String contentType,
-    AmqpForm amqp) {
+    AmqpForm amqp,
+    Subqueue subqueue) {
   /**
    * @throws ValidationFailedException if a field is absent or out of bounds
    */
@@ -59,6 +61,33 @@ public record OutgoingMessage(
     }
     notBefore = Times.require("notBefore", notBefore);
     expiresAt = Times.require("expiresAt", expiresAt);
+    subqueue = Objects.requireNonNullElse(subqueue, Subqueue.PLAIN);
+  }
+
+  /** Creates a message with the default priority and without a fairness key. */
+  public OutgoingMessage(
+      QueueAddress queue,
+      String messageId,
+      String payload,
+      Map<String, String> headers,
+      String orderingKey,
+      Instant notBefore,
+      Instant expiresAt,
+      MessageOrigin origin,
+      String contentType,
+      AmqpForm amqp) {
+    this(
+        queue,
+        messageId,
+        payload,
+        headers,
+        orderingKey,
+        notBefore,
+        expiresAt,
+        origin,
+        contentType,
+        amqp,
+        null);
   }
 
   /** Creates a message with a JSON payload. */
@@ -115,7 +144,8 @@ public record OutgoingMessage(
         expiresAt,
         origin,
         contentType,
-        null);
+        null,
+        subqueue);
   }
 
   /** Returns this message with other headers. */
@@ -130,7 +160,8 @@ public record OutgoingMessage(
         expiresAt,
         origin,
         contentType,
-        null);
+        null,
+        subqueue);
   }
 
   /** Returns this message with an ordering key. */
@@ -145,7 +176,8 @@ public record OutgoingMessage(
         expiresAt,
         origin,
         contentType,
-        amqp);
+        amqp,
+        subqueue);
   }
 
   /** Returns this message with a time before which it is not delivered. */
@@ -160,7 +192,8 @@ public record OutgoingMessage(
         expiresAt,
         origin,
         contentType,
-        amqp);
+        amqp,
+        subqueue);
   }
 
   /** Returns this message with a time at which it expires. */
@@ -175,6 +208,32 @@ public record OutgoingMessage(
         expiresAt,
         origin,
         contentType,
-        amqp);
+        amqp,
+        subqueue);
+  }
+
+  /** Returns this message with a priority from 0 to 9. The most urgent is 9, and the default 4. */
+  public OutgoingMessage withPriority(int priority) {
+    return in(new Subqueue(priority, subqueue.fairnessKey()));
+  }
+
+  /** Returns this message with a fairness key, such as the name of a tenant. Keys take turns. */
+  public OutgoingMessage withFairnessKey(String fairnessKey) {
+    return in(new Subqueue(subqueue.priority(), fairnessKey));
+  }
+
+  private OutgoingMessage in(Subqueue other) {
+    return new OutgoingMessage(
+        queue,
+        messageId,
+        payload,
+        headers,
+        orderingKey,
+        notBefore,
+        expiresAt,
+        origin,
+        contentType,
+        amqp,
+        other);
   }
 }

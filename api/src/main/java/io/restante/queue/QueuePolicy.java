@@ -35,6 +35,10 @@ import java.util.random.RandomGenerator;
  * @param parkedHead the effect of parked messages on later ones. {@link ParkedHead#BLOCK} requires
  *     {@link QueueOrdering#STRICT_PER_KEY}
  * @param payloadLimitBytes the greatest size of a message, 1 byte to 1 MiB
+ * @param maxInFlightPerKey the greatest number of leased messages with one fairness key. A queue
+ *     without this limit has null. In a request, 0 removes the limit, and null keeps it
+ * @param maxLeasesPerSecond the greatest rate of leases, 0.001 to 10,000, for all consumers
+ *     together. Null and 0 are as in {@code maxInFlightPerKey}
  */
 public record QueuePolicy(
     int maxAttempts,
@@ -51,7 +55,9 @@ public record QueuePolicy(
     Long maxDeadLetterBytes,
     QueueOrdering ordering,
     ParkedHead parkedHead,
-    int payloadLimitBytes) {
+    int payloadLimitBytes,
+    Integer maxInFlightPerKey,
+    Double maxLeasesPerSecond) {
 
   /** The greatest size of a message in any queue. */
   public static final int LARGEST_PAYLOAD = 1 << 20;
@@ -82,6 +88,8 @@ public record QueuePolicy(
 
   private static final int MAX_ATTEMPTS = 1_000;
   private static final int LONGEST_LEASE = 43_200;
+  private static final double LOWEST_RATE = 0.001;
+  private static final double HIGHEST_RATE = 10_000;
 
   /**
    * @throws ValidationFailedException if a field is out of bounds, or contradicts another one
@@ -102,6 +110,83 @@ public record QueuePolicy(
     if (parkedHead == ParkedHead.BLOCK && ordering == QueueOrdering.COMPETING) {
       throw new ValidationFailedException("parkedHead", "BLOCK needs ordering STRICT_PER_KEY");
     }
+    if (maxInFlightPerKey != null) {
+      requireWithin("maxInFlightPerKey", maxInFlightPerKey, 0, Long.MAX_VALUE);
+    }
+    if (maxLeasesPerSecond != null
+        && maxLeasesPerSecond != 0
+        && !(maxLeasesPerSecond >= LOWEST_RATE && maxLeasesPerSecond <= HIGHEST_RATE)) {
+      throw new ValidationFailedException(
+          "maxLeasesPerSecond", "must be 0.001 to 10000, or 0 for no limit");
+    }
+  }
+
+  /** Creates a policy that does not set the limits for keys and for the rate. */
+  public QueuePolicy(
+      int maxAttempts,
+      long maxStoredMessages,
+      long maxStoredBytes,
+      long maxInFlightMessages,
+      long maxInFlightBytes,
+      int maxLeaseSeconds,
+      long retryBaseMillis,
+      long retryMaxMillis,
+      double retryFactor,
+      RetryJitter retryJitter,
+      Long maxDeadLetterMessages,
+      Long maxDeadLetterBytes,
+      QueueOrdering ordering,
+      ParkedHead parkedHead,
+      int payloadLimitBytes) {
+    this(
+        maxAttempts,
+        maxStoredMessages,
+        maxStoredBytes,
+        maxInFlightMessages,
+        maxInFlightBytes,
+        maxLeaseSeconds,
+        retryBaseMillis,
+        retryMaxMillis,
+        retryFactor,
+        retryJitter,
+        maxDeadLetterMessages,
+        maxDeadLetterBytes,
+        ordering,
+        parkedHead,
+        payloadLimitBytes,
+        null,
+        null);
+  }
+
+  /** Returns this policy with a limit for the leased messages of each fairness key. 0 is none. */
+  public QueuePolicy withMaxInFlightPerKey(int messages) {
+    return withLimits(messages, maxLeasesPerSecond);
+  }
+
+  /** Returns this policy with a limit for the rate of leases. 0 is none. */
+  public QueuePolicy withMaxLeasesPerSecond(double leases) {
+    return withLimits(maxInFlightPerKey, leases);
+  }
+
+  private QueuePolicy withLimits(Integer perKey, Double perSecond) {
+    return new QueuePolicy(
+        maxAttempts,
+        maxStoredMessages,
+        maxStoredBytes,
+        maxInFlightMessages,
+        maxInFlightBytes,
+        maxLeaseSeconds,
+        retryBaseMillis,
+        retryMaxMillis,
+        retryFactor,
+        retryJitter,
+        maxDeadLetterMessages,
+        maxDeadLetterBytes,
+        ordering,
+        parkedHead,
+        payloadLimitBytes,
+        perKey,
+        perSecond);
   }
 
   /** Returns the greatest number of parked messages. */

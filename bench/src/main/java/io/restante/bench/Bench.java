@@ -7,6 +7,7 @@ import io.restante.bench.queue.AmqpSystems;
 import io.restante.bench.queue.ElasticMqSystem;
 import io.restante.bench.queue.QueueBench;
 import io.restante.bench.queue.QueuePeers;
+import io.restante.bench.queue.SubqueueBench;
 import io.restante.bench.schedule.ScheduleBench;
 import io.restante.bench.topic.TopicBench;
 import io.restante.bench.topic.TopicGrowth;
@@ -85,6 +86,8 @@ public final class Bench {
         new ScheduleBench(form, servers, figures).run();
       } else if (form.isForTransfers()) {
         new TransferBench(form, servers, figures).run();
+      } else if (form.isForSubqueues()) {
+        new SubqueueBench(form, servers, figures).run();
       } else if (form.isForConsole()) {
         new ConsoleBench(form, servers, figures).run();
       } else if (form.isForClient()) {

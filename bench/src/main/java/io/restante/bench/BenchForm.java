@@ -156,6 +156,11 @@ public record BenchForm(
     }
   }
 
+  /** Returns true if priorities and fairness keys are measured. */
+  boolean isForSubqueues() {
+    return name.equals("subqueues");
+  }
+
   /** Returns true if an earlier build is compared with the current one. */
   boolean isForBuilds() {
     return name.equals("builds");
@@ -279,6 +284,8 @@ public record BenchForm(
       case "metrics" ->
           new BenchForm(
               "metrics", 50, Duration.ofSeconds(2), Duration.ofSeconds(60), 64, 0, 50_000);
+      case "subqueues" ->
+          new BenchForm("subqueues", 10, Duration.ofSeconds(3), Duration.ofSeconds(90), 64, 0);
       case "builds" ->
           new BenchForm("builds", 10, Duration.ofSeconds(5), Duration.ofSeconds(90), 64, 64);
       case "growth" ->
@@ -295,7 +302,7 @@ public record BenchForm(
       default ->
           throw new IllegalArgumentException(
               "bench.form is quick, full, builds, growth, webhooks, queues, one-client, start,"
-                  + " amqp, topics, topic-growth,"
+                  + " amqp, subqueues, topics, topic-growth,"
                   + " commands, schedules, transfers, client, console, metrics, profile,"
                   + " profile-batch, profile-queues-enqueue or profile-queues-receive");
     };

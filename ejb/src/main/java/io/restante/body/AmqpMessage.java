@@ -123,7 +123,7 @@ public final class AmqpMessage {
     return first(Properties.class).orElseGet(Properties::new);
   }
 
-  Map<?, ?> applicationProperties() {
+  public Map<?, ?> applicationProperties() {
     return first(ApplicationProperties.class)
         .<Map<?, ?>>map(ApplicationProperties::getValue)
         .orElse(Map.of());

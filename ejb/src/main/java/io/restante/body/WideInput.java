@@ -7,7 +7,7 @@ import jakarta.inject.Inject;
 import java.util.stream.Stream;
 
 /**
- * The input that builds before migration 018 or 022 cannot read. While such a build runs, each
+ * The input that builds before migration 018, 022 or 023 cannot read. While such a build runs, each
  * method throws UNAVAILABLE for this input. Otherwise the methods look at nothing.
  */
 @ApplicationScoped
@@ -15,6 +15,7 @@ public class WideInput {
   private static final int MIGRATION = 18;
 
   private static final int AMQP_MIGRATION = 22;
+  private static final int SUBQUEUES_MIGRATION = 23;
 
   @Inject private MixedVersions versions;
 
@@ -50,6 +51,15 @@ public class WideInput {
    */
   public void requireAmqp(String feature) {
     versions.require(AMQP_MIGRATION, feature);
+  }
+
+  /**
+   * Requires that all nodes know subqueues and the limits for keys and for the rate.
+   *
+   * @param feature the subject of a sentence
+   */
+  public void requireSubqueues(String feature) {
+    versions.require(SUBQUEUES_MIGRATION, feature);
   }
 
   /**

@@ -28,8 +28,18 @@ public final class Row {
     return row.getInt(++column);
   }
 
+  public Integer integerOrNull() throws SQLException {
+    int number = integer();
+    return row.wasNull() ? null : number;
+  }
+
   public double real() throws SQLException {
     return row.getDouble(++column);
+  }
+
+  public Double realOrNull() throws SQLException {
+    double real = real();
+    return row.wasNull() ? null : real;
   }
 
   /** Returns NaN for NULL. */

@@ -68,6 +68,12 @@ final class PeerFormat {
     if (message.orderingKey() != null) {
       fields.add("orderingKey", message.orderingKey());
     }
+    if (!message.subqueue().isPlain()) {
+      fields.add("priority", message.subqueue().priority());
+    }
+    if (message.subqueue().fairnessKey() != null) {
+      fields.add("fairnessKey", message.subqueue().fairnessKey());
+    }
     if (message.expiresAt() != null) {
       fields.add("expiresAt", message.expiresAt().toString());
     }

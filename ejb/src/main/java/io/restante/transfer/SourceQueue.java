@@ -69,7 +69,8 @@ public record SourceQueue(
         message.expiresAt(),
         message.originIn(createdAt),
         leased.body().contentType(),
-        leased.body().amqp());
+        leased.body().amqp(),
+        message.subqueue());
   }
 
   Duration lease() {

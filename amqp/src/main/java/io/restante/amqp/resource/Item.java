@@ -13,6 +13,7 @@ import io.restante.mailbox.Submission;
 import io.restante.pipeline.Decision;
 import io.restante.queue.OutgoingMessage;
 import io.restante.queue.QueueAddress;
+import io.restante.queue.Subqueue;
 import io.restante.topic.EventDetails;
 import io.restante.topic.OutgoingEvent;
 import io.restante.topic.TopicAddress;
@@ -28,6 +29,9 @@ import org.apache.qpid.proton.amqp.messaging.Properties;
 
 /** A transfer as its service takes it. Exactly one of the fields is present. */
 public record Item(OutgoingMessage message, OutgoingEvent event, Submission envelope) {
+  /** The application property that has the fairness key. */
+  static final String FAIRNESS_KEY = "restanteFairnessKey";
+
   private static final Symbol DELIVERY_TIME = Symbol.valueOf("x-opt-delivery-time");
   private static final Symbol DELIVERY_DELAY = Symbol.valueOf("x-opt-delivery-delay");
   private static final String DEFAULT_TYPE = "message";
@@ -96,7 +100,19 @@ public record Item(OutgoingMessage message, OutgoingEvent event, Submission enve
         expiresAt,
         null,
         content.contentType(),
-        content.amqp());
+        content.amqp(),
+        subqueue(sent));
+  }
+
+  /** AMQP has priorities up to 255, of which the higher ones count as 9. */
+  private static Subqueue subqueue(AmqpMessage sent) {
+    Number priority = sent.header().getPriority();
+    Object key = sent.applicationProperties().get(FAIRNESS_KEY);
+    return Subqueue.of(
+        priority == null
+            ? null
+            : (Integer) Math.min(priority.intValue(), Subqueue.HIGHEST_PRIORITY),
+        key == null ? null : Ids.require(FAIRNESS_KEY, key.toString()));
   }
 
   private static OutgoingEvent event(TopicAddress topic, AmqpMessage sent) {

@@ -3,6 +3,7 @@ package io.restante.amqp.resource;
 import io.restante.body.AmqpBodies;
 import io.restante.body.AmqpMessage;
 import io.restante.body.MessageBody;
+import io.restante.queue.Subqueue;
 import io.restante.topic.PublishedEvent;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -11,6 +12,7 @@ import java.util.Date;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.apache.qpid.proton.amqp.Symbol;
+import org.apache.qpid.proton.amqp.UnsignedByte;
 import org.apache.qpid.proton.amqp.UnsignedInteger;
 import org.apache.qpid.proton.amqp.messaging.Header;
 import org.apache.qpid.proton.amqp.messaging.Properties;
@@ -36,6 +38,7 @@ public record Outgoing(
     private final Map<Symbol, Object> annotations = new LinkedHashMap<>();
     private boolean hasOwnHeader;
     private int attempt = 1;
+    private int priority = Subqueue.DEFAULT_PRIORITY;
     private Instant expiresAt;
     private UnsignedInteger ttl;
 
@@ -64,6 +67,12 @@ public record Outgoing(
       return annotate("fence", fence);
     }
 
+    /** Sets the priority. A message from an AMQP client keeps its own instead. */
+    Builder priority(int value) {
+      priority = value;
+      return this;
+    }
+
     /** Sets the time to live, unless the time is null. */
     Builder expires(Instant time, Instant now) {
       if (time != null) {
@@ -89,6 +98,8 @@ public record Outgoing(
       header.setDeliveryCount(UnsignedInteger.valueOf(attempt - 1));
       if (!hasOwnHeader) {
         header.setDurable(true);
+        header.setPriority(
+            priority == Subqueue.DEFAULT_PRIORITY ? null : UnsignedByte.valueOf((byte) priority));
       }
       header.setFirstAcquirer(null);
       header.setTtl(ttl);

@@ -7,12 +7,15 @@ import io.restante.command.Lull;
 import io.restante.idempotency.Answer;
 import io.restante.identifier.Address;
 import io.restante.pipeline.Decision;
+import io.restante.queue.Delivery;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.Settlement;
 import io.restante.queue.service.QueueService;
 import io.restante.queue.service.TimedDelivery;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
@@ -67,14 +70,25 @@ final class QueueFeed extends LeasedFeed {
     message.properties().setGroupId(delivery.orderingKey());
     return message
         .leased(delivery.attempt(), delivery.fence())
+        .priority(delivery.subqueue().priority())
         .expires(timed.expiresAt(), services.clock().instant())
         .annotate("generation", delivery.generation())
         .annotate("token", shown(delivery.token()))
         .annotate("redacted", delivery.redacted() == null ? null : true)
         .build(
             new MessageBody(
-                delivery.payload(), delivery.headers(), delivery.contentType(), delivery.amqp()),
+                delivery.payload(), headers(delivery), delivery.contentType(), delivery.amqp()),
             delivery.token(),
             0);
+  }
+
+  /** Adds the fairness key. A message from an AMQP client has it already. */
+  private static Map<String, String> headers(Delivery delivery) {
+    if (delivery.subqueue().fairnessKey() == null) {
+      return delivery.headers();
+    }
+    Map<String, String> all = new HashMap<>(delivery.headers());
+    all.put(Item.FAIRNESS_KEY, delivery.subqueue().fairnessKey());
+    return all;
   }
 }

@@ -49,6 +49,33 @@ class JmsIT {
   private final RestQueue queue = RestQueue.in(domain, QUICK_RETRY);
 
   @Test
+  void priorityAndFairnessKeyAreThoseOfRest() throws JMSException {
+    queue.enqueue("plain").expect(201);
+    queue.enqueue("rest", Map.of("priority", 6, "fairnessKey", "globex")).expect(201);
+    try (JMSContext jms = connect(JMSContext.AUTO_ACKNOWLEDGE)) {
+      Queue orders = jms.createQueue(queue.name());
+      jms.createProducer()
+          .setPriority(7)
+          .setProperty("restanteFairnessKey", "acme")
+          .send(orders, "urgent");
+      assertThat(
+              queue
+                  .caller()
+                  .get(queue.path() + "/subqueues")
+                  .json()
+                  .findValuesAsText("fairnessKey"))
+          .containsExactly("acme", "globex");
+
+      JMSConsumer consumer = jms.createConsumer(orders);
+      for (String expected : List.of("7 acme", "6 globex", "4 null")) {
+        Message next = Jms.next(consumer);
+        assertThat(next.getJMSPriority() + " " + next.getStringProperty("restanteFairnessKey"))
+            .isEqualTo(expected);
+      }
+    }
+  }
+
+  @Test
   void eachTypeOfMessageAndPropertyArrivesUnchanged() throws JMSException {
     byte[] large = new byte[200_000];
     new Random(1).nextBytes(large);

@@ -45,6 +45,19 @@ class MessageCommandsIT {
   }
 
   @Test
+  void priorityAndFairnessKeyAreSentAndListed() {
+    ctl.ok("create queue reports --set maxInFlightPerKey=5 --set maxLeasesPerSecond=2.5");
+    ctl.ok("send reports 1");
+    ctl.ok("send reports 2 --priority 7 --fairness-key acme");
+
+    assertThat(ctl.json("show queue reports").path("maxLeasesPerSecond").asDouble()).isEqualTo(2.5);
+    assertThat(ctl.ok("list subqueues reports")).containsPattern("7 +acme +1 +0");
+    assertThat(ctl.ok("receive reports")).isEqualTo("2\n");
+    assertThat(ctl.run("send topics/news --type t 1 --priority 7").expect(2).err())
+        .contains("does not take --priority");
+  }
+
+  @Test
   void bodyComesFromAFileOfWindowsOrFromTheStandardInput() throws IOException {
     Files.writeString(
         directory.resolve("a b.json"), "\uFEFF{\r\n\"a\": 1\r\n}\r\n", StandardCharsets.UTF_16LE);

@@ -45,6 +45,7 @@ record GuidesIT(TestDomain domain) {
   @ValueSource(
       strings = {
         "queues.md",
+        "fairness.md",
         "mailboxes.md",
         "protected.md",
         "topics.md",
@@ -101,7 +102,7 @@ record GuidesIT(TestDomain domain) {
             .directory(directory.toFile())
             .redirectError(errors.toFile())
             .start();
-    assertThat(shell.waitFor(1, TimeUnit.MINUTES)).isTrue();
+    assertThat(shell.waitFor(5, TimeUnit.MINUTES)).isTrue();
     assertThat(shell.exitValue()).as(Files.readString(errors)).isZero();
   }
 

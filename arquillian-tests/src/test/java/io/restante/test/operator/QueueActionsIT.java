@@ -59,6 +59,25 @@ class QueueActionsIT extends BrowserCase {
   }
 
   @Test
+  void keyAtItsLimitIsShownAndTheLimitIsRaised() {
+    RestQueue queue = queue("reports", Map.of("maxInFlightPerKey", 1));
+    for (String id : List.of("m1", "m2")) {
+      queue.enqueue(id, Map.of("priority", 7, "fairnessKey", "<b>acme")).expect(201);
+    }
+    queue.take(Map.of("leaseSeconds", 300));
+
+    open("queues/reports").shows("Priorities and fairness keys");
+
+    assertThat(tab.row("<b>acme")).containsText("1 (the key is at its limit)");
+    tab.inspect("subqueues");
+    tab.begin(tab.head(), "Edit")
+        .fill("Leases for each fairness key (0: no limit)", "2")
+        .confirm("Save");
+    assertThat(queue.take().messageId()).isEqualTo("m2");
+    tab.show(at("queues/reports/messages/m2"), "Fairness key").shows("<b>acme");
+  }
+
+  @Test
   void consumerIsFoundAndStoppedOnThePageOfItsQueue() {
     RestQueue queue = queue("orders", Map.of());
     String name = "0-" + TestDomain.unique("consumer");

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * A simple model of a queue, in memory. {@link QueueModelIT} compares the real queue with it. The
@@ -24,6 +25,13 @@ final class ModelQueue {
   private final boolean block;
   private final Duration retry;
   private final Map<String, Message> messages = new LinkedHashMap<>();
+  private final ModelTurns turns = new ModelTurns();
+  private int perKey;
+
+  /** The rate is one lease in this time, or unlimited if it is 0. */
+  private long leaseMillis;
+
+  private Instant nextLease = Instant.EPOCH;
   private Instant now;
   private long sequence;
   private long readySequence;
@@ -53,6 +61,11 @@ final class ModelQueue {
     final String key;
     final int bytes;
     final Instant expiresAt;
+    ModelTurns.Name subqueue;
+
+    /** Whether it is ready, and known to be the first of its ordering key. */
+    boolean placed;
+
     String state;
     long version = 1;
     int generation = 1;
@@ -75,6 +88,7 @@ final class ModelQueue {
       state = next;
       version++;
       leaseUntil = null;
+      placed = false;
     }
 
     private boolean isTerminal() {
@@ -123,7 +137,13 @@ final class ModelQueue {
     return messages.values().stream().filter(m -> !m.isTerminal()).mapToLong(m -> m.bytes).sum();
   }
 
-  String enqueue(String id, String key, int bytes, Instant notBefore, Instant expiresAt) {
+  String enqueue(
+      String id,
+      String key,
+      ModelTurns.Name subqueue,
+      int bytes,
+      Instant notBefore,
+      Instant expiresAt) {
     Message earlier = messages.get(id);
     if (earlier != null) {
       return earlier.bytes == bytes && Objects.equals(earlier.key, key) ? DUPLICATE : "CONFLICT";
@@ -142,7 +162,10 @@ final class ModelQueue {
     message.sequence = ++sequence;
     message.order = message.sequence;
     begin(message, notBefore);
+    message.subqueue = subqueue;
     messages.put(id, message);
+    changed(message);
+    placeHeads();
     return OK;
   }
 
@@ -152,10 +175,7 @@ final class ModelQueue {
     int bytes = 0;
     while (got.size() < most) {
       Message next =
-          messages.values().stream()
-              .filter(m -> m.state.equals("READY") && isHead(m))
-              .min(Comparator.comparingLong(m -> m.place))
-              .orElse(null);
+          turns.all().stream().flatMap(name -> first(name).stream()).findFirst().orElse(null);
       if (next == null || !limitOfLeases(next).isEmpty() || bytes + next.bytes > mostBytes) {
         break;
       }
@@ -164,6 +184,9 @@ final class ModelQueue {
       next.attempts++;
       next.leases++;
       next.leaseUntil = endOfLease(lease);
+      nextLease = now.plusMillis(leaseMillis);
+      turns.use(next.subqueue);
+      changed(next);
       got.add(next.id);
     }
     return got;
@@ -196,6 +219,8 @@ final class ModelQueue {
         message.become("READY");
       }
     }
+    changed(message);
+    placeHeads();
     return message.state;
   }
 
@@ -208,7 +233,33 @@ final class ModelQueue {
       return "CONFLICT";
     }
     message.become("CANCELLED");
+    changed(message);
+    placeHeads();
     return OK;
+  }
+
+  void purge() {
+    for (Message message : messages.values()) {
+      if (List.of("READY", "SCHEDULED").contains(message.state)) {
+        message.become("CANCELLED");
+        changed(message);
+      }
+    }
+    placeHeads();
+  }
+
+  /** Sets the limit for each key, and the time between two leases. It is 0 or at least a second. */
+  void limit(int ofKey, long millis) {
+    nextLease = millis == leaseMillis ? nextLease : Instant.EPOCH;
+    leaseMillis = millis;
+    perKey = ofKey;
+    reviewAll();
+  }
+
+  /** A repair gives new turns, in the order of the keys. */
+  void repair() {
+    turns.clear();
+    reviewAll();
   }
 
   String redrive(String id, long version) {
@@ -225,6 +276,8 @@ final class ModelQueue {
     message.order = ++sequence;
     message.version++;
     begin(message, null);
+    changed(message);
+    placeHeads();
     return OK;
   }
 
@@ -261,6 +314,7 @@ final class ModelQueue {
         .sorted(Comparator.comparing(Message::due).thenComparing(m -> m.sequence))
         .toList()
         .forEach(this::pass);
+    placeHeads();
   }
 
   private void pass(Message message) {
@@ -272,6 +326,51 @@ final class ModelQueue {
       message.become("READY");
       message.place = ++readySequence;
     }
+    changed(message);
+  }
+
+  private void changed(Message message) {
+    message.placed |= !strict && message.state.equals("READY");
+    review(message.subqueue.key());
+  }
+
+  /** With strict order, the first messages of their keys join the subqueues after each request. */
+  private void placeHeads() {
+    for (Message head :
+        messages.values().stream()
+            .filter(m -> !m.placed && m.state.equals("READY") && isHead(m))
+            .sorted(Comparator.comparingLong(m -> m.place))
+            .toList()) {
+      head.placed = true;
+      review(head.subqueue.key());
+    }
+  }
+
+  private void reviewAll() {
+    messages.values().stream().map(m -> m.subqueue.key()).sorted().distinct().forEach(this::review);
+  }
+
+  private void review(String key) {
+    for (int priority = 0; priority <= 9; priority++) {
+      ModelTurns.Name name = new ModelTurns.Name(priority, key);
+      turns.set(
+          name, name.equals(ModelTurns.PLAIN) || (first(name).isPresent() && !isAtLimit(key)));
+    }
+  }
+
+  private Optional<Message> first(ModelTurns.Name name) {
+    return messages.values().stream()
+        .filter(m -> m.placed && m.subqueue.equals(name))
+        .min(Comparator.comparingLong(m -> m.place));
+  }
+
+  private boolean isAtLimit(String key) {
+    return perKey > 0
+        && !key.isEmpty()
+        && messages.values().stream()
+                .filter(m -> m.state.equals("LEASED") && m.subqueue.key().equals(key))
+                .count()
+            >= perKey;
   }
 
   private void park(Message message) {
@@ -282,7 +381,13 @@ final class ModelQueue {
     if (count("LEASED") >= limits.inFlight()) {
       return "maxInFlightMessages";
     }
-    return bytes("LEASED") + message.bytes > limits.inFlightBytes() ? "maxInFlightBytes" : "";
+    if (bytes("LEASED") + message.bytes > limits.inFlightBytes()) {
+      return "maxInFlightBytes";
+    }
+    if (isAtLimit(message.subqueue.key())) {
+      return "maxInFlightPerKey";
+    }
+    return nextLease.isAfter(now) ? "maxLeasesPerSecond" : "";
   }
 
   private String limitOfDead(Message message) {

@@ -48,7 +48,7 @@ public final class QueueBooks {
         LEFT JOIN queue_place p ON p.queue_id = m.queue_id AND p.state = m.state
           AND p.place = m.place AND p.sequence = m.sequence
         WHERE d.name = ? AND q.name = ? AND p.sequence IS NULL
-          AND (m.state = 4 OR m.state = 1 AND IF(m.ordering_key IS NULL,
+          AND (m.state = 4 OR m.state = 1 AND m.priority IS NULL AND IF(m.ordering_key IS NULL,
             m.place <> m.sequence OR m.sequence < c.next_unread,
             m.sequence = (SELECT o.sequence FROM queue_order o WHERE o.queue_id = m.queue_id
               AND o.ordering_key = m.ordering_key ORDER BY o.place LIMIT 1)))

@@ -45,6 +45,10 @@ class QueueModelIT {
   private static final Duration LEASE = Duration.ofSeconds(10);
   private static final List<String> KEYS = List.of("a", "b", "c");
 
+  private static final List<String> MORE_KEYS =
+      List.of("a", "b", "c", "d", "e", "f", "g", "h", "i", "j");
+  private static final List<String> TENANTS = List.of("", "x", "y", "z");
+
   private static TestDomain domain;
 
   @BeforeAll
@@ -66,11 +70,14 @@ class QueueModelIT {
 
   @ParameterizedTest
   @CsvSource({
-    "COMPETING,      CONTINUE, 3, 8,  100, 2,  400,  9000, 400, 1",
-    "COMPETING,      CONTINUE, 2, 40, 3,   1,  4000, 140,  999, 2",
-    "STRICT_PER_KEY, CONTINUE, 2, 12, 100, 3,  4000, 130,  110, 3",
-    "STRICT_PER_KEY, BLOCK,    2, 12, 100, 1,  300,  9000, 70,  4",
-    "STRICT_PER_KEY, BLOCK,    1, 30, 2,   4,  1200, 100,  90,  5"
+    "COMPETING,      CONTINUE, 3, 8,  100, 2,  400,  9000, 400, 1, false",
+    "COMPETING,      CONTINUE, 2, 40, 3,   1,  4000, 140,  999, 2, false",
+    "STRICT_PER_KEY, CONTINUE, 2, 12, 100, 3,  4000, 130,  110, 3, false",
+    "STRICT_PER_KEY, BLOCK,    2, 12, 100, 1,  300,  9000, 70,  4, false",
+    "STRICT_PER_KEY, BLOCK,    1, 30, 2,   4,  1200, 100,  90,  5, false",
+    "COMPETING,      CONTINUE, 3, 40, 100, 9,  4000, 9000, 999, 6, true",
+    "COMPETING,      CONTINUE, 2, 30, 6,   2,  4000, 300,  999, 7, true",
+    "STRICT_PER_KEY, BLOCK,    2, 40, 100, 2,  4000, 9000, 999, 9, true"
   })
   void queueBehavesLikeTheModel(
       String ordering,
@@ -82,7 +89,8 @@ class QueueModelIT {
       int storedBytes,
       int inFlightBytes,
       int deadBytes,
-      long seed) {
+      long seed,
+      boolean subqueues) {
     Instant start = Instant.now().truncatedTo(ChronoUnit.MILLIS);
     StoppedClock.at(start);
     RestQueue queue =
@@ -109,7 +117,7 @@ class QueueModelIT {
             parkedHead.equals("BLOCK"),
             Duration.ofSeconds(1),
             start);
-    Run run = new Run(queue, model, new Random(seed), start);
+    Run run = new Run(queue, model, new Random(seed), start, subqueues);
     for (int step = 0; step < STEPS; step++) {
       run.step();
     }
@@ -124,12 +132,14 @@ class QueueModelIT {
     private final RestQueue queue;
     private final ModelQueue model;
     private final Random random;
+    private final boolean subqueues;
     private final List<String> ids = new ArrayList<>();
     private final List<Held> held = new ArrayList<>();
     private final List<String> log = new ArrayList<>();
     private Instant now;
 
-    Run(RestQueue queue, ModelQueue model, Random random, Instant now) {
+    Run(RestQueue queue, ModelQueue model, Random random, Instant now, boolean subqueues) {
+      this.subqueues = subqueues;
       this.queue = queue;
       this.model = model;
       this.random = random;
@@ -140,8 +150,10 @@ class QueueModelIT {
       if (random.nextInt(3) == 0) {
         Rows.forgetQueues();
       }
-      switch (random.nextInt(ids.isEmpty() ? 1 : 12)) {
-        case 0, 1, 2 -> enqueue();
+      switch (random.nextInt(ids.isEmpty() ? 1 : subqueues ? 17 : 12)) {
+        case 0, 1, 2, 12, 13, 14 -> enqueue();
+        case 15 -> changeLimits();
+        case 16 -> disturb();
         case 3, 4 -> receive();
         case 5, 6, 7, 8 -> settle();
         case 9 -> advance();
@@ -154,7 +166,8 @@ class QueueModelIT {
       String id = known ? any(ids) : "m" + ids.size();
       boolean repeated = known && random.nextBoolean();
       ModelQueue.Message earlier = model.messages().get(id);
-      String key = repeated ? earlier.key : model.isStrict() ? any(KEYS) : null;
+      String key =
+          repeated ? earlier.key : model.isStrict() ? any(subqueues ? MORE_KEYS : KEYS) : null;
       Instant notBefore =
           random.nextInt(3) == 0 ? now.plusMillis(random.nextInt(6_000) - 1_000) : null;
       Instant expiresAt =
@@ -166,9 +179,15 @@ class QueueModelIT {
       put(fields, "notBefore", notBefore);
       put(fields, "expiresAt", expiresAt);
 
+      ModelTurns.Name subqueue =
+          subqueues
+              ? new ModelTurns.Name(any(List.of(1, 4, 4, 4, 7)), any(TENANTS))
+              : ModelTurns.PLAIN;
+      fields.put("priority", subqueue.priority());
+      put(fields, "fairnessKey", subqueue.key().isEmpty() ? null : subqueue.key());
       Reply reply = queue.enqueue(id, fields);
 
-      String wanted = model.enqueue(id, key, letters + FRAME, notBefore, expiresAt);
+      String wanted = model.enqueue(id, key, subqueue, letters + FRAME, notBefore, expiresAt);
       requireSame("enqueue " + id + " " + fields, reply, wanted);
       if (wanted.equals(ModelQueue.OK)) {
         ids.add(id);
@@ -176,6 +195,62 @@ class QueueModelIT {
       if (known || wanted.equals(ModelQueue.OK)) {
         compare(id);
       }
+    }
+
+    private void changeLimits() {
+      int perKey = random.nextInt(3);
+      boolean slow = random.nextInt(4) == 0;
+      queue
+          .put(Map.of("maxInFlightPerKey", perKey, "maxLeasesPerSecond", slow ? 0.5 : 0))
+          .expect(200);
+      model.limit(perKey, slow ? 2_000 : 0);
+      log.add("limits " + perKey + " " + slow);
+    }
+
+    private void disturb() {
+      int what = random.nextInt(8);
+      if (what == 0) {
+        queue.caller().post(queue.path() + "/purge", Map.of("before", now.toString())).expect(200);
+        model.purge();
+      } else if (what < 3) {
+        queue
+            .caller()
+            .post("/admin/check/repair", Map.of("domain", queue.domain(), "queue", queue.name()))
+            .expect(200);
+        model.repair();
+      } else {
+        refusedCommand();
+      }
+      log.add("disturb " + what);
+      compareAll();
+    }
+
+    /** The last member is too large, so the acknowledgement and the send must be undone. */
+    private void refusedCommand() {
+      Map<String, Object> fields = new HashMap<>(Map.of("queue", queue.name(), "fairnessKey", "x"));
+      put(fields, "orderingKey", model.isStrict() ? any(MORE_KEYS) : null);
+      Map<String, Object> tooLarge = RestQueue.message("large", fields);
+      tooLarge.put("payload", "x".repeat(LARGEST));
+      List<?> acks =
+          held.isEmpty()
+              ? List.of()
+              : List.of(
+                  Map.of(
+                      "queue",
+                      queue.name(),
+                      "token",
+                      held.get(held.size() - 1).delivery().token()));
+      Reply reply =
+          queue
+              .caller()
+              .post(
+                  "/domains/" + queue.domain() + "/commands",
+                  Map.of(
+                      "acks",
+                      acks,
+                      "messages",
+                      List.of(RestQueue.message("undone", fields), tooLarge)));
+      assertThat(reply.status()).as("%s", reply).isBetween(400, 499);
     }
 
     private void receive() {
@@ -250,6 +325,10 @@ class QueueModelIT {
 
     void compareAll() {
       ids.forEach(this::compare);
+      if (subqueues) {
+        Reply check = queue.caller().post("/admin/check", Map.of("queuePattern", queue.name()));
+        assertThat(check.expect(200).json().required("inconsistent")).as("%s", log).isEmpty();
+      }
       JsonNode state = queue.get().expect(200).json();
       assertThat(state.path("storedMessages").asLong()).as("%s", log).isEqualTo(model.stored());
       assertThat(state.path("storedBytes").asLong()).as("%s", log).isEqualTo(model.storedBytes());

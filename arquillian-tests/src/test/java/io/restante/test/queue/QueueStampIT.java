@@ -29,6 +29,8 @@ record QueueStampIT(TestDomain domain) {
           "queue_body",
           "queue_place",
           "queue_order",
+          "subqueue",
+          "subqueue_place",
           "queue_timer");
 
   private record Stored(long stamp, List<String> rows) {}

@@ -12,6 +12,7 @@ import io.restante.test.harness.Soak;
 import io.restante.test.harness.Together;
 import io.restante.test.harness.TwoNodes;
 import io.restante.test.queue.RestQueue.Given;
+import io.restante.test.subqueue.LimitedLoad;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -70,7 +71,8 @@ class QueuesOnTwoNodesIT {
   /**
    * No stored message is lost, and none is acknowledged twice. In strict order, no message is
    * received before the previous one of its key is acknowledged. The other node continues the
-   * redrive that runs in the background, and redrives each message once.
+   * redrive that runs in the background, and redrives each message once. The limits for keys and
+   * for the rate hold.
    */
   @Test
   void killedNodeLosesNoMessagesAndTheOtherContinuesTheRedrive() throws Exception {
@@ -86,13 +88,16 @@ class QueuesOnTwoNodesIT {
     QueueLoad load = QueueLoad.competing(competing.as(own.admin(0)), competing.as(own.admin(1)));
     QueueLoad ordered = QueueLoad.inOrder(strict.as(own.admin(0)), strict.as(own.admin(1)));
     ExecutorService threads = Executors.newFixedThreadPool(4 * PAIRS + 4);
-    try {
+    try (LimitedLoad limited = new LimitedLoad(own, domain)) {
       List<CompletableFuture<Void>> works = new ArrayList<>(load.start(PAIRS, threads));
       works.addAll(ordered.start(1, threads));
       load.awaitAcknowledged(MESSAGES / 4);
       ordered.awaitAcknowledged(IN_ORDER);
+      limited.awaitProgress();
       long killed = System.nanoTime();
       redriveWhileANodeDies(parked);
+      limited.awaitProgress();
+      limited.verify();
       load.awaitAcknowledged(load.acknowledged().size() + MESSAGES / 4);
       ordered.awaitAcknowledged(ordered.acknowledged().size() + IN_ORDER);
       own.node(1).start().awaitReady();

@@ -401,4 +401,9 @@ public final class RestQueues implements QueueSystem {
       connection.close();
     }
   }
+
+  /** Returns a session whose messages have more fields, each with a comma before it. */
+  QueueSession openWith(String queue, Supplier<String> fields) {
+    return new Session(queue, fields);
+  }
 }

@@ -44,7 +44,7 @@ final class ListCommand implements Action {
       arity = "0..1",
       paramLabel = "OWNER",
       description =
-          "The topic of groups, the queue of messages, or the principal of grants and tokens.")
+          "The topic of groups, the queue of messages and subqueues, or the principal of grants and tokens.")
   String owner;
 
   @Option(names = "--prefix", paramLabel = "TEXT", description = "The beginning of the names.")
@@ -67,7 +67,7 @@ final class ListCommand implements Action {
   public ExitCode run(Session session) {
     Session.requireRange("--limit", limit, 1, Integer.MAX_VALUE);
     String list = listName();
-    boolean needsOwner = Set.of("messages", "grants", "tokens").contains(list);
+    boolean needsOwner = Set.of("messages", "subqueues", "grants", "tokens").contains(list);
     if (needsOwner ? owner == null : owner != null && !list.equals("groups")) {
       throw Failure.invalid(
           needsOwner
@@ -102,6 +102,8 @@ final class ListCommand implements Action {
       case "principals" -> pages(list, api, () -> Request.get("/principals"));
       case "messages" ->
           pages(list, api, () -> Address.parse(domain, owner, Kind.QUEUE).get("/messages"));
+      case "subqueues" ->
+          unfiltered(list, api, Address.parse(domain, owner, Kind.QUEUE).get("/subqueues"));
       case "groups" ->
           topics(api, domain).stream()
               .flatMap(topic -> pages(list, api, () -> topic.get("/groups")).stream())
@@ -141,6 +143,7 @@ final class ListCommand implements Action {
         "queue STORED=storedMessages READY=readyMessages LEASED=inFlightMessages"
             + " DEAD=deadLetterMessages paused forward");
     all.put("messages", "ID=messageId state attempts bytes SENT=enqueuedAt KEY=orderingKey reason");
+    all.put("subqueues", "priority KEY=fairnessKey ready LEASED=inFlight");
     all.put(
         "forwards", "source peer domain queue prefix WAITING=waitingMessages FAILING=failing.code");
     all.put(

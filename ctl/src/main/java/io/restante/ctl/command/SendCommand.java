@@ -87,6 +87,18 @@ final class SendCommand implements Action {
       description = "The type of an event, or the content type of an envelope.")
   String type;
 
+  @Option(
+      names = "--priority",
+      paramLabel = "N",
+      description = "The priority of a message, 0 to 9. Default: 4.")
+  Integer priority;
+
+  @Option(
+      names = "--fairness-key",
+      paramLabel = "KEY",
+      description = "The fairness key of a message, such as a tenant.")
+  String fairnessKey;
+
   @Option(names = "--not-before", paramLabel = "TIME", description = "Delay a message until then.")
   String notBefore;
 
@@ -98,6 +110,9 @@ final class SendCommand implements Action {
     Address to = Address.parse(session.domain(), target, Kind.QUEUE, Kind.TOPIC, Kind.MAILBOX);
     if (body != null && file != null) {
       throw Failure.invalid("Give the body as an argument or with --file, but not both.");
+    }
+    if (to.kind() != Kind.QUEUE) {
+      refuse("--priority or --fairness-key", "a topic or a mailbox", priority, fairnessKey);
     }
     Request request =
         switch (to.kind()) {
@@ -124,6 +139,8 @@ final class SendCommand implements Action {
     return JsonObject.of("messageId", id)
         .with("headers", headers)
         .with("orderingKey", key)
+        .with("priority", priority)
+        .with("fairnessKey", fairnessKey)
         .with("notBefore", notBefore == null ? null : Times.parse("--not-before", notBefore))
         .with("expiresAt", expiresAt == null ? null : Times.parse("--expires-at", expiresAt))
         .with("contentType", contentType)

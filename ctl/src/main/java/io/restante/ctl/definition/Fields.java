@@ -53,8 +53,10 @@ final class Fields {
               .add(NAME, "queue mailbox topic acknowledgeTo")
               .add(PAYLOAD, "payload")
               .add(mapOf(TEXT), "headers")
-              .add(TEXT, "orderingKey body contentType type key correlationId causationId")
-              .add(INT, "protocolVersion schemaVersion")
+              .add(
+                  TEXT,
+                  "orderingKey fairnessKey body contentType type key correlationId causationId")
+              .add(INT, "priority protocolVersion schemaVersion")
               .add(LONG, "ttlSeconds")
               .all);
 
@@ -95,7 +97,8 @@ final class Fields {
               .delivery(ParkedHead.values())
               .add(LONG, "maxStoredMessages maxStoredBytes maxInFlightMessages maxInFlightBytes")
               .add(LONG, "maxDeadLetterMessages maxDeadLetterBytes")
-              .add(INT, "payloadLimitBytes")
+              .add(INT, "payloadLimitBytes maxInFlightPerKey")
+              .add(DECIMAL, "maxLeasesPerSecond")
               .add(PROTECTED, "protected");
       case MAILBOX ->
           fields

@@ -71,7 +71,9 @@ final class Ranges {
             values.number("maxDeadLetterBytes"),
             word("ordering", usual.ordering()),
             word("parkedHead", usual.parkedHead()),
-            small("payloadLimitBytes", usual.payloadLimitBytes()));
+            small("payloadLimitBytes", usual.payloadLimitBytes()),
+            values.integer("maxInFlightPerKey"),
+            values.decimal("maxLeasesPerSecond"));
   }
 
   private void mailbox() {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.restante.body.MessageBody;
 import io.restante.due.SendItem;
+import io.restante.queue.Subqueue;
 import io.restante.topic.EventDetails;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -28,7 +29,9 @@ public final class ItemFormat {
               .bytes(),
           "queue",
           message.queue(),
-          message.orderingKey());
+          message.orderingKey(),
+          message.subqueue().priorityUnlessPlain(),
+          message.subqueue().fairnessKey());
     }
     if (item instanceof SendItem.ToMailbox envelope) {
       return bytes(
@@ -73,7 +76,12 @@ public final class ItemFormat {
     MessageBody message = MessageBody.ofBytes(body);
     return kind.equals("queue")
         ? new SendItem.ToQueue(
-            name, message.payload(), message.headers(), fields.next(), message.contentType())
+            name,
+            message.payload(),
+            message.headers(),
+            fields.next(),
+            message.contentType(),
+            subqueue(fields))
         : new SendItem.ToTopic(
             name,
             fields.next(),
@@ -82,6 +90,14 @@ public final class ItemFormat {
             message.headers(),
             new EventDetails(Integer.parseInt(fields.next()), null, fields.next(), fields.next()),
             message.contentType());
+  }
+
+  /** Items of builds before migration 023 lack the two fields. Such builds ignore them. */
+  private static Subqueue subqueue(Iterator<String> fields) {
+    return fields.hasNext()
+        ? Subqueue.of(
+            Optional.ofNullable(fields.next()).map(Integer::valueOf).orElse(null), fields.next())
+        : Subqueue.PLAIN;
   }
 
   private static byte[] bytes(byte[] body, Object... fields) {

@@ -52,7 +52,8 @@ public record Origin(
         expiresAt,
         null,
         item.contentType(),
-        null);
+        null,
+        item.subqueue());
   }
 
   Submission envelope(SendItem.ToMailbox item) {

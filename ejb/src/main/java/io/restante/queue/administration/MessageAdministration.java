@@ -21,8 +21,10 @@ import io.restante.identifier.Ids;
 import io.restante.queue.MessageState;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.QueueOrdering;
+import io.restante.queue.QueuePolicy;
 import io.restante.queue.QueueState;
 import io.restante.queue.message.LeaseObstacle;
+import io.restante.queue.message.LeaseRate;
 import io.restante.queue.message.MessageDetails;
 import io.restante.queue.message.QueueMessage;
 import io.restante.queue.service.MessageChange;
@@ -36,6 +38,7 @@ import io.restante.queue.store.PlaceStore;
 import io.restante.queue.store.QueueEntry;
 import io.restante.queue.store.QueueStore;
 import io.restante.queue.store.SentId;
+import io.restante.queue.subqueue.AllSubqueues;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -60,6 +63,7 @@ public class MessageAdministration {
   @Inject private MessageStore messages;
   @Inject private MessageListStore lists;
   @Inject private PlaceStore places;
+  @Inject private AllSubqueues subqueues;
   @Inject private FailureDetails.OfQueues failures;
   @Inject private CommandTransaction transaction;
   @Inject private AccessControl access;
@@ -78,6 +82,12 @@ public class MessageAdministration {
     return message.details(
         obstacle(entry, state, message),
         failures(caller, entry, List.of(message)).get(message.failure()));
+  }
+
+  /** Returns the largest subqueues of a queue. */
+  @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
+  public AllSubqueues.Largest subqueues(Caller caller, QueueAddress queue) {
+    return subqueues.largest(require(caller, Capability.QUEUE_INSPECT, queue).id());
   }
 
   /** Requires that the caller may see the messages of a queue. Returns the id of the queue. */
@@ -246,7 +256,22 @@ public class MessageAdministration {
         return LeaseObstacle.behind(head);
       }
     }
-    return LeaseObstacle.find(message, queue.policy(), queue.counters());
+    LeaseObstacle found = LeaseObstacle.find(message, queue.policy(), queue.counters());
+    return found == null ? limitOfKeyOrRate(entry.id(), queue.policy(), message) : found;
+  }
+
+  private LeaseObstacle limitOfKeyOrRate(long queueId, QueuePolicy policy, QueueMessage message) {
+    String key = message.subqueue().fairnessKey();
+    Integer most = policy.maxInFlightPerKey();
+    if (key != null && most != null && subqueues.inFlight(queueId, key) >= most) {
+      return LeaseObstacle.overLimit("maxInFlightPerKey", null);
+    }
+    return policy.maxLeasesPerSecond() == null
+        ? null
+        : new LeaseRate(policy, store.counters(queueId))
+            .blockedUntil(clock.instant())
+            .map(until -> LeaseObstacle.overLimit("maxLeasesPerSecond", until))
+            .orElse(null);
   }
 
   private static MessagePage page(

@@ -7,6 +7,7 @@ import io.restante.access.service.AccessControl;
 import io.restante.audit.AuditEntry;
 import io.restante.audit.AuditTrail;
 import io.restante.body.ProtectedContent;
+import io.restante.body.WideInput;
 import io.restante.command.CommandTransaction;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
@@ -23,6 +24,7 @@ import io.restante.queue.store.MessageListStore;
 import io.restante.queue.store.Queue;
 import io.restante.queue.store.QueueEntry;
 import io.restante.queue.store.QueueStore;
+import io.restante.queue.subqueue.AllSubqueues;
 import io.restante.resource.Change;
 import io.restante.resource.DomainService;
 import jakarta.ejb.Stateless;
@@ -30,6 +32,7 @@ import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
 import java.time.Clock;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -46,6 +49,8 @@ public class QueueAdministration {
   @Inject private CommandTransaction transaction;
   @Inject private QueueDirectory directory;
   @Inject private QueueBacklogs backlogs;
+  @Inject private AllSubqueues subqueues;
+  @Inject private WideInput wide;
   @Inject private DomainService domains;
   @Inject private AccessControl access;
   @Inject private ProtectedContent protectedContent;
@@ -57,7 +62,8 @@ public class QueueAdministration {
    *
    * <p>If a change lowers {@code maxInFlightBytes} below 1 MiB, the size of the largest body, and
    * below the stored bytes, it reads the rows of all unfinished messages. During this time, the
-   * queue is locked: a quarter of a second for 100,000 messages.
+   * queue is locked: a quarter of a second for 100,000 messages. A change of {@code
+   * maxInFlightPerKey} reads all its subqueues.
    *
    * @param policy returns the new policy for the present one, or for the default
    * @param protection null to keep the present one
@@ -78,12 +84,16 @@ public class QueueAdministration {
     if (present.isPresent()) {
       Queue queue = present.get();
       store.locked(queue.id()).requireConsistent();
-      QueuePolicy wanted = policy.apply(queue.policy());
+      QueuePolicy earlier = queue.policy();
+      QueuePolicy wanted = policy.apply(earlier);
       sweep(entry.get());
       QueueCounterRow counters = store.locked(queue.id());
       queue.change(wanted, counters, () -> messages.largest(queue.id()));
       queue.protect(after);
+      requireKnownLimits(queue.policy());
+      // This call also stores the policy, which the review of the turns reads.
       store.notifyConsumers(queue.id());
+      followLimits(earlier, queue, counters);
       directory.forget(address);
       audit.record(entry(caller, "queue.change", address).withDetail(detail));
       return Change.existing(queue.state(address, counters));
@@ -93,6 +103,7 @@ public class QueueAdministration {
     Queue queue =
         new Queue(domains.requireId(address.domain()), address.queue(), wanted, clock.instant());
     queue.protect(after);
+    requireKnownLimits(queue.policy());
     store.add(queue);
     directory.forget(address);
     audit.record(entry(caller, "queue.create", address).withDetail(detail));
@@ -158,6 +169,22 @@ public class QueueAdministration {
     directory.forget(address);
     audit.record(entry(caller, action, address));
     return queue.state(address, store.locked(entry.id()));
+  }
+
+  /** A node of an earlier build would ignore these limits. */
+  private void requireKnownLimits(QueuePolicy policy) {
+    if (policy.maxInFlightPerKey() != null || policy.maxLeasesPerSecond() != null) {
+      wide.requireSubqueues("maxInFlightPerKey and maxLeasesPerSecond");
+    }
+  }
+
+  private void followLimits(QueuePolicy earlier, Queue queue, QueueCounterRow counters) {
+    if (!Objects.equals(earlier.maxInFlightPerKey(), queue.policy().maxInFlightPerKey())) {
+      subqueues.reviewTurns(queue.id(), counters.turns());
+    }
+    if (!Objects.equals(earlier.maxLeasesPerSecond(), queue.policy().maxLeasesPerSecond())) {
+      store.forgetRate(queue.id());
+    }
   }
 
   /** Applies all due transitions, so that expired messages do not count. */

@@ -4,6 +4,7 @@ import io.restante.database.MixedVersions;
 import io.restante.queue.MessageState;
 import io.restante.queue.QueueOrdering;
 import io.restante.queue.QueueState;
+import io.restante.queue.message.QueueCounterRow;
 import io.restante.queue.message.QueueMessage;
 import io.restante.queue.message.SearchStarts;
 import io.restante.queue.store.MessageFilter;
@@ -62,19 +63,20 @@ public class QueueBacklogs {
     if (Objects.equals(state.backlog().readyMessages(), 0L)) {
       return null;
     }
-    SearchStarts starts = queues.starts(queueId);
+    QueueCounterRow counters = queues.counters(queueId);
+    SearchStarts starts = counters.starts();
     List<QueueMessage> first = new ArrayList<>();
     if (starts.firstReady() != null) {
       messages
           .ready(queueId, starts.firstReady(), 1, -1)
           .forEach(next -> first.add(next.message()));
     }
-    if (state.policy().ordering() == QueueOrdering.COMPETING) {
+    if (state.policy().ordering() == QueueOrdering.COMPETING && counters.turns().subqueues() == 0) {
       messages
           .unread(queueId, starts.nextUnread(), 1, -1)
           .forEach(next -> first.add(next.message()));
     } else {
-      // A message that waits for its ordering key has no place yet.
+      // A message that waits for its ordering key has no place yet. Subqueues have too many orders.
       first.addAll(lists.search(queueId, MessageFilter.of(MessageState.READY), 0, 1).messages());
     }
     return first.stream()

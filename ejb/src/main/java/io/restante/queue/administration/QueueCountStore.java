@@ -8,6 +8,7 @@ import io.restante.queue.QueueAddress;
 import io.restante.queue.QueueCounters;
 import io.restante.queue.store.QueueEntry;
 import io.restante.queue.store.QueueStore;
+import io.restante.queue.subqueue.AllSubqueues;
 import io.restante.resource.ResourceKind;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -50,26 +51,33 @@ class QueueCountStore extends CountStore<QueueTotals> {
   private static final String MISPLACED =
       """
       (SELECT COALESCE(SUM(
-          (x.state = 4 OR x.state = 1 AND IF(r.ordering = 'COMPETING',
+          (x.state = 4 OR x.state = 1 AND x.priority IS NULL AND IF(r.ordering = 'COMPETING',
             x.place <> x.sequence OR x.sequence < k.next_unread, x.key_place <=> h.first))
             <> (p.sequence IS NOT NULL)
+          OR (x.state = 1 AND x.priority IS NOT NULL
+            AND (r.ordering = 'COMPETING' OR x.key_place <=> h.first)) <> (u.sequence IS NOT NULL)
           OR x.state = 1 AND p.sequence IS NOT NULL AND COALESCE(x.place < k.first_ready, TRUE)
           OR (%1$s) <> (o.sequence IS NOT NULL)
           OR (%2$s) IS NOT NULL AND (COALESCE((%2$s) < k.first_timer, TRUE) OR NOT EXISTS (
             SELECT 1 FROM queue_timer t WHERE t.queue_id = x.queue_id AND t.due_at = (%2$s)
               AND t.first_sequence <= x.sequence AND t.last_sequence >= x.sequence))), 0)
         + (SELECT COUNT(*) FROM queue_place p WHERE p.queue_id = ?1)
-        - COUNT(p.sequence) AS misplaced
+        - COUNT(p.sequence)
+        + (SELECT COUNT(*) FROM subqueue_place u WHERE u.queue_id = ?1)
+        - COUNT(u.sequence) + %4$s AS misplaced
         FROM queue_message x JOIN queue r ON r.id = x.queue_id
           JOIN queue_counter k ON k.queue_id = x.queue_id
           LEFT JOIN %3$s ON h.ordering_key = x.ordering_key
           LEFT JOIN queue_place p ON p.queue_id = x.queue_id AND p.state = x.state
             AND p.place = x.place AND p.sequence = x.sequence
+          LEFT JOIN subqueue_place u ON u.queue_id = x.queue_id AND u.priority = x.priority
+            AND u.fairness_key = COALESCE(x.fairness_key, '') AND u.place = x.place
+            AND u.sequence = x.sequence
           LEFT JOIN queue_order o ON o.queue_id = x.queue_id AND o.ordering_key = x.ordering_key
             AND o.place = x.key_place AND o.sequence = x.sequence
         WHERE x.queue_id = ?1) p
       """
-          .formatted(BLOCKING, DUE, HEADS);
+          .formatted(BLOCKING, DUE, HEADS, AllSubqueues.FAULTS);
 
   private static final Sql COUNT =
       Sql.numbered(
@@ -116,6 +124,7 @@ class QueueCountStore extends CountStore<QueueTotals> {
       List.of(
           DELETE_LEFT_BODIES,
           "DELETE FROM queue_place WHERE queue_id = ?1",
+          "DELETE FROM subqueue_place WHERE queue_id = ?1",
           "DELETE FROM queue_order WHERE queue_id = ?1",
           "DELETE FROM queue_timer WHERE queue_id = ?1",
           """
@@ -124,7 +133,17 @@ class QueueCountStore extends CountStore<QueueTotals> {
               FROM queue_message x JOIN queue r ON r.id = x.queue_id
               LEFT JOIN %s ON h.ordering_key = x.ordering_key
               WHERE x.queue_id = ?1 AND (x.state = 4
-                OR x.state = 1 AND (r.ordering = 'COMPETING' OR x.key_place <=> h.first))
+                OR x.state = 1 AND x.priority IS NULL
+                  AND (r.ordering = 'COMPETING' OR x.key_place <=> h.first))
+          """
+              .formatted(HEADS),
+          """
+          INSERT INTO subqueue_place (queue_id, fairness_key, priority, place, sequence)
+            SELECT x.queue_id, COALESCE(x.fairness_key, ''), x.priority, x.place, x.sequence
+              FROM queue_message x JOIN queue r ON r.id = x.queue_id
+              LEFT JOIN %s ON h.ordering_key = x.ordering_key
+              WHERE x.queue_id = ?1 AND x.state = 1 AND x.priority IS NOT NULL
+                AND (r.ordering = 'COMPETING' OR x.key_place <=> h.first)
           """
               .formatted(HEADS),
           """
@@ -168,6 +187,7 @@ class QueueCountStore extends CountStore<QueueTotals> {
   private static final Sql NEW_INCARNATIONS = new Sql("UPDATE queue SET incarnation = UUID()");
 
   @Inject private QueueStore store;
+  @Inject private AllSubqueues subqueues;
   @Inject private BacklogStore backlogs;
 
   QueueCountStore() {
@@ -216,6 +236,7 @@ class QueueCountStore extends CountStore<QueueTotals> {
         counters.deadLetterBytes(),
         totals.nextSequence(),
         totals.nextFence());
+    subqueues.rebuild(id);
     store.notifyConsumers(id);
     backlogs.count(id);
   }

@@ -20,4 +20,11 @@ public final class ContradictionException extends RestanteException {
         "The counters of the queue are inconsistent. An administrator must repair the queue.",
         REPAIR_RETRY_AFTER);
   }
+
+  /** Throws this exception unless a condition holds. */
+  public static void unless(boolean consistent) {
+    if (!consistent) {
+      throw new ContradictionException();
+    }
+  }
 }

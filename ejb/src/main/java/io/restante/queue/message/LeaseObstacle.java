@@ -41,6 +41,15 @@ public record LeaseObstacle(Obstacle why, Instant until, String head, String lim
     return new LeaseObstacle(why, null, null, null);
   }
 
+  /**
+   * Returns the reason for a limit of the queue.
+   *
+   * @param until null if the time is not known
+   */
+  public static LeaseObstacle overLimit(String limit, Instant until) {
+    return new LeaseObstacle(Obstacle.OVER_LIMIT, until, null, limit);
+  }
+
   public static LeaseObstacle behind(String messageId) {
     return new LeaseObstacle(Obstacle.BEHIND_HEAD, null, messageId, null);
   }

@@ -1,6 +1,7 @@
 package io.restante.queue.message;
 
 import io.restante.queue.MessageState;
+import io.restante.queue.Subqueue;
 import java.time.Instant;
 
 /**
@@ -32,7 +33,8 @@ public record MessageDetails(
     String reason,
     Instant finishedAt,
     LeaseObstacle obstacle,
-    String detail) {
+    String detail,
+    Subqueue subqueue) {
   static MessageDetails of(QueueMessage message, LeaseObstacle obstacle, String detail) {
     MessageStatus status = message.status();
     MessageState state = status.state();
@@ -52,6 +54,7 @@ public record MessageDetails(
         status.reason(),
         state.isTerminal() ? status.time() : null,
         obstacle,
-        detail);
+        detail,
+        message.subqueue());
   }
 }

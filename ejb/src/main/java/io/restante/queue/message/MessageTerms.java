@@ -5,6 +5,7 @@ import io.restante.keys.KeyedDigest;
 import io.restante.queue.MessageOrigin;
 import io.restante.queue.QueueOrdering;
 import io.restante.queue.QueuePolicy;
+import io.restante.queue.Subqueue;
 import java.time.Instant;
 
 /**
@@ -27,8 +28,9 @@ public record MessageTerms(
     Instant notBefore,
     Instant expiresAt,
     MessageOrigin origin,
-    boolean keyIfNeeded) {
-  /** Creates the terms of a message that no AMQP client has sent. */
+    boolean keyIfNeeded,
+    Subqueue subqueue) {
+  /** Creates the terms of a plain message that no AMQP client has sent. */
   public MessageTerms(
       String messageId,
       KeyedDigest digest,
@@ -37,7 +39,16 @@ public record MessageTerms(
       Instant notBefore,
       Instant expiresAt,
       MessageOrigin origin) {
-    this(messageId, digest, bytes, orderingKey, notBefore, expiresAt, origin, origin != null);
+    this(
+        messageId,
+        digest,
+        bytes,
+        orderingKey,
+        notBefore,
+        expiresAt,
+        origin,
+        origin != null,
+        Subqueue.PLAIN);
   }
 
   /**
@@ -80,6 +91,6 @@ public record MessageTerms(
 
   private MessageTerms withKey(String key) {
     return new MessageTerms(
-        messageId, digest, bytes, key, notBefore, expiresAt, origin, keyIfNeeded);
+        messageId, digest, bytes, key, notBefore, expiresAt, origin, keyIfNeeded, subqueue);
   }
 }

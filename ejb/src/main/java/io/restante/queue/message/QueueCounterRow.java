@@ -17,6 +17,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 
@@ -51,7 +52,9 @@ public class QueueCounterRow {
           "scheduled_messages",
           "counted_stamp",
           "sent_messages",
-          "parked_messages");
+          "parked_messages",
+          "turns",
+          "rate_until");
 
   @Id
   @Column(name = "queue_id")
@@ -96,6 +99,14 @@ public class QueueCounterRow {
   @Column(name = "parked_messages", updatable = false)
   private long parkedMessages;
 
+  /** See {@link Turns}. It changes only after the last mark of a transaction. */
+  @Column(updatable = false)
+  private String turns;
+
+  /** See {@link LeaseRate}. Only receives change it. */
+  @Column(name = "rate_until", updatable = false)
+  private Long rateUntil;
+
   @Embedded private BacklogCounts backlog = new BacklogCounts();
 
   @Embedded private SearchStarts starts = new SearchStarts();
@@ -128,6 +139,8 @@ public class QueueCounterRow {
     backlog = new BacklogCounts(row);
     sentMessages = row.number();
     parkedMessages = row.number();
+    turns = row.text();
+    rateUntil = row.numberOrNull();
     if (waitingMessages() == 0) {
       backlog.clear(stamp);
     }
@@ -232,7 +245,7 @@ public class QueueCounterRow {
                 arrivals));
     values.addAll(starts.values());
     values.addAll(backlog.values());
-    values.addAll(List.of(sentMessages, parkedMessages));
+    values.addAll(Arrays.asList(sentMessages, parkedMessages, turns, rateUntil));
     return values;
   }
 
@@ -258,10 +271,10 @@ public class QueueCounterRow {
   }
 
   /**
-   * Returns the next number for a message, or for a place behind all others. If it is for a message
-   * that is leased in the order of arrival, call {@link SearchStarts#includeUnread}.
+   * Returns the next number for a message, or for a place or a turn behind all others. If it is for
+   * a message that is leased in the order of arrival, call {@link SearchStarts#includeUnread}.
    */
-  long takeSequence() {
+  public long takeSequence() {
     starts.skipUnread(nextSequence);
     return nextSequence++;
   }
@@ -269,6 +282,22 @@ public class QueueCounterRow {
   /** Returns a number that is higher than that of every earlier lease. */
   long takeFence() {
     return nextFence++;
+  }
+
+  public Turns turns() {
+    return Turns.read(turns);
+  }
+
+  public void turns(Turns summary) {
+    turns = summary.json();
+  }
+
+  Long rateUntil() {
+    return rateUntil;
+  }
+
+  void useRateUntil(long nanos) {
+    rateUntil = nanos;
   }
 
   public long arrivals() {
@@ -317,7 +346,8 @@ public class QueueCounterRow {
   }
 
   void remove(long bytes) {
-    requireConsistent(storedMessages > inFlightMessages && storedBytes - inFlightBytes >= bytes);
+    ContradictionException.unless(
+        storedMessages > inFlightMessages && storedBytes - inFlightBytes >= bytes);
     storedMessages--;
     storedBytes -= bytes;
   }
@@ -344,7 +374,7 @@ public class QueueCounterRow {
   }
 
   void endLease(long bytes) {
-    requireConsistent(inFlightMessages > 0 && inFlightBytes >= bytes);
+    ContradictionException.unless(inFlightMessages > 0 && inFlightBytes >= bytes);
     inFlightMessages--;
     inFlightBytes -= bytes;
   }
@@ -362,14 +392,8 @@ public class QueueCounterRow {
   }
 
   void unpark(long bytes) {
-    requireConsistent(deadLetterMessages > 0 && deadLetterBytes >= bytes);
+    ContradictionException.unless(deadLetterMessages > 0 && deadLetterBytes >= bytes);
     deadLetterMessages--;
     deadLetterBytes -= bytes;
-  }
-
-  private static void requireConsistent(boolean consistent) {
-    if (!consistent) {
-      throw new ContradictionException();
-    }
   }
 }

@@ -10,6 +10,7 @@ import io.restante.queue.MessageState;
 import io.restante.queue.ParkedHead;
 import io.restante.queue.QueuePolicy;
 import io.restante.queue.RetryJitter;
+import io.restante.queue.Subqueue;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
@@ -38,7 +39,8 @@ public record QueueMessage(
     Instant expiresAt,
     int hops,
     MessageStatus status,
-    byte[] finishedBy) {
+    byte[] finishedBy,
+    Subqueue subqueue) {
   /**
    * Leases end at full tenths of a second, so that one timer is enough for those that begin at
    * about the same time.
@@ -72,7 +74,8 @@ public record QueueMessage(
             waits ? terms.notBefore() : now,
             sequence,
             terms.orderingKey() == null ? null : sequence),
-        new byte[0]);
+        new byte[0],
+        terms.subqueue());
   }
 
   /** Returns the place among all messages that were ever sent to the queue. It never changes. */
@@ -433,7 +436,17 @@ public record QueueMessage(
 
   private QueueMessage with(MessageStatus next, byte[] digest) {
     return new QueueMessage(
-        key, messageId, contentHash, bytes, enqueuedAt, orderingKey, expiresAt, hops, next, digest);
+        key,
+        messageId,
+        contentHash,
+        bytes,
+        enqueuedAt,
+        orderingKey,
+        expiresAt,
+        hops,
+        next,
+        digest,
+        subqueue);
   }
 
   private static Instant endOfLease(Duration length, Instant now) {

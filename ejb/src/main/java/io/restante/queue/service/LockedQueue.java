@@ -10,6 +10,7 @@ import io.restante.queue.DeliverySettlement;
 import io.restante.queue.MessageState;
 import io.restante.queue.QueuePolicy;
 import io.restante.queue.Settlement;
+import io.restante.queue.message.LeaseRate;
 import io.restante.queue.message.MessageTerms;
 import io.restante.queue.message.MessageVersion;
 import io.restante.queue.message.QueueCounterRow;
@@ -24,11 +25,14 @@ import io.restante.queue.store.QueueStore;
 import io.restante.queue.store.ReadyMessages;
 import io.restante.queue.store.SentId;
 import io.restante.queue.store.TimerStore;
+import io.restante.queue.subqueue.Subqueues;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A locked queue of a transaction. All changes of its messages go through this class. It updates
@@ -51,6 +55,8 @@ public final class LockedQueue {
   private final MessageChanges changes;
   private final FailureChanges failures;
   private final MessageIndex index;
+  private final Subqueues subqueues;
+  private final LeaseRate rate;
   private final MessageRetention retention;
   private final QueueMemory memory;
   private final Instant now;
@@ -78,12 +84,14 @@ public final class LockedQueue {
     this.changes = shared.changes();
     this.failures = shared.failures();
     this.now = shared.now();
-    this.index = new MessageIndex(counters, policy, changes);
-    this.retention =
-        new MessageRetention(counters, index, changes, stores.config().finishedMaxAge(), now);
     this.memory =
         remembered.orElseGet(
-            () -> new QueueMemory(!index.isInArrivalOrder() || !counters.hasUnread()));
+            () -> new QueueMemory(!MessageIndex.isInArrivalOrder(policy) || !counters.hasUnread()));
+    this.subqueues = new Subqueues(counters, policy, stores.subqueues(), memory.subqueues());
+    this.rate = new LeaseRate(policy, counters);
+    this.index = new MessageIndex(counters, policy, changes, subqueues);
+    this.retention =
+        new MessageRetention(counters, index, changes, stores.config().finishedMaxAge(), now);
     this.inFlightBefore = counters.inFlightMessages();
     this.wasAtLimit = !counters.hasRoomInFlight(policy.payloadLimitBytes(), policy);
   }
@@ -115,6 +123,14 @@ public final class LockedQueue {
     return counters;
   }
 
+  Subqueues subqueues() {
+    return subqueues;
+  }
+
+  LeaseRate rate() {
+    return rate;
+  }
+
   QueueMemory memory() {
     return memory;
   }
@@ -138,6 +154,7 @@ public final class LockedQueue {
   void mark(Mark mark) {
     counters.mark(mark);
     index.mark(mark);
+    subqueues.mark(mark);
     mark.keep(intents);
     boolean wasModified = modified;
     boolean hadNewMessages = hasNewMessages;
@@ -162,8 +179,9 @@ public final class LockedQueue {
     return receiving;
   }
 
-  /** Completes the counters after the last change. */
+  /** Writes the subqueues and completes the counters, after the last change. */
   void complete() {
+    subqueues.write();
     if (canLeaseMore()) {
       counters.addArrival();
     }
@@ -204,6 +222,8 @@ public final class LockedQueue {
     if (index.add(message)) {
       hasNewMessages = true;
       memory.add(message, body);
+    } else if (!message.subqueue().isPlain() && message.state() == MessageState.READY) {
+      memory.addOther(message, body);
     }
     modified = true;
     return message;
@@ -293,6 +313,7 @@ public final class LockedQueue {
 
   QueueMessage lease(QueueMessage message, String holder, Duration length, boolean forwards) {
     QueueMessage leased = message.lease(holder, length, counters, now);
+    rate.use(now);
     return change(message, forwards ? leased.forwarded() : leased);
   }
 
@@ -359,15 +380,23 @@ public final class LockedQueue {
     return true;
   }
 
-  /** Returns when the next transition may be due. */
+  /** Returns when the next transition may be due, or the rate allows a lease again. */
   Optional<Instant> nextDue() {
     SearchStarts starts = counters.starts();
-    return Optional.ofNullable(starts.isDue(now) ? now : starts.firstTimer());
+    return Stream.concat(
+            Stream.ofNullable(starts.isDue(now) ? now : starts.firstTimer()),
+            rate.blockedUntil(now).stream())
+        .min(Comparator.naturalOrder());
   }
 
-  /** Makes the first message of each changed ordering key available. */
+  /**
+   * Brings the turns up to date, and makes the first message of each changed ordering key
+   * available.
+   */
   void updateHeads() {
+    hasNewMessages |= subqueues.apply();
     hasNewMessages |= index.updateHeads(stores.places());
+    hasNewMessages |= subqueues.apply();
   }
 
   /** Records a changed message. A new dead letter also gets a reference in the broker. */
@@ -381,7 +410,7 @@ public final class LockedQueue {
       failures.delete(entry.id(), after.sequence());
     }
     memory.change(after);
-    if (before.state() == MessageState.READY && !receiving) {
+    if (before.state() == MessageState.READY && before.subqueue().isPlain() && !receiving) {
       memory.forgetUnread();
     }
     hasNewMessages |= index.change(before, after);

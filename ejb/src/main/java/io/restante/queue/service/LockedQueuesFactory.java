@@ -11,6 +11,7 @@ import io.restante.queue.store.MessageStore;
 import io.restante.queue.store.PlaceStore;
 import io.restante.queue.store.QueueStore;
 import io.restante.queue.store.TimerStore;
+import io.restante.queue.subqueue.SubqueueStore;
 import io.restante.resource.ResourceKind;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -25,6 +26,7 @@ class LockedQueuesFactory implements ParticipantFactory {
   @Inject private MessageStore messages;
   @Inject private MessageListStore lists;
   @Inject private PlaceStore places;
+  @Inject private SubqueueStore subqueues;
   @Inject private TimerStore timers;
   @Inject private StoredReceiveStore.OfQueues receives;
   @Inject private MessageEncryption encryption;
@@ -42,6 +44,7 @@ class LockedQueuesFactory implements ParticipantFactory {
             messages,
             lists,
             places,
+            subqueues,
             timers,
             receives,
             encryption,

@@ -106,7 +106,8 @@ public final class Move {
             message.expiresAt(),
             message.originIn(source.createdAt()),
             content.contentType(),
-            content.amqp());
+            content.amqp(),
+            message.subqueue());
     RestanteException refusal = sends.apply(copy).execute(work).get(0).refusal();
     if (refusal != null) {
       throw refusedBy(target.address(), refusal);

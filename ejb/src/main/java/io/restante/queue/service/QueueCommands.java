@@ -187,7 +187,8 @@ public class QueueCommands {
         message.generation(),
         hidden.isEmpty() ? null : hidden,
         body.contentType(),
-        body.amqp());
+        body.amqp(),
+        message.subqueue());
   }
 
   /** Requires that the caller may consume from the queue. */
@@ -228,6 +229,9 @@ public class QueueCommands {
         target.then(
             queue -> {
               wide.requireContent(content, message.messageId(), message.orderingKey());
+              if (!message.subqueue().isPlain()) {
+                wide.requireSubqueues("Priorities and fairness keys");
+              }
               protectedContent.requireSender(caller, queue.address(), queue.protection(), content);
               return content.bytes();
             });
@@ -246,7 +250,8 @@ public class QueueCommands {
             message.notBefore(),
             message.expiresAt(),
             message.origin(),
-            message.origin() != null || message.amqp() != null);
+            message.origin() != null || message.amqp() != null,
+            message.subqueue());
     return new EnqueueCommand.Item(queue, caller.principalId(), terms, body, key, null);
   }
 

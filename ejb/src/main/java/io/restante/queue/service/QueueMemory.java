@@ -7,6 +7,7 @@ import io.restante.queue.message.MessageKey;
 import io.restante.queue.message.QueueMessage;
 import io.restante.queue.store.MessageBodies;
 import io.restante.queue.store.ReadyMessages;
+import io.restante.queue.subqueue.KnownSubqueues;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -15,8 +16,8 @@ import java.util.Optional;
 
 /**
  * What this node remembers of a queue: the next messages in the order of arrival, with their
- * encrypted bodies, and the leased messages. One transaction at a time uses it, while it has locked
- * the queue.
+ * encrypted bodies, the leased messages, and the subqueues with the bodies of some of their
+ * messages. One transaction at a time uses it, while it has locked the queue.
  */
 final class QueueMemory implements RememberedStates.State {
   private static final long MAX_BODY_BYTES = 1 << 20;
@@ -24,6 +25,9 @@ final class QueueMemory implements RememberedStates.State {
   private static final int MESSAGE_BYTES = 500;
 
   private final Map<MessageKey, QueueMessage> leased = new HashMap<>();
+  private final KnownSubqueues subqueues = new KnownSubqueues();
+  private final Map<MessageKey, EncryptedBody> otherBodies = new HashMap<>();
+  private long otherBytes;
   private List<Known> unread = new ArrayList<>();
   private Long next;
   private boolean knowsUnread;
@@ -47,7 +51,9 @@ final class QueueMemory implements RememberedStates.State {
 
   @Override
   public long bytes() {
-    return bodyBytes + (long) MESSAGE_BYTES * (unread.size() + leased.size());
+    return bodyBytes
+        + otherBytes
+        + MESSAGE_BYTES * (unread.size() + leased.size() + otherBodies.size() + subqueues.size());
   }
 
   /** Returns a message that is leased. */
@@ -67,8 +73,28 @@ final class QueueMemory implements RememberedStates.State {
     }
   }
 
+  KnownSubqueues subqueues() {
+    return subqueues;
+  }
+
+  /** Keeps the body of a new message of a subqueue until the message changes, if there is room. */
+  void addOther(QueueMessage message, EncryptedBody body) {
+    if (otherBytes + message.bytes() <= MAX_BODY_BYTES) {
+      otherBodies.put(message.key(), body);
+      otherBytes += message.bytes();
+    }
+  }
+
+  /** Returns the body of a message of a subqueue. */
+  Optional<EncryptedBody> otherBody(QueueMessage message) {
+    return Optional.ofNullable(otherBodies.get(message.key()));
+  }
+
   /** Includes a changed message. */
   void change(QueueMessage message) {
+    if (otherBodies.remove(message.key()) != null) {
+      otherBytes -= message.bytes();
+    }
     if (message.state() == MessageState.LEASED && leased.size() < MAX_LEASED) {
       leased.put(message.key(), message);
     } else {
@@ -83,10 +109,12 @@ final class QueueMemory implements RememberedStates.State {
     bodyBytes = 0;
   }
 
-  /** Forgets everything. */
+  /** Forgets all that a command may have changed. No command changes the subqueues itself. */
   void forget() {
     forgetUnread();
     leased.clear();
+    otherBodies.clear();
+    otherBytes = 0;
   }
 
   boolean knowsUnread() {
@@ -120,5 +148,6 @@ final class QueueMemory implements RememberedStates.State {
   /** Prepares the memory for the commit of the transaction. */
   void stamp(long value) {
     stamp = value;
+    subqueues.written();
   }
 }

@@ -18,6 +18,8 @@ import io.restante.queue.store.MessageChanges;
 import io.restante.queue.store.MessageStore;
 import io.restante.queue.store.ReadyMessages;
 import io.restante.queue.store.ReadyMessages.Amount;
+import io.restante.queue.subqueue.ReadyTurns;
+import io.restante.queue.subqueue.SubqueueStore;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -32,7 +34,8 @@ final class QueueReceives {
   private final QueueStores stores;
   private final MessageChanges changes;
   private final MessageBodies bodies;
-  private final ReadyMessages ready;
+  private final ReadyMessages plain;
+  private final ReadyTurns ready;
 
   /**
    * The result of a receive.
@@ -56,17 +59,20 @@ final class QueueReceives {
     this.stores = stores;
     this.changes = changes;
     this.bodies = bodies;
-    this.ready = new ReadyMessages(this::readUnread, this::readReady, bodies);
+    this.plain = new ReadyMessages(this::readUnread, this::readReady, bodies);
+    this.ready =
+        new ReadyTurns(
+            plain, queue.subqueues(), bodies, this::readSubqueues, queue.memory()::otherBody);
   }
 
   /** Announces a receive of this transaction, before the first one runs. */
   void expect(ReceiveRequest request) {
-    ready.expect(request);
+    plain.expect(request);
   }
 
   /** Begins a receive that was announced. */
   void begin(ReceiveRequest request) {
-    ready.begin(request);
+    plain.begin(request);
   }
 
   /**
@@ -87,9 +93,12 @@ final class QueueReceives {
     }
     List<Leased> leased = new ArrayList<>();
     long bytes = 0;
-    while (leased.size() < request.maxMessages() && ready.maySetAside()) {
+    while (leased.size() < request.maxMessages() && plain.maySetAside()) {
       Amount wanted = new Amount(request.maxMessages() - leased.size(), request.maxBytes() - bytes);
-      Amount room = new Amount(counters.freeInFlight(policy), counters.freeBytesInFlight(policy));
+      long byRate = queue.rate().free(queue.now());
+      Amount room =
+          new Amount(
+              Math.min(byRate, counters.freeInFlight(policy)), counters.freeBytesInFlight(policy));
       QueueMessage message = ready.first(wanted, room).orElse(null);
       if (message == null) {
         break;
@@ -102,7 +111,9 @@ final class QueueReceives {
       if (leased.isEmpty() && message.bytes() > request.maxBytes()) {
         return new Page(leased, false, false, message.bytes());
       }
-      if (message.bytes() > wanted.bytes() || !counters.hasRoomInFlight(message.bytes(), policy)) {
+      if (byRate == 0
+          || message.bytes() > wanted.bytes()
+          || !counters.hasRoomInFlight(message.bytes(), policy)) {
         break;
       }
       if (!bodies.hasRoomFor(message.bytes())) {
@@ -126,25 +137,25 @@ final class QueueReceives {
         queue.parkDamaged(message);
       }
     }
-    return new Page(leased, false, leased.isEmpty() && !ready.maySetAside(), null);
+    return new Page(leased, false, leased.isEmpty() && !plain.maySetAside(), null);
   }
 
   private void beginFirstReceive() {
     queue.beginReceiving();
     SearchStarts starts = counters.starts();
     if (queue.memory().knowsUnread()) {
-      queue.memory().giveUnread(ready, bodies, starts.firstReady());
+      queue.memory().giveUnread(plain, bodies, starts.firstReady());
     } else {
-      ready.beginAt(List.of(), starts.nextUnread(), starts.firstReady());
+      plain.beginAt(List.of(), starts.nextUnread(), starts.firstReady());
     }
     counters.readAll();
   }
 
   /** Stores where the next receive begins, after all messages that this transaction has leased. */
   void complete() {
-    queue.memory().takeUnread(ready, bodies);
-    ready.nextUnread().ifPresent(counters.starts()::includeUnread);
-    ready.nextPlaced().ifPresent(counters.starts()::includeReady);
+    queue.memory().takeUnread(plain, bodies);
+    plain.nextUnread().ifPresent(counters.starts()::includeUnread);
+    plain.nextPlaced().ifPresent(counters.starts()::includeReady);
   }
 
   /**
@@ -218,6 +229,17 @@ final class QueueReceives {
         stores.messages().ready(counters.queueId(), first, bounded(limit), largest), largest);
   }
 
+  private List<SubqueueStore.Placed> readSubqueues(List<SubqueueStore.Range> ranges, long largest) {
+    List<SubqueueStore.Placed> found = new ArrayList<>();
+    for (SubqueueStore.Placed read :
+        stores.subqueues().messages(counters.queueId(), ranges, largest)) {
+      found.add(
+          new SubqueueStore.Placed(
+              read.place(), hold(read.message(), read.body(), largest), read.body()));
+    }
+    return found;
+  }
+
   /**
    * Returns no more than there are messages. Otherwise, the statement would continue over deleted
    * rows of other queues that are kept for a backup.
@@ -229,12 +251,16 @@ final class QueueReceives {
   private List<QueueMessage> hold(List<MessageStore.Deliverable> found, long largest) {
     List<QueueMessage> messages = new ArrayList<>();
     for (MessageStore.Deliverable read : found) {
-      QueueMessage message = changes.track(read.message());
-      messages.add(message);
-      if (message.bytes() <= largest) {
-        bodies.hold(message, read.body());
-      }
+      messages.add(hold(read.message(), read.body(), largest));
     }
     return messages;
+  }
+
+  private QueueMessage hold(QueueMessage read, EncryptedBody body, long largest) {
+    QueueMessage message = changes.track(read);
+    if (message.bytes() <= largest) {
+      bodies.hold(message, body);
+    }
+    return message;
   }
 }

@@ -9,6 +9,7 @@ import io.restante.queue.store.MessageStore;
 import io.restante.queue.store.PlaceStore;
 import io.restante.queue.store.QueueStore;
 import io.restante.queue.store.TimerStore;
+import io.restante.queue.subqueue.SubqueueStore;
 import java.util.random.RandomGenerator;
 
 /** The stores and other beans that a transaction needs for its queues. */
@@ -18,6 +19,7 @@ record QueueStores(
     MessageStore messages,
     MessageListStore lists,
     PlaceStore places,
+    SubqueueStore subqueues,
     TimerStore timers,
     StoredReceiveStore receives,
     MessageEncryption encryption,

@@ -59,7 +59,7 @@ public final class MessageBodies {
   }
 
   /** Drops bodies that are not leased yet, if a statement is about to read more than fits. */
-  void makeRoom(long bytes) {
+  public void makeRoom(long bytes) {
     if (bytesInMemory() + bytes > LIMIT) {
       held.clear();
       heldBytes = 0;
@@ -77,7 +77,7 @@ public final class MessageBodies {
   }
 
   /** Returns true if the body was looked up, and not dropped since. */
-  boolean isKnown(QueueMessage message) {
+  public boolean isKnown(QueueMessage message) {
     return held.containsKey(message.key());
   }
 

@@ -8,7 +8,10 @@ import io.restante.queue.message.QueueCounterRow;
 import io.restante.queue.message.QueueMessage;
 import io.restante.queue.message.SearchStarts;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 
@@ -22,46 +25,71 @@ public final class MessageIndex {
   private final SearchStarts starts;
   private final QueuePolicy policy;
   private final MessageChanges changes;
+  private final Others others;
   private final boolean strict;
   private final long nextUnread;
   private final Set<String> changedKeys = new HashSet<>();
 
-  public MessageIndex(QueueCounterRow counters, QueuePolicy policy, MessageChanges changes) {
+  /** The index of the messages that are not plain. It has their places while they are ready. */
+  public interface Others {
+    /** Notes that a message can be leased from now on. */
+    void add(QueueMessage message);
+
+    /**
+     * Notes a transition.
+     *
+     * @param strict whether only the first message of each ordering key has a place
+     */
+    void change(QueueMessage before, QueueMessage after, boolean strict);
+
+    /** Returns those of some ready messages that have no place. */
+    List<QueueMessage> withoutPlace(List<QueueMessage> ready);
+  }
+
+  public MessageIndex(
+      QueueCounterRow counters, QueuePolicy policy, MessageChanges changes, Others others) {
+    this.others = others;
     this.queueId = counters.queueId();
     this.starts = counters.starts();
     this.policy = policy;
     this.changes = changes;
-    this.strict = policy.ordering() == QueueOrdering.STRICT_PER_KEY;
+    this.strict = !isInArrivalOrder(policy);
     this.nextUnread = starts.nextUnread();
   }
 
-  /** Returns true if new messages are leased in the order in which they arrive. */
-  public boolean isInArrivalOrder() {
-    return !strict;
+  /** Returns true if new plain messages are leased in the order in which they arrive. */
+  public static boolean isInArrivalOrder(QueuePolicy policy) {
+    return policy.ordering() != QueueOrdering.STRICT_PER_KEY;
   }
 
   public void mark(Mark mark) {
     mark.keep(changedKeys);
   }
 
-  /** Includes a new message. Returns true if it can be leased now. */
+  /** Includes a new message. Returns true if it is plain and can be leased now. */
   public boolean add(QueueMessage message) {
     boolean unread = isUnread(message);
     if (unread) {
       starts.includeUnread(message.sequence());
+    } else if (!strict && message.state() == MessageState.READY) {
+      others.add(message);
     }
     updateKey(null, message);
     updateTimer(null, message);
     return unread;
   }
 
-  /** Updates the rows for a change. Returns true if the message can be leased since then. */
+  /** Updates the rows for a change. Returns true if a plain message can be leased since then. */
   public boolean change(QueueMessage before, QueueMessage after) {
+    boolean plain = after.subqueue().isPlain();
+    if (!plain) {
+      others.change(before, after, strict);
+    }
     if (before.state() == MessageState.DEAD_LETTERED
-        || (before.state() == MessageState.READY && !isUnread(before))) {
+        || (plain && before.state() == MessageState.READY && !isUnread(before))) {
       changes.delete(MessagePlace.of(before));
     }
-    boolean ready = after.state() == MessageState.READY && !strict;
+    boolean ready = plain && after.state() == MessageState.READY && !strict;
     if (ready || after.state() == MessageState.DEAD_LETTERED) {
       changes.insert(MessagePlace.of(after));
     }
@@ -75,7 +103,7 @@ public final class MessageIndex {
 
   /**
    * Gives a place to the first message of each ordering key that has changed, if it is ready.
-   * Returns true if there was one.
+   * Returns true if there was a plain one.
    */
   public boolean updateHeads(PlaceStore store) {
     if (changedKeys.isEmpty()) {
@@ -83,11 +111,18 @@ public final class MessageIndex {
     }
     changes.write();
     boolean found = false;
+    List<QueueMessage> notPlain = new ArrayList<>();
     for (QueueMessage head : store.readyHeads(queueId, changedKeys)) {
-      changes.insert(MessagePlace.of(head));
-      starts.includeReady(head.place());
-      found = true;
+      if (head.subqueue().isPlain()) {
+        changes.insert(MessagePlace.of(head));
+        starts.includeReady(head.place());
+        found = true;
+      } else {
+        notPlain.add(head);
+      }
     }
+    notPlain.sort(Comparator.comparingLong(QueueMessage::place));
+    others.withoutPlace(notPlain).forEach(others::add);
     changedKeys.clear();
     return found;
   }
@@ -95,6 +130,7 @@ public final class MessageIndex {
   /** Returns true if a message is leased in the order of arrival, as it has never changed. */
   private boolean isUnread(QueueMessage message) {
     return !strict
+        && message.subqueue().isPlain()
         && message.state() == MessageState.READY
         && message.place() == message.sequence()
         && message.sequence() >= nextUnread;

@@ -6,6 +6,7 @@ import io.restante.database.JsonList;
 import io.restante.database.Row;
 import io.restante.database.Sql;
 import io.restante.queue.MessageState;
+import io.restante.queue.Subqueue;
 import io.restante.queue.message.MessageKey;
 import io.restante.queue.message.MessageStatus;
 import io.restante.queue.message.QueueMessage;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Tables {@code queue_message} (clustered by queue and sequence, unique by message id) and {@code
@@ -55,8 +57,10 @@ public class MessageStore {
           "key_place",
           "reason");
 
-  private static final String COLUMNS =
-      Sql.columns("m", COLUMN_NAMES) + ", m.forward_fence, m.finished_by";
+  /** The columns of {@code queue_message m} that {@link #message(Row)} reads. */
+  public static final String COLUMNS =
+      Sql.columns("m", COLUMN_NAMES)
+          + ", m.forward_fence, m.finished_by, m.priority, m.fairness_key";
 
   private static final String KEYS =
       """
@@ -86,7 +90,7 @@ public class MessageStore {
               + " WHERE m.queue_id = ? AND m.message_id = ?");
 
   /** Reads the body, too, unless it is larger than the limit. */
-  private static final String WITH_BODIES =
+  public static final String WITH_BODIES =
       " LEFT JOIN queue_body b FORCE INDEX (PRIMARY)"
           + " ON b.queue_id = m.queue_id AND b.sequence = m.sequence AND m.body_bytes <= ? ";
 
@@ -96,8 +100,8 @@ public class MessageStore {
               + COLUMNS
               + ", b.encryption_key, b.body FROM queue_message m FORCE INDEX (PRIMARY)"
               + WITH_BODIES
-              + "WHERE m.queue_id = ? AND m.sequence >= ? AND m.state = 1 AND m.place = m.sequence"
-              + " ORDER BY m.sequence LIMIT ?");
+              + "WHERE m.queue_id = ? AND m.sequence >= ? AND m.state = 1 AND m.priority IS NULL"
+              + " AND m.place = m.sequence ORDER BY m.sequence LIMIT ?");
 
   private static final Sql READY =
       new Sql(
@@ -117,7 +121,11 @@ public class MessageStore {
               + " ON b.queue_id = k.queue_id AND b.sequence = k.sequence");
 
   private static final BulkInsert<QueueMessage> INSERT_MESSAGES =
-      BulkInsert.into("queue_message", COLUMN_NAMES, MessageStore::bind).ahead();
+      BulkInsert.into(
+              "queue_message",
+              Stream.concat(COLUMN_NAMES.stream(), Stream.of("priority", "fairness_key")).toList(),
+              MessageStore::bind)
+          .ahead();
 
   private static final BulkInsert<Map.Entry<MessageKey, EncryptedBody>> INSERT_BODIES =
       new BulkInsert<Map.Entry<MessageKey, EncryptedBody>>(
@@ -204,7 +212,7 @@ public class MessageStore {
   }
 
   /**
-   * Returns ready messages that are leased in the order in which they arrived.
+   * Returns plain messages that are leased in the order in which they arrived.
    *
    * @param first the sequence to begin with
    * @param largest larger bodies are not read
@@ -216,7 +224,7 @@ public class MessageStore {
   }
 
   /**
-   * Returns ready messages that have a place of their own, in this order.
+   * Returns plain messages that have a place of their own, in this order.
    *
    * @param first the place to begin with
    * @param largest larger bodies are not read
@@ -271,7 +279,7 @@ public class MessageStore {
   }
 
   /** Reads a message from the next columns of a row. */
-  static QueueMessage message(Row row) throws SQLException {
+  public static QueueMessage message(Row row) throws SQLException {
     return new QueueMessage(
         new MessageKey(row.number(), row.number()),
         row.text(),
@@ -293,7 +301,8 @@ public class MessageStore {
             row.numberOrNull(),
             row.text(),
             row.numberOrNull()),
-        row.bytes());
+        row.bytes(),
+        Subqueue.of(row.integerOrNull(), row.text()));
   }
 
   private static void bind(QueueMessage message, PreparedStatement row) throws SQLException {
@@ -317,6 +326,8 @@ public class MessageStore {
     row.setLong(17, status.place());
     row.setObject(18, status.keyPlace());
     row.setString(19, status.reason());
+    row.setObject(20, message.subqueue().priorityUnlessPlain());
+    row.setString(21, message.subqueue().fairnessKey());
   }
 
   private static void write(QueueMessage message, JsonGenerator json) {

@@ -103,7 +103,10 @@ public class PlaceStore {
     }
   }
 
-  /** Returns the first message of each ordering key, if it is ready but has no place yet. */
+  /**
+   * Returns the first message of each ordering key, if it is ready but has no row in {@code
+   * queue_place}.
+   */
   public List<QueueMessage> readyHeads(long queueId, Collection<String> orderingKeys) {
     return READY_HEADS.list(
         entities,

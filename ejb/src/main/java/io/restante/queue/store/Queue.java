@@ -54,7 +54,9 @@ public class Queue {
           "ordering",
           "parked_head",
           "payload_limit_bytes",
-          "protection");
+          "protection",
+          "max_in_flight_per_key",
+          "max_leases_per_second");
 
   /** The Retry-After of requests to a paused queue. */
   private static final Duration PAUSED_RETRY_AFTER = Duration.ofSeconds(30);
@@ -119,6 +121,12 @@ public class Queue {
   @Column(name = "payload_limit_bytes")
   private int payloadLimitBytes;
 
+  @Column(name = "max_in_flight_per_key")
+  private Integer maxInFlightPerKey;
+
+  @Column(name = "max_leases_per_second")
+  private Double maxLeasesPerSecond;
+
   private boolean paused;
 
   /** Only the overview reads it, so it is not among the {@link #COLUMNS}. */
@@ -171,6 +179,8 @@ public class Queue {
     parkedHead = ParkedHead.valueOf(row.text());
     payloadLimitBytes = row.integer();
     protection = row.text();
+    maxInFlightPerKey = row.integerOrNull();
+    maxLeasesPerSecond = row.realOrNull();
   }
 
   public Protection protection() {
@@ -214,7 +224,9 @@ public class Queue {
         maxDeadLetterBytes,
         ordering,
         parkedHead,
-        (int) Math.min(payloadLimitBytes, Math.min(maxStoredBytes, maxInFlightBytes)));
+        (int) Math.min(payloadLimitBytes, Math.min(maxStoredBytes, maxInFlightBytes)),
+        maxInFlightPerKey,
+        maxLeasesPerSecond);
   }
 
   /**
@@ -299,5 +311,11 @@ public class Queue {
     ordering = policy.ordering();
     parkedHead = policy.parkedHead();
     payloadLimitBytes = policy.payloadLimitBytes();
+    maxInFlightPerKey = unlessZero(policy.maxInFlightPerKey());
+    maxLeasesPerSecond = unlessZero(policy.maxLeasesPerSecond());
+  }
+
+  private static <T extends Number> T unlessZero(T limit) {
+    return limit == null || limit.doubleValue() == 0 ? null : limit;
   }
 }

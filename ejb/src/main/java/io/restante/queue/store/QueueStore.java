@@ -11,7 +11,6 @@ import io.restante.notification.Arrivals;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.QueueState;
 import io.restante.queue.message.QueueCounterRow;
-import io.restante.queue.message.SearchStarts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
@@ -88,6 +87,8 @@ public class QueueStore {
           counted_stamp BIGINT
           sent_messages BIGINT
           parked_messages BIGINT
+          turns VARCHAR(500)
+          rate_until BIGINT
           """);
 
   private static final List<String> CONTENT =
@@ -95,6 +96,8 @@ public class QueueStore {
           "queue_body",
           "queue_place",
           "queue_order",
+          "subqueue_place",
+          "subqueue",
           "queue_timer",
           "queue_receipt",
           "queue_message",
@@ -135,11 +138,10 @@ public class QueueStore {
         .map(queue -> queue.state(entry.address(), counters));
   }
 
-  /** Returns where the searches of a queue begin, read without a lock. */
-  public SearchStarts starts(long id) {
+  /** Returns the counters of a queue, read without a lock. */
+  public QueueCounterRow counters(long id) {
     return Optional.ofNullable(Entities.find(entities, QueueCounterRow.class, id))
-        .orElseThrow(NotFoundException::new)
-        .starts();
+        .orElseThrow(NotFoundException::new);
   }
 
   /**
@@ -217,6 +219,11 @@ public class QueueStore {
     // A later flush of changed counters would overwrite the stamp.
     entities.flush();
     NOTIFY.execute(entities, ThreadLocalRandom.current().nextLong(), id);
+  }
+
+  /** Lets a locked queue begin again with its rate. The caller must give it a new stamp. */
+  public void forgetRate(long id) {
+    new Sql("UPDATE queue_counter SET rate_until = NULL WHERE queue_id = ?").execute(entities, id);
   }
 
   public void saveCounters(Collection<QueueCounterRow> changed) {

@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The messages of a queue that can be leased, in their order. Some are leased in the order in which
- * they arrived, and the others have places of their own. This class merges both by place.
+ * The plain messages of a queue that can be leased, in their order. Some are leased in the order in
+ * which they arrived, and the others have places of their own. This class merges both by place.
  *
  * <p>Messages are read in batches: no more rows and no more bytes than the receives of the
  * transaction want and the limits of the queue allow. Usually that is one statement, which also
@@ -60,6 +60,21 @@ public final class ReadyMessages {
   public record Amount(long messages, long bytes) {
     public Amount plus(Amount other) {
       return new Amount(messages + other.messages, bytes + other.bytes);
+    }
+
+    /** Returns the first message, and as many of the next ones as fit into this amount. */
+    public List<QueueMessage> firstOf(Iterable<QueueMessage> all) {
+      List<QueueMessage> first = new ArrayList<>();
+      long sum = 0;
+      for (QueueMessage message : all) {
+        sum += message.bytes();
+        boolean enough = first.size() >= messages || sum > bytes;
+        if (enough && !first.isEmpty()) {
+          break;
+        }
+        first.add(message);
+      }
+      return first;
     }
 
     private Amount atMost(Amount other) {
@@ -131,7 +146,7 @@ public final class ReadyMessages {
   public Optional<EncryptedBody> body(Amount wanted, Amount room) {
     QueueMessage first = firstPart().read.element();
     if (!bodies.isKnown(first)) {
-      bodies.read(firstMessages(worthReading(wanted, room)));
+      bodies.read(worthReading(wanted, room).firstOf(firstPart().read));
     }
     return bodies.body(first);
   }
@@ -143,8 +158,18 @@ public final class ReadyMessages {
 
   /** Removes the first message, because it cannot be leased. */
   public void setAside() {
-    bodies.drop(firstPart().read.remove());
+    countAside(firstPart().read.remove());
+  }
+
+  /** Counts a message that cannot be leased, also one of a subqueue. */
+  public void countAside(QueueMessage message) {
+    bodies.drop(message);
     aside++;
+  }
+
+  /** Returns how many messages were set aside. */
+  public int aside() {
+    return aside;
   }
 
   /** Returns the first message in the order of arrival that was not leased or set aside. */
@@ -180,7 +205,7 @@ public final class ReadyMessages {
   }
 
   /** Returns what the present receive and the announced ones can get at most. */
-  private Amount worthReading(Amount wanted, Amount room) {
+  public Amount worthReading(Amount wanted, Amount room) {
     return expected.stream()
         .map(request -> new Amount(request.maxMessages(), request.maxBytes()))
         .reduce(wanted, Amount::plus)
@@ -198,20 +223,5 @@ public final class ReadyMessages {
       bodies.makeRoom(amount.bytes());
       part.load(rows, amount.bytes() / rows);
     }
-  }
-
-  /** Returns the first message, and as many of the next ones as are worth reading. */
-  private List<QueueMessage> firstMessages(Amount amount) {
-    List<QueueMessage> first = new ArrayList<>();
-    long bytes = 0;
-    for (QueueMessage message : firstPart().read) {
-      bytes += message.bytes();
-      boolean enough = first.size() >= amount.messages() || bytes > amount.bytes();
-      if (enough && !first.isEmpty()) {
-        break;
-      }
-      first.add(message);
-    }
-    return first;
   }
 }

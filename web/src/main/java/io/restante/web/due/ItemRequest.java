@@ -3,6 +3,7 @@ package io.restante.web.due;
 import io.restante.due.SendItem;
 import io.restante.error.ValidationFailedException;
 import io.restante.mailbox.Submission;
+import io.restante.queue.Subqueue;
 import io.restante.topic.EventDetails;
 import io.restante.web.json.RawJson;
 import io.restante.web.mailbox.SubmitRequest;
@@ -23,6 +24,8 @@ public record ItemRequest(
     @Schema(implementation = Object.class) RawJson payload,
     Map<String, String> headers,
     String orderingKey,
+    Integer priority,
+    String fairnessKey,
     String body,
     Integer protocolVersion,
     String contentType,
@@ -43,12 +46,13 @@ public record ItemRequest(
   }
 
   private SendItem convert(String field) {
-    boolean ofMessage = any(queue, orderingKey);
+    boolean ofMessage = any(queue, orderingKey, priority, fairnessKey);
     boolean ofEnvelope = any(mailbox, body, protocolVersion, ttlSeconds, acknowledgeTo);
     boolean ofEvent = any(topic, type, key, schemaVersion, correlationId, causationId);
     String json = payload == null ? null : payload.text();
     if (queue != null && !ofEnvelope && !ofEvent) {
-      return new SendItem.ToQueue(queue, json, headers, orderingKey, contentType);
+      return new SendItem.ToQueue(
+          queue, json, headers, orderingKey, contentType, Subqueue.of(priority, fairnessKey));
     }
     if (topic != null && !ofMessage && !ofEnvelope) {
       return new SendItem.ToTopic(

@@ -4,6 +4,7 @@ import io.restante.error.ValidationFailedException;
 import io.restante.queue.MessageOrigin;
 import io.restante.queue.OutgoingMessage;
 import io.restante.queue.QueueAddress;
+import io.restante.queue.Subqueue;
 import io.restante.web.json.RawJson;
 import java.time.Instant;
 import java.util.Map;
@@ -24,6 +25,8 @@ public record EnqueueRequest(
     String contentType,
     Map<String, String> headers,
     String orderingKey,
+    Integer priority,
+    String fairnessKey,
     Instant notBefore,
     Instant expiresAt,
     ForwardOrigin origin) {
@@ -52,6 +55,7 @@ public record EnqueueRequest(
         expiresAt,
         origin == null ? null : origin.toOrigin(),
         contentType,
-        null);
+        null,
+        Subqueue.of(priority, fairnessKey));
   }
 }

@@ -29,6 +29,8 @@ public record QueueRequest(
     QueueOrdering ordering,
     ParkedHead parkedHead,
     Integer payloadLimitBytes,
+    Integer maxInFlightPerKey,
+    Double maxLeasesPerSecond,
     @JsonProperty("protected") ProtectedParts protection) {
   QueuePolicy applyTo(QueuePolicy present) {
     RetryPolicy retry =
@@ -48,7 +50,9 @@ public record QueueRequest(
         or(maxDeadLetterBytes, present.maxDeadLetterBytes()),
         or(ordering, present.ordering()),
         or(parkedHead, present.parkedHead()),
-        or(payloadLimitBytes, keptPayloadLimit(present)));
+        or(payloadLimitBytes, keptPayloadLimit(present)),
+        or(maxInFlightPerKey, present.maxInFlightPerKey()),
+        or(maxLeasesPerSecond, present.maxLeasesPerSecond()));
   }
 
   private int keptPayloadLimit(QueuePolicy present) {

@@ -11,6 +11,7 @@ import io.restante.resource.ResourcePage;
 import io.restante.web.json.ProtectedParts;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /**
@@ -47,7 +48,7 @@ public record QueueView(
     return new QueueView(
         state.address().domain(),
         state.address().queue(),
-        state.policy(),
+        withZeros(state.policy()),
         state.paused(),
         state.inconsistent(),
         state.counters(),
@@ -57,6 +58,13 @@ public record QueueView(
         sent,
         finished,
         forward);
+  }
+
+  /** Shows a limit that the queue does not have as 0, which is also how a request removes it. */
+  private static QueuePolicy withZeros(QueuePolicy policy) {
+    return policy
+        .withMaxInFlightPerKey(Objects.requireNonNullElse(policy.maxInFlightPerKey(), 0))
+        .withMaxLeasesPerSecond(Objects.requireNonNullElse(policy.maxLeasesPerSecond(), 0.0));
   }
 
   @Schema(deprecated = true, description = "The same as `inconsistent`")

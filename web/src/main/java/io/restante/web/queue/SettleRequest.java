@@ -35,7 +35,7 @@ public record SettleRequest(
         "generation",
     "position", "sequence", "eventId", "type", "key", "schemaVersion", "occurredAt",
         "correlationId",
-    "causationId", "publishedAt", "contentType", "redacted"
+    "causationId", "publishedAt", "contentType", "redacted", "priority", "fairnessKey"
   })
   @Schema(name = "SettleItem")
   public record Item(

@@ -66,7 +66,9 @@ final class DueJson {
           .withJson("payload", message.payload())
           .with("contentType", message.contentType())
           .with("headers", message.headers())
-          .with("orderingKey", message.orderingKey());
+          .with("orderingKey", message.orderingKey())
+          .with("priority", message.subqueue().priorityUnlessPlain())
+          .with("fairnessKey", message.subqueue().fairnessKey());
     }
     if (item instanceof SendItem.ToTopic event) {
       return JsonObject.of("topic", event.topic())

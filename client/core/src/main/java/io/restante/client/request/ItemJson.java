@@ -11,6 +11,7 @@ import io.restante.queue.EnqueueReceipt;
 import io.restante.queue.MessageOrigin;
 import io.restante.queue.MessageState;
 import io.restante.queue.OutgoingMessage;
+import io.restante.queue.Subqueue;
 import io.restante.topic.EventDelivery;
 import io.restante.topic.EventDetails;
 import io.restante.topic.OutgoingEvent;
@@ -46,6 +47,8 @@ public final class ItemJson {
         .with("contentType", message.contentType())
         .with("headers", message.headers())
         .with("orderingKey", message.orderingKey())
+        .with("priority", message.subqueue().priorityUnlessPlain())
+        .with("fairnessKey", message.subqueue().fairnessKey())
         .with("notBefore", message.notBefore())
         .with("expiresAt", message.expiresAt())
         .with(
@@ -128,7 +131,8 @@ public final class ItemJson {
         json.integer("generation"),
         json.object("redacted", ItemJson::protection),
         json.text("contentType"),
-        null);
+        null,
+        Subqueue.of(json.integer("priority"), json.text("fairnessKey")));
   }
 
   public static EventDelivery eventDelivery(JsonObject json) {

@@ -38,7 +38,9 @@ final class SettingsJson {
         .with("maxDeadLetterBytes", policy.maxDeadLetterBytes())
         .with("ordering", policy.ordering())
         .with("parkedHead", policy.parkedHead())
-        .with("payloadLimitBytes", policy.payloadLimitBytes());
+        .with("payloadLimitBytes", policy.payloadLimitBytes())
+        .with("maxInFlightPerKey", policy.maxInFlightPerKey())
+        .with("maxLeasesPerSecond", policy.maxLeasesPerSecond());
   }
 
   static JsonObject json(TopicSettings settings) {
@@ -114,7 +116,13 @@ final class SettingsJson {
         json.number("maxDeadLetterBytes"),
         json.constant("ordering", QueueOrdering.class),
         json.constant("parkedHead", ParkedHead.class),
-        json.integer("payloadLimitBytes"));
+        json.integer("payloadLimitBytes"),
+        unlessZero(json.integer("maxInFlightPerKey")),
+        unlessZero(json.decimal("maxLeasesPerSecond")));
+  }
+
+  private static <T extends Number> T unlessZero(T limit) {
+    return limit == null || limit.doubleValue() == 0 ? null : limit;
   }
 
   static TopicSettings topic(JsonObject json) {

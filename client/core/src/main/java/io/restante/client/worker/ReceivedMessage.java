@@ -67,6 +67,16 @@ public final class ReceivedMessage {
     return delivery.orderingKey();
   }
 
+  /** Returns the priority, from 0 to 9. */
+  public int priority() {
+    return delivery.subqueue().priority();
+  }
+
+  /** Returns the fairness key, or null. */
+  public String fairnessKey() {
+    return delivery.subqueue().fairnessKey();
+  }
+
   /**
    * Returns a number that rises with each lease. Another system can use it to refuse the write of
    * an earlier holder.

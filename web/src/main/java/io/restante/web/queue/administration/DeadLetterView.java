@@ -23,6 +23,8 @@ public record DeadLetterView(
     int attempts,
     int bytes,
     String orderingKey,
+    Integer priority,
+    String fairnessKey,
     Instant firstSeen,
     Instant expiresAt) {
   static DeadLetterView of(MessageDetails message) {
@@ -35,6 +37,8 @@ public record DeadLetterView(
         message.attempts(),
         message.bytes(),
         message.orderingKey(),
+        message.subqueue().priorityUnlessPlain(),
+        message.subqueue().fairnessKey(),
         message.enqueuedAt(),
         message.expiresAt());
   }

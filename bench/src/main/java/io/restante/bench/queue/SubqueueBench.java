@@ -1,0 +1,101 @@
+package io.restante.bench.queue;
+
+import io.restante.bench.BenchForm;
+import io.restante.bench.Costs;
+import io.restante.bench.Figures;
+import io.restante.bench.HttpConnection;
+import io.restante.bench.Load;
+import io.restante.bench.Servers;
+import io.restante.bench.Texts;
+import io.restante.bench.WarmUp;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Random;
+import java.util.concurrent.ThreadLocalRandom;
+
+/** Compares lives of messages with priorities, keys and limits with those of plain messages. */
+public final class SubqueueBench {
+  private static final String PLAIN = "plain";
+  private static final String KEYED = "keyed";
+  private static final int KEYS = 100;
+  private static final int PRIORITIES = 3;
+
+  private final BenchForm form;
+  private final Servers servers;
+  private final RestQueues queues;
+  private final Figures figures;
+
+  public SubqueueBench(BenchForm form, Servers servers, Figures figures) {
+    this.form = form;
+    this.servers = servers;
+    this.queues = servers.queues();
+    this.figures = figures;
+  }
+
+  public void run() {
+    queues.make(PLAIN);
+    queues.make(KEYED);
+    try (HttpConnection connection = queues.connect()) {
+      connection.expect(
+          200,
+          "PUT",
+          queues.path(KEYED),
+          "application/json",
+          Texts.ascii("{\"maxInFlightPerKey\":1000,\"maxLeasesPerSecond\":10000}"));
+    }
+    new WarmUp(figures, form.warmUp())
+        .rounds(
+            form.warmUp(),
+            dropped -> {
+              dropped.add(PLAIN, plain().perSecond());
+              dropped.add(KEYED, keyed().perSecond());
+            });
+    compare("life");
+    if (!form.snapshot().isZero()) {
+      withSnapshot();
+    }
+  }
+
+  private void withSnapshot() {
+    try (Connection connection = servers.jdbc().connect();
+        Statement statement = connection.createStatement()) {
+      connection.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
+      statement.execute("START TRANSACTION WITH CONSISTENT SNAPSHOT");
+      Load.repeatFor(form.snapshot(), this::keyed);
+      compare("snapshot");
+      // Fails if the connection, and with it the snapshot, has ended early.
+      connection.commit();
+    } catch (SQLException e) {
+      throw new IllegalStateException(e);
+    }
+    figures.ratio("snapshot.vsBefore", "snapshot.keyed.restante", "life.keyed.restante");
+  }
+
+  private void compare(String name) {
+    Costs costs = new Costs(servers, figures);
+    form.alternate(
+        () -> costs.measure(name + ".plain", this::plain),
+        () -> costs.measure(name + ".keyed", this::keyed));
+    figures.ratio(name + ".vsPlain", name + ".keyed.restante", name + ".plain.restante");
+  }
+
+  private Load plain() {
+    return Load.closed(form.connections(), form.round(), i -> QueueClient.life(queues.open(PLAIN)));
+  }
+
+  private Load keyed() {
+    return Load.closed(
+        form.connections(),
+        form.round(),
+        i -> QueueClient.life(queues.openWith(KEYED, SubqueueBench::fields)));
+  }
+
+  private static String fields() {
+    Random random = ThreadLocalRandom.current();
+    return ",\"fairnessKey\":\"k"
+        + random.nextInt(KEYS)
+        + "\",\"priority\":"
+        + (3 + random.nextInt(PRIORITIES));
+  }
+}

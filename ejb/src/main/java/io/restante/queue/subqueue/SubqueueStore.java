@@ -1,0 +1,220 @@
+package io.restante.queue.subqueue;
+
+import io.restante.body.EncryptedBody;
+import io.restante.database.BulkInsert;
+import io.restante.database.JsonList;
+import io.restante.database.Row;
+import io.restante.database.Sql;
+import io.restante.queue.Subqueue;
+import io.restante.queue.message.QueueMessage;
+import io.restante.queue.store.MessageStore;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.json.stream.JsonGenerator;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.PersistenceContext;
+import jakarta.ws.rs.DELETE;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Tables {@code subqueue} and {@code subqueue_place}, as commands use them after they have locked
+ * the queue. Each search begins at a known position, and asks for no more rows than exist. So it
+ * passes no deleted rows that an open snapshot keeps (ADR 53).
+ */
+@ApplicationScoped
+public class SubqueueStore {
+  /** The most ranges of one statement. */
+  static final int MAX_RANGES = 64;
+
+  private static final String KEY =
+      "fairness_key VARCHAR(128) CHARACTER SET ascii COLLATE ascii_nopad_bin";
+  private static final String ROWS =
+      "SELECT s.fairness_key, s.priority, s.ready, s.first_place, s.in_flight, s.turn FROM ";
+  private static final String OF_KEYS =
+      " k STRAIGHT_JOIN subqueue s FORCE INDEX (PRIMARY)"
+          + " ON s.queue_id = ?1 AND s.fairness_key = k.fairness_key";
+  private static final String PLACES =
+      """
+      JSON_TABLE(?2, '$[*]' COLUMNS (
+        %s PATH '$[0]', priority TINYINT PATH '$[1]', place BIGINT PATH '$[2]')) k
+        STRAIGHT_JOIN subqueue_place p FORCE INDEX (PRIMARY) ON p.queue_id = ?1
+          AND p.fairness_key = k.fairness_key AND p.priority = k.priority AND p.place = k.place
+      """
+          .formatted(KEY);
+
+  private static final Sql KEYS =
+      Sql.numbered(ROWS + "JSON_TABLE(?2, '$[*]' COLUMNS (" + KEY + " PATH '$'))" + OF_KEYS);
+  private static final Sql TURNS =
+      Sql.numbered(
+          ROWS
+              + "(SELECT fairness_key FROM subqueue FORCE INDEX (subqueue_turn)"
+              + " WHERE queue_id = ?1 AND priority = ?2 AND turn >= ?3 ORDER BY turn LIMIT ?4)"
+              + OF_KEYS);
+  private static final Sql EXISTING_PLACES = Sql.numbered("SELECT p.place FROM " + PLACES);
+  private static final Sql DELETE_PLACES = Sql.numbered("DELETE p FROM " + PLACES);
+  private static final Sql DELETE =
+      Sql.numbered(
+          "DELETE s FROM JSON_TABLE(?2, '$[*]' COLUMNS ("
+              + KEY
+              + " PATH '$[0]', priority TINYINT PATH '$[1]'))"
+              + OF_KEYS
+              + " AND s.priority = k.priority");
+
+  /** The statements for 1, 2, 4 and more ranges. Few texts keep them prepared. */
+  private static final Map<Integer, Sql> RANGES =
+      IntStream.iterate(1, parts -> parts <= MAX_RANGES, parts -> 2 * parts)
+          .boxed()
+          .collect(Collectors.toUnmodifiableMap(parts -> parts, SubqueueStore::ranges));
+
+  private static final BulkInsert<QueueMessage> INSERT_PLACES =
+      BulkInsert.into(
+          "subqueue_place",
+          List.of("queue_id", "fairness_key", "priority", "place", "sequence"),
+          (message, row) -> {
+            bind(message.key().queueId(), message.subqueue(), row);
+            row.setLong(4, message.place());
+            row.setLong(5, message.sequence());
+          });
+  private static final BulkInsert<Map.Entry<Long, SubqueueRow>> SAVE =
+      BulkInsert.<Map.Entry<Long, SubqueueRow>>into(
+              "subqueue",
+              List.of(
+                  "queue_id",
+                  "fairness_key",
+                  "priority",
+                  "ready",
+                  "in_flight",
+                  "first_place",
+                  "turn"),
+              (entry, row) -> {
+                SubqueueRow subqueue = entry.getValue();
+                bind(entry.getKey(), subqueue.name(), row);
+                row.setLong(4, subqueue.ready().size());
+                row.setLong(5, subqueue.inFlight());
+                row.setLong(6, subqueue.ready().first());
+                row.setObject(7, subqueue.turn());
+              })
+          .orUpdate("ready", "in_flight", "first_place", "turn");
+
+  @PersistenceContext private EntityManager entities;
+
+  /** The next messages of a subqueue, from a place on. */
+  public record Range(Subqueue name, long first, long rows) {}
+
+  /**
+   * A row of {@code subqueue_place} with its message.
+   *
+   * @param body null if it does not exist, or is larger than the limit
+   */
+  public record Placed(long place, QueueMessage message, EncryptedBody body) {}
+
+  /**
+   * Returns the messages of ranges, by their places.
+   *
+   * @param largest larger bodies are not read
+   */
+  public List<Placed> messages(long queueId, List<Range> ranges, long largest) {
+    int parts = Integer.highestOneBit(2 * ranges.size() - 1);
+    List<Object> arguments = new ArrayList<>();
+    for (int i = 0; i < parts; i++) {
+      Range range = i < ranges.size() ? ranges.get(i) : new Range(Subqueue.PLAIN, 0, 0);
+      arguments.addAll(
+          List.of(
+              queueId, key(range.name()), range.name().priority(), range.first(), range.rows()));
+    }
+    arguments.addAll(List.of(queueId, largest));
+    return RANGES
+        .get(parts)
+        .list(
+            entities,
+            row -> new Placed(row.number(), MessageStore.message(row), EncryptedBody.of(row)),
+            arguments.toArray())
+        .stream()
+        .sorted(Comparator.comparingLong(Placed::place))
+        .toList();
+  }
+
+  /** Returns all rows of these keys. */
+  List<SubqueueRow> ofKeys(long queueId, Collection<String> keys) {
+    return KEYS.list(
+        entities, SubqueueRow::new, queueId, JsonList.of(keys, (key, json) -> json.write(key)));
+  }
+
+  /** Returns all rows of the keys that have the next turns of a priority. */
+  List<SubqueueRow> turns(long queueId, int priority, long first, long limit) {
+    return TURNS.list(entities, SubqueueRow::new, queueId, priority, first, limit);
+  }
+
+  /** Returns the places of those messages that have a row. */
+  Set<Long> existingPlaces(long queueId, Collection<QueueMessage> messages) {
+    return messages.isEmpty()
+        ? Set.of()
+        : Set.copyOf(EXISTING_PLACES.list(entities, Row::number, queueId, places(messages)));
+  }
+
+  void writePlaces(long queueId, Collection<QueueMessage> added, Collection<QueueMessage> removed) {
+    if (!removed.isEmpty()) {
+      DELETE_PLACES.execute(entities, queueId, places(removed));
+    }
+    INSERT_PLACES.run(entities, added);
+  }
+
+  void write(long queueId, List<SubqueueRow> kept, List<SubqueueRow> gone) {
+    if (!gone.isEmpty()) {
+      DELETE.execute(
+          entities, queueId, JsonList.of(gone, (row, json) -> start(row.name(), json).writeEnd()));
+    }
+    SAVE.run(entities, kept.stream().map(row -> Map.entry(queueId, row)).toList());
+  }
+
+  /** Returns the value of the column {@code fairness_key}. */
+  static String key(Subqueue name) {
+    return Objects.requireNonNullElse(name.fairnessKey(), "");
+  }
+
+  /** Reads the next columns: fairness key and priority. */
+  static Subqueue name(Row row) throws SQLException {
+    String key = row.text();
+    return new Subqueue(row.integer(), key.isEmpty() ? null : key);
+  }
+
+  private static Sql ranges(int parts) {
+    String range =
+        "(SELECT place, sequence FROM subqueue_place FORCE INDEX (PRIMARY) WHERE queue_id = ?"
+            + " AND fairness_key = ? AND priority = ? AND place >= ? ORDER BY place LIMIT ?)";
+    return new Sql(
+        "SELECT p.place, "
+            + MessageStore.COLUMNS
+            + ", b.encryption_key, b.body FROM ("
+            + String.join(" UNION ALL ", Collections.nCopies(parts, range))
+            + ") p STRAIGHT_JOIN queue_message m FORCE INDEX (PRIMARY)"
+            + " ON m.queue_id = ? AND m.sequence = p.sequence"
+            + MessageStore.WITH_BODIES);
+  }
+
+  private static String places(Collection<QueueMessage> messages) {
+    return JsonList.of(
+        messages,
+        (message, json) -> start(message.subqueue(), json).write(message.place()).writeEnd());
+  }
+
+  private static JsonGenerator start(Subqueue name, JsonGenerator json) {
+    return json.writeStartArray().write(key(name)).write(name.priority());
+  }
+
+  private static void bind(long queueId, Subqueue name, PreparedStatement row) throws SQLException {
+    row.setLong(1, queueId);
+    row.setString(2, key(name));
+    row.setInt(3, name.priority());
+  }
+}
