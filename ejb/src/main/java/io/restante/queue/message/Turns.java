@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  * The summary of the subqueues of a queue, as column {@code queue_counter.turns} has it. It tells a
  * receive where to look, and how many rows it can find there.
  *
- * @param subqueues the number of rows in table {@code subqueue}
+ * @param subqueues the number of subqueues, each of which has a row
  * @param plain the turn of the plain messages. They always have one
  * @param priorities the turns of each priority, from 0 on
  */

@@ -194,6 +194,11 @@ public final class QueueRequests {
     return transport.send(path(queue).post("/resume"), StateJson::queue);
   }
 
+  /** Returns {@code subqueues}, the 100 largest without the plain messages, and their {@code total}. */
+  public JsonObject subqueues(QueueAddress queue) {
+    return transport.send(path(queue).below("/subqueues").get()).body();
+  }
+
   /** Lists the messages in the order in which they were sent. Parameter: {@code state}. */
   public Listing<JsonObject> messages(QueueAddress queue) {
     return Listing.of(transport, path(queue).below("/messages"), "messages", Function.identity());
