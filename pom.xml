@@ -91,6 +91,7 @@
     <version.jqwik>1.9.3</version.jqwik>
     <version.cron-utils>9.2.1</version.cron-utils>
     <version.assertj>3.27.6</version.assertj>
+    <version.standardwebhooks>1.3.0</version.standardwebhooks>
     <version.awaitility>4.3.0</version.awaitility>
     <version.openapi-generator>7.25.0</version.openapi-generator>
     <version.json-schema-validator>1.5.9</version.json-schema-validator>
@@ -532,6 +533,11 @@
         <groupId>org.eclipse.parsson</groupId>
         <artifactId>parsson</artifactId>
         <version>${version.parsson}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.standardwebhooks</groupId>
+        <artifactId>standardwebhooks</artifactId>
+        <version>${version.standardwebhooks}</version>
       </dependency>
       <dependency>
         <groupId>org.awaitility</groupId>

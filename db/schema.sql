@@ -286,6 +286,34 @@ CREATE TABLE `principal` (
   CONSTRAINT `principal_epoch` CHECK (`policy_epoch` >= 1)
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
 
+CREATE TABLE `push` (
+  `id` bigint(20) NOT NULL AUTO_INCREMENT,
+  `queue_id` bigint(20) DEFAULT NULL,
+  `group_id` bigint(20) DEFAULT NULL,
+  `target` varbinary(2400) NOT NULL,
+  `encryption_key` int(10) unsigned NOT NULL,
+  `body` varchar(16) CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,
+  `timeout_seconds` int(11) NOT NULL,
+  `concurrency` int(11) NOT NULL,
+  `runs_as` varchar(36) CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,
+  `revision` bigint(20) NOT NULL,
+  `created_at` datetime(3) NOT NULL,
+  `accepted_at` datetime(3) DEFAULT NULL,
+  `failing_since` datetime(3) DEFAULT NULL,
+  `failures` int(11) NOT NULL,
+  `last_error` varchar(128) CHARACTER SET ascii COLLATE ascii_nopad_bin DEFAULT NULL,
+  `next_at` datetime(3) DEFAULT NULL,
+  PRIMARY KEY (`id`),
+  UNIQUE KEY `push_of_queue` (`queue_id`),
+  UNIQUE KEY `push_of_group` (`group_id`),
+  CONSTRAINT `push_group` FOREIGN KEY (`group_id`) REFERENCES `topic_group` (`id`) ON DELETE CASCADE,
+  CONSTRAINT `push_queue` FOREIGN KEY (`queue_id`) REFERENCES `queue` (`id`) ON DELETE CASCADE,
+  CONSTRAINT `push_source` CHECK (`queue_id` is null <> (`group_id` is null)),
+  CONSTRAINT `push_body` CHECK (`body` in ('DELIVERY','PAYLOAD')),
+  CONSTRAINT `push_bounds` CHECK (`timeout_seconds` between 1 and 600 and `concurrency` between 1 and 32),
+  CONSTRAINT `push_failing` CHECK (`failures` = 0 and `failing_since` is null and `last_error` is null and `next_at` is null or `failures` > 0 and `failing_since` is not null and `last_error` is not null and `next_at` is not null)
+) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
+
 CREATE TABLE `quarantined_envelope` (
   `mailbox_id` bigint(20) NOT NULL,
   `sequence` bigint(20) NOT NULL,

@@ -192,6 +192,14 @@ groups:
           summary: "The forward of the queue {{ $labels.domain }}/{{ $labels.name }} cannot send."
           description: GET the forward, and read failing.code.
           runbook: on-call.md#symptoms
+      - alert: RestantePushFailing
+        expr: max by (job) (restante_push_failing) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value }} pushes cannot send."
+          description: List the pushes, and read failing.code.
+          runbook: on-call.md#symptoms
       - alert: RestanteTopicNearlyFull
         expr: max by (job, domain, name) (restante_topic_quota_ratio) >= 0.9
         for: 2m

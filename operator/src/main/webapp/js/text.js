@@ -147,6 +147,7 @@ export const T = {
   targetQueue: "Target queue",
 
   // actions/installation.js
+  pushes: "Pushes",
   closeConnection: "Close connection",
   closeConnectionFrom: "Close the connection from {address}",
   closeConnectionMeans: "Its messages are released. A client with failover connects again.",
@@ -154,7 +155,7 @@ export const T = {
   overdueSagas: "Overdue sagas",
   overdueSchedules: "Overdue schedules",
   pauseDispatchMeans:
-    "In all domains, consumers receive nothing, and schedules, sagas and forwards wait. Producers can still send.",
+    "In all domains, consumers receive nothing, and schedules, sagas, forwards and pushes wait. Producers can still send.",
   pauseInstallation: "Pause installation",
   raiseSequencesBy: "Raise sequences by",
   restoreMeans: "Raises all sequences, so that none is used twice. Earlier leases end. The installation stays paused.",
@@ -409,7 +410,7 @@ export const T = {
   // components/dispatch.js
   dispatchPaused: "The installation is paused since {since}",
   installationIsPaused: "The installation is paused",
-  dispatchPausedMeans: "It accepts messages. It delivers nothing, and schedules, sagas and forwards wait.",
+  dispatchPausedMeans: "It accepts messages. It delivers nothing, and schedules, sagas, forwards and pushes wait.",
   dispatchRestored: "The database was restored, as noticed at {since}",
   dispatchRestoredMeans: "Only administrators are served. Confirm the restore, and then resume the installation.",
 
@@ -478,6 +479,15 @@ export const T = {
   pageNumber: "Page {number}",
   previous: "Previous",
 
+  // components/push-notice.js
+  damagedUrl: "a URL that is damaged",
+  deletePush: "Delete push",
+  deletePushMeans: "Nothing more is pushed, and the secret is lost. The messages wait for other consumers.",
+  deletePushOf: "Delete the push of {resource}",
+  lastAcceptedCall: "Last accepted call",
+  pushedTo: "Pushed to {host}",
+  retryPush: "Retry the push of {resource}",
+
   // components/reason-table.js
   atLeast: "at least {count}",
   count: "Count",
@@ -514,7 +524,8 @@ export const T = {
   failsSince: "{what} fails since {since}: {code}",
   inconsistent: "Inconsistent",
   inconsistentSince: "The counters do not match the rows, since {since}",
-  itsForward: "Its forward",
+  itsForward: "Its forward or push",
+  itsPush: "Its push",
   itsWebhook: "Its webhook",
   mayLoseEvents: "May lose events",
   nearlyFull: "Nearly full",
@@ -538,6 +549,7 @@ export const T = {
   dispatchAny: "Installation: paused or resumed",
   envelopeAny: "Envelope: quarantine",
   forwardAny: "Forward: anything",
+  pushAny: "Push: anything",
   grantsChanged: "Principal: grants changed",
   groupAny: "Consumer group: anything",
   inboxAny: "Inbox: anything",

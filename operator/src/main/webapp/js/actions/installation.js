@@ -24,7 +24,7 @@ export function pauseDispatch() {
  * @param {Item} dispatch
  * @returns {Action}
  */
-export function resumeDispatch({ overdue, forwards }) {
+export function resumeDispatch({ overdue, forwards, pushes }) {
   return {
     label: T.resumeInstallation,
     title: T.resumeInstallation,
@@ -36,6 +36,7 @@ export function resumeDispatch({ overdue, forwards }) {
           [T.overdueSchedules, numberText(overdue.schedules)],
           [T.overdueSagas, numberText(overdue.sagas)],
           [T.forwards, numberText(forwards)],
+          [T.pushes, numberText(pushes)],
         ]}
       />
     `,

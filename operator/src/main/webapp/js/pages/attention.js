@@ -89,6 +89,7 @@ function labelOf({ reason, count }) {
 /** @param {string} resource */
 function senderOf(resource) {
   if (resource.startsWith("queues/")) return T.itsForward;
+  if (resource.startsWith("topics/")) return T.itsPush;
   return resource.startsWith("mailboxes/") ? T.itsWebhook : T.sending;
 }
 

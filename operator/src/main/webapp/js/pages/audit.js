@@ -28,6 +28,7 @@ const ACTIONS = [
   ["group.*", T.groupAny],
   ["schedule.*", T.scheduleAny],
   ["forward.*", T.forwardAny],
+  ["push.*", T.pushAny],
   ["collection.*", T.collectionAny],
   ["inbox.*", T.inboxAny],
   ["principal.*", T.principalAny],

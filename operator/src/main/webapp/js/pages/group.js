@@ -15,6 +15,7 @@ import { Notice } from "../components/notice.js";
 import { Page } from "../components/page.js";
 import { PagedTable } from "../components/paged-table.js";
 import { Panel } from "../components/panel.js";
+import { PushNotice } from "../components/push-notice.js";
 import { ReasonTable } from "../components/reason-table.js";
 import { Settings } from "../components/settings.js";
 import { actionColumn, numberColumn, textColumn, timeColumn } from "../components/table.js";
@@ -69,6 +70,7 @@ export function GroupPage({ name, part }) {
           : html`<${Loaded} state=${state}>
               ${(/** @type {Item} */ group) => html`
                 <${WhyIdle} resource=${resource} group=${group} />
+                <${PushNotice} resource=${resource} consume="group:consume" />
                 <${Facts}
                   large
                   of=${[

@@ -15,6 +15,7 @@ import { Notice } from "../components/notice.js";
 import { Obstacle } from "../components/obstacle.js";
 import { Page } from "../components/page.js";
 import { Panel } from "../components/panel.js";
+import { PushNotice } from "../components/push-notice.js";
 import { Refusal } from "../components/refusal.js";
 import { Settings } from "../components/settings.js";
 import { SLOWLY, useData } from "../data.js";
@@ -81,6 +82,7 @@ function QueueBody({ queue }) {
   return html`
     <${Standstill} queue=${queue} />
     <${may("transfer:operate", resource) ? ForwardNotice : ListedForwardNotice} name=${queue.queue} />
+    ${may("queue:manage", resource) && html`<${PushNotice} resource=${resource} consume="queue:consume" />`}
     <${Facts}
       large
       of=${[

@@ -8,8 +8,10 @@ import java.time.Instant;
  *
  * @param since the time of the last change of the state
  * @param forwards the number of queues that have a forward
+ * @param pushes the number of queues and groups that have a push
  */
-public record DispatchStatus(DispatchState state, Instant since, Overdue overdue, long forwards) {
+public record DispatchStatus(
+    DispatchState state, Instant since, Overdue overdue, long forwards, long pushes) {
   /** The numbers of sagas whose deadline has passed, and of schedules that are due. */
   public record Overdue(long sagas, long schedules) {}
 }

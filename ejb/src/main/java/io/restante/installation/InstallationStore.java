@@ -29,7 +29,8 @@ class InstallationStore {
           """
           SELECT (SELECT COUNT(*) FROM saga WHERE state = 'RUNNING' AND deadline_at <= ?),
                  (SELECT COUNT(*) FROM schedule WHERE due_at <= ?),
-                 (SELECT COUNT(*) FROM queue_forward)
+                 (SELECT COUNT(*) FROM queue_forward),
+                 (SELECT COUNT(*) FROM push)
           """);
 
   @PersistenceContext private EntityManager entities;
@@ -68,6 +69,7 @@ class InstallationStore {
                     row.dispatch(),
                     row.since(),
                     new DispatchStatus.Overdue(counts.number(), counts.number()),
+                    counts.number(),
                     counts.number()),
             now,
             now)

@@ -8,7 +8,7 @@ public enum AttentionReason {
   NOT_RECEIVED,
   /** The counters do not match the rows. */
   INCONSISTENT,
-  /** A schedule, a saga, a forward or a webhook cannot send. */
+  /** A schedule, a saga, a forward, a push or a webhook cannot send. */
   FAILING,
   /** A group delivers nothing, and does not continue by itself. */
   GROUP_IDLE,

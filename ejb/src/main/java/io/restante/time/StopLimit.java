@@ -3,13 +3,18 @@ package io.restante.time;
 import java.time.Duration;
 
 /**
- * All waits of beans while a node stops. A stop must end within ten seconds, so their sum is less.
+ * All waits of beans while a node stops. A stop must end within ten seconds. Only {@link
+ * #PUSH_CALLS} waits for a peer. The others wait for the database, and are short if it answers.
  * Each limit applies to all threads of its bean together. No other {@code @PreDestroy} may wait.
  */
 public enum StopLimit {
   /** AMQP connections release their messages. */
   AMQP(750),
 
+  /** The endpoints of pushes answer the calls that run. */
+  PUSH_CALLS(5_000),
+  /** Pushes release the messages of the other calls. */
+  PUSH_RELEASES(1_000),
   /** The node records its stop. */
   REPORT(1_000),
   /** The loops of schedules and sagas end their rounds. */

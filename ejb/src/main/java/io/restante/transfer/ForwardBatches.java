@@ -3,6 +3,7 @@ package io.restante.transfer;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
 import io.restante.access.service.AccessControl;
+import io.restante.backoff.SendReport;
 import io.restante.body.ProtectedContent;
 import io.restante.database.FailureLog;
 import io.restante.error.ErrorCode;
@@ -59,20 +60,20 @@ class ForwardBatches {
   Optional<Received> run(long queueId, BatchSize size, Loop loop) {
     return store
         .read(queueId)
-        .filter(source -> source.forward().isDue(clock.instant()))
+        .filter(source -> source.forward().backOff().isDue(clock.instant()))
         .flatMap(
             source -> begin(source.forward()).flatMap(begun -> run(source, begun, size, loop)));
   }
 
   private Optional<Forward> begin(Forward due) {
-    return due.isFailing() ? store.beginTrial(due) : Optional.of(due);
+    return due.backOff().isFailing() ? store.beginTrial(due) : Optional.of(due);
   }
 
   private Optional<Received> run(SourceQueue source, Forward begun, BatchSize size, Loop loop) {
-    BatchResult result = BatchResult.UNDECIDED;
+    SendReport result = SendReport.UNDECIDED;
     try {
       if (!hasGrants(source)) {
-        result = BatchResult.of(List.of(SendResult.released(ErrorCode.FORBIDDEN.name(), null)));
+        result = SendReport.failed(ErrorCode.FORBIDDEN.name(), null);
         return Optional.empty();
       }
       int limit = size.messages();
@@ -82,18 +83,20 @@ class ForwardBatches {
       loop.received(bytes, batch.size() == limit || bytes > SourceQueue.BATCH_BYTES / 2);
       if (!batch.isEmpty()) {
         result = forward(source, batch, size);
-      } else if (begun.isFailing() && !received.postponed() && !store.hasLeases(source.entry())) {
-        result = BatchResult.IDLE;
+      } else if (begun.backOff().isFailing()
+          && !received.postponed()
+          && !store.hasLeases(source.entry())) {
+        result = SendReport.IDLE;
       }
       return Optional.of(received);
     } finally {
-      if (begun.isChangedBy(result, clock.instant())) {
-        store.apply(source.entry(), begun.revision(), result);
+      if (begun.backOff().isChangedBy(result, clock.instant())) {
+        store.apply(source.entry(), begun.backOff().revision(), result);
       }
     }
   }
 
-  private BatchResult forward(SourceQueue before, List<Leased> batch, BatchSize size) {
+  private SendReport forward(SourceQueue before, List<Leased> batch, BatchSize size) {
     SourceQueue source = readAgain(before).orElse(null);
     Instant forgottenBefore = clock.instant().minus(peers.config().doubtAfter());
     List<SettleBatchCommand.Item> settled = new ArrayList<>();
@@ -113,7 +116,7 @@ class ForwardBatches {
       settled.add(new SettleBatchCommand.Item(sendable.get(i).message(), answer.get(i)));
     }
     count(commands.settle(new SettleBatchCommand(before.entry(), settled), before.lease()));
-    return BatchResult.of(answer);
+    return SendResult.report(answer);
   }
 
   /**

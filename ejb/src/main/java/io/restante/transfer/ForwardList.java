@@ -1,10 +1,10 @@
 package io.restante.transfer;
 
 import io.restante.access.Capability;
+import io.restante.backoff.Failing;
 import io.restante.database.Row;
 import io.restante.resource.ListedKind;
 import java.sql.SQLException;
-import java.time.Instant;
 import java.util.List;
 
 /** The list of forwards, by the names of their queues. */
@@ -51,10 +51,6 @@ public final class ForwardList implements ListedKind<ForwardList.Item> {
             row.text(),
             row.instant(),
             row.instant(),
-            failing(row.text(), row.instant(), row.instant())));
-  }
-
-  private static ForwardState.Failing failing(String code, Instant since, Instant nextAt) {
-    return since == null ? null : new ForwardState.Failing(code, since, nextAt);
+            Failing.of(row.text(), row.instant(), row.instant())));
   }
 }

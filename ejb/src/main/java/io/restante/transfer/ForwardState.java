@@ -1,5 +1,6 @@
 package io.restante.transfer;
 
+import io.restante.backoff.Failing;
 import java.time.Instant;
 
 /**
@@ -16,7 +17,4 @@ public record ForwardState(
     String runsAs,
     Instant createdAt,
     Instant lastAcceptedAt,
-    Failing failing) {
-  /** The code of the last failure, the time of the first one, and the time of the next trial. */
-  public record Failing(String code, Instant since, Instant nextAt) {}
-}
+    Failing failing) {}

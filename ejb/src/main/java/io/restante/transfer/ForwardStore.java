@@ -1,7 +1,8 @@
 package io.restante.transfer;
 
+import io.restante.backoff.BackOff;
+import io.restante.backoff.SendReport;
 import io.restante.database.Entities;
-import io.restante.queue.QueueAddress;
 import io.restante.queue.store.QueueEntry;
 import io.restante.queue.store.QueueStore;
 import jakarta.ejb.Stateless;
@@ -11,6 +12,7 @@ import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.jboss.logging.Logger;
@@ -22,6 +24,7 @@ import org.jboss.logging.Logger;
 @Stateless
 public class ForwardStore {
   private static final Logger LOG = Logger.getLogger(ForwardStore.class);
+  private static final Duration TRIAL = Duration.ofSeconds(60);
   private static final String SOURCE =
       """
       select new io.restante.transfer.SourceQueue(
@@ -74,35 +77,30 @@ public class ForwardStore {
    */
   public Optional<Forward> beginTrial(Forward read) {
     Optional<Forward> unchanged =
-        lock(read.queueId()).filter(forward -> forward.revision() == read.revision());
-    unchanged.ifPresent(forward -> forward.beginTrial(clock.instant()));
+        lock(read.queueId())
+            .filter(forward -> forward.backOff().revision() == read.backOff().revision());
+    unchanged.ifPresent(
+        forward ->
+            forward.changeBackOff(forward.backOff().withTrialAt(clock.instant().plus(TRIAL))));
     return unchanged;
   }
 
   public void retry(long queueId) {
-    lock(queueId).ifPresent(forward -> forward.retry(clock.instant()));
+    lock(queueId)
+        .ifPresent(
+            forward -> forward.changeBackOff(forward.backOff().withTrialAt(clock.instant())));
   }
 
   /** Stores the result of a batch. Logs the begin and the end of a back-off. */
-  public void apply(QueueEntry source, long begunAt, BatchResult result) {
+  public void apply(QueueEntry source, long begunAt, SendReport result) {
+    String subject =
+        "The forward of the queue " + source.address().domain() + "/" + source.address().queue();
     lock(source.id())
         .ifPresent(
             forward -> {
-              boolean wasFailing = forward.isFailing();
-              forward.apply(result, begunAt, clock.instant());
-              if (forward.isFailing() != wasFailing) {
-                log(source.address(), result.failure());
-              }
+              BackOff before = forward.backOff();
+              forward.changeBackOff(before.after(result, begunAt, clock.instant()));
+              forward.backOff().logChange(before, LOG, subject);
             });
-  }
-
-  private static void log(QueueAddress source, SendResult failure) {
-    if (failure == null) {
-      LOG.infof("The forward of the queue %s/%s continues.", source.domain(), source.queue());
-    } else {
-      LOG.warnf(
-          "The forward of the queue %s/%s cannot send: %s. Restante tries again.",
-          source.domain(), source.queue(), failure.code());
-    }
   }
 }

@@ -1,7 +1,6 @@
 package io.restante.transfer;
 
-import io.restante.database.FailureLog;
-import io.restante.error.RestanteException;
+import io.restante.backoff.Settling;
 import io.restante.notification.Arrivals;
 import io.restante.queue.service.ReceiveCommand.Received;
 import io.restante.resource.ResourceKind;
@@ -9,7 +8,6 @@ import io.restante.transfer.BatchScheduler.Slot;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
@@ -94,11 +92,7 @@ final class Forwarder {
             }
           });
     } catch (RuntimeException | Error failure) {
-      Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-      // A refusal, such as that of a paused queue, shows in the state of the queue or the node.
-      if (!(cause instanceof RestanteException)) {
-        FailureLog.failed("A batch of a forward", cause);
-      }
+      Settling.logUnlessRefused("A batch of a forward", failure);
       return Optional.empty();
     }
   }

@@ -1,5 +1,6 @@
 package io.restante.transfer;
 
+import io.restante.backoff.SendThreads;
 import io.restante.job.MaintenanceTask;
 import io.restante.metrics.Meters;
 import io.restante.metrics.Metric;
@@ -26,8 +27,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -58,7 +57,7 @@ public class Forwarders {
   @PostConstruct
   void start() {
     peers.config();
-    threads = newThreads();
+    threads = SendThreads.upTo(BatchScheduler.THREADS, threadFactory);
     scheduler = new BatchScheduler(threads);
     meters.gauge(new Metric("restante_transfer_failing", "Forwards that back off"), failing::get);
     batches.registerMeters();
@@ -70,17 +69,18 @@ public class Forwarders {
   public void startDue() {
     List<Forward> all = store.all();
     Set<String> changedPeers = peers.takeChanged();
-    failing.set(all.stream().filter(Forward::isFailing).count());
+    failing.set(all.stream().filter(forward -> forward.backOff().isFailing()).count());
     Set<Long> deleted = new HashSet<>(forwarders.keySet());
     all.forEach(forward -> deleted.remove(forward.queueId()));
     deleted.forEach(id -> forwarders.remove(id).stop());
     for (Forward forward : all) {
       Optional<String> peer = Optional.ofNullable(forward.target().peer());
-      boolean retries = forward.isFailing() && peer.filter(changedPeers::contains).isPresent();
+      boolean retries =
+          forward.backOff().isFailing() && peer.filter(changedPeers::contains).isPresent();
       if (retries) {
         store.retry(forward.queueId());
       }
-      if (retries || forward.isDue(clock.instant())) {
+      if (retries || forward.backOff().isDue(clock.instant())) {
         forwarders
             .computeIfAbsent(forward.queueId(), id -> new Forwarder(id, batches, arrivals, clock))
             .runOn(scheduler, peer);
@@ -100,21 +100,6 @@ public class Forwarders {
       Thread.currentThread().interrupt();
     }
     threads.shutdownNow();
-  }
-
-  /** Returns threads whose backlog needs no limit, because the scheduler limits the tasks. */
-  private ExecutorService newThreads() {
-    ThreadPoolExecutor pool =
-        new ThreadPoolExecutor(
-            BatchScheduler.THREADS,
-            BatchScheduler.THREADS,
-            1,
-            TimeUnit.MINUTES,
-            new LinkedBlockingQueue<>(),
-            threadFactory,
-            new ThreadPoolExecutor.DiscardPolicy());
-    pool.allowCoreThreadTimeOut(true);
-    return pool;
   }
 
   @ApplicationScoped

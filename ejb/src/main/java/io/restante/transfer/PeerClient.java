@@ -4,9 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.restante.http.BoundedHttp;
 import io.restante.http.HttpFailure;
+import io.restante.http.RetryAfter;
+import io.restante.http.WatchedBody;
 import io.restante.queue.OutgoingMessage;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.Collections;
@@ -22,11 +23,9 @@ import org.apache.hc.client5.http.ssl.DefaultHostnameVerifier;
 import org.apache.hc.client5.http.ssl.HostnameVerificationPolicy;
 import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.apache.hc.core5.http.ContentType;
-import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http.HttpEntity;
 import org.apache.hc.core5.http.HttpStatus;
 import org.apache.hc.core5.http.MessageConstraintException;
-import org.apache.hc.core5.http.io.entity.HttpEntityWrapper;
 import org.apache.hc.core5.http.io.entity.StringEntity;
 import org.apache.hc.core5.io.CloseMode;
 
@@ -56,7 +55,9 @@ final class PeerClient {
     HttpPost request =
         new HttpPost(peer.url() + "/domains/" + messages.get(0).queue().domain() + "/messages");
     request.setHeader("Authorization", "Bearer " + peer.token());
-    Body body = new Body(PeerFormat.request(messages));
+    WatchedBody body =
+        new WatchedBody(
+            new StringEntity(PeerFormat.request(messages), ContentType.APPLICATION_JSON));
     request.setEntity(body);
     CompletableFuture<Boolean> ended = new CompletableFuture<>();
     var unused =
@@ -79,7 +80,9 @@ final class PeerClient {
     request.abort();
     return Collections.nCopies(
         messages.size(),
-        body.begun ? SendResult.released(failure, null) : SendResult.undelivered(failure, null));
+        body.isBegun()
+            ? SendResult.released(failure, null)
+            : SendResult.undelivered(failure, null));
   }
 
   /** Closes all connections. Calls that are running fail. */
@@ -112,29 +115,7 @@ final class PeerClient {
     String code = PeerFormat.problemCode(body).orElse("HTTP_" + status);
     // A proxy that answers with 408 or 5xx may have passed the request on.
     return status >= 300 && status < 500 && status != HttpStatus.SC_REQUEST_TIMEOUT
-        ? SendResult.undelivered(code, retryAfter(response))
-        : SendResult.released(code, retryAfter(response));
-  }
-
-  private static Duration retryAfter(ClassicHttpResponse response) {
-    Header header = response.getFirstHeader("Retry-After");
-    return header != null && header.getValue().matches("[0-9]{1,18}")
-        ? Duration.ofSeconds(Long.parseLong(header.getValue()))
-        : null;
-  }
-
-  /** The body of a request. Until it is written, the peer cannot have any message of it. */
-  private static final class Body extends HttpEntityWrapper {
-    private boolean begun;
-
-    Body(String json) {
-      super(new StringEntity(json, ContentType.APPLICATION_JSON));
-    }
-
-    @Override
-    public void writeTo(OutputStream connection) throws IOException {
-      begun = true;
-      super.writeTo(connection);
-    }
+        ? SendResult.undelivered(code, RetryAfter.of(response))
+        : SendResult.released(code, RetryAfter.of(response));
   }
 }

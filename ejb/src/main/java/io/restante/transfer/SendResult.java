@@ -1,8 +1,10 @@
 package io.restante.transfer;
 
+import io.restante.backoff.SendReport;
 import io.restante.error.ErrorCode;
 import io.restante.http.HttpFailure;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -65,6 +67,25 @@ record SendResult(Outcome outcome, String code, Duration retryAfter, boolean may
   /** Returns the result for an item that the target has refused. */
   static SendResult refused(String code, boolean retryable, Duration retryAfter) {
     return retryable || OF_TARGET.contains(code) ? released(code, retryAfter) : parked(code);
+  }
+
+  /**
+   * Sums up the answer of the target. A parked message is a failure only if the target has accepted
+   * no other. A batch that is too large is no failure, because a smaller one follows at once.
+   */
+  static SendReport report(List<SendResult> answer) {
+    if (answer.isEmpty() || (answer.size() > 1 && answer.get(0).isTooLarge())) {
+      return SendReport.UNDECIDED;
+    }
+    boolean accepted = answer.contains(ACCEPTED);
+    SendResult failure =
+        answer.stream()
+            .filter(result -> result.outcome() == Outcome.RELEASED)
+            .findFirst()
+            .orElse(accepted ? null : answer.get(0));
+    return failure == null
+        ? SendReport.ACCEPTED
+        : new SendReport(accepted, failure.code(), failure.retryAfter(), false);
   }
 
   boolean isTooLarge() {

@@ -2,6 +2,7 @@ package io.restante.webhook;
 
 import io.restante.config.AddressRange;
 import io.restante.config.ConfigurationException;
+import io.restante.config.Settings;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -12,13 +13,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The hosts that webhooks may call, as the setting lists them. By default, there are none.
+ * The hosts that webhooks or pushes may call, as a setting lists them. By default, there are none.
  *
  * <p>A name allows calls to this host, but only to its public addresses. An address or a range
  * allows calls to these addresses, also to private ones. The URL can have such an address, or an
  * allowed name that has this address.
  */
-record AllowedHosts(List<NameRule> names, List<AddressRule> addresses) {
+public record AllowedHosts(List<NameRule> names, List<AddressRule> addresses) {
   private static final String ENTRIES =
       "names such as hooks.example.org, *.example.org or hooks.example.org:8443, and addresses or"
           + " ranges such as 10.1.0.0/16, comma separated";
@@ -26,7 +27,7 @@ record AllowedHosts(List<NameRule> names, List<AddressRule> addresses) {
   private static final int MAX_PORT = 65_535;
   private static final int ANY = 0;
 
-  AllowedHosts {
+  public AllowedHosts {
     names = List.copyOf(names);
     addresses = List.copyOf(addresses);
   }
@@ -49,6 +50,11 @@ record AllowedHosts(List<NameRule> names, List<AddressRule> addresses) {
       }
     }
     return new AllowedHosts(names, addresses);
+  }
+
+  /** Reads a setting, as {@link #parse} does. */
+  public static AllowedHosts read(Settings settings, String setting) {
+    return settings.text(setting).map(text -> parse(setting, text)).orElseGet(AllowedHosts::none);
   }
 
   static AllowedHosts none() {

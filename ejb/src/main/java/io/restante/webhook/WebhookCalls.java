@@ -1,6 +1,5 @@
 package io.restante.webhook;
 
-import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import jakarta.annotation.PreDestroy;
 import jakarta.annotation.Resource;
@@ -37,17 +36,7 @@ class WebhookCalls {
    * @throws RestanteException WEBHOOK_REFUSED if the host or one of its addresses is not allowed
    */
   void requireAllowed(WebhookUrl url) {
-    try {
-      guard.resolve(url);
-    } catch (WebhookRefusedException e) {
-      throw new RestanteException(
-          ErrorCode.WEBHOOK_REFUSED,
-          e.code().equals(WebhookRefusedException.HOST)
-              ? "The host of url is not allowed. Ask an administrator to add it to"
-                  + " restante.webhook.allowed-hosts."
-              : "The host of url has no address, or a private one that is not in"
-                  + " restante.webhook.allowed-hosts.");
-    }
+    guard.requireAllowed(url, WebhookConfig.HOSTS);
   }
 
   /** Calls a webhook once, because its mailbox may have new mail. */

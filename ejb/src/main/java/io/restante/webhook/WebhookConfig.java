@@ -8,11 +8,10 @@ import io.restante.config.Settings;
  * @param hosts the hosts that webhooks may call; {@code restante.webhook.allowed-hosts}
  */
 record WebhookConfig(AllowedHosts hosts) {
-  private static final String HOSTS = "restante.webhook.allowed-hosts";
+  static final String HOSTS = "restante.webhook.allowed-hosts";
 
   static WebhookConfig read(Settings settings) {
-    return new WebhookConfig(
-        settings.text(HOSTS).map(t -> AllowedHosts.parse(HOSTS, t)).orElseGet(AllowedHosts::none));
+    return new WebhookConfig(AllowedHosts.read(settings, HOSTS));
   }
 
   @Override

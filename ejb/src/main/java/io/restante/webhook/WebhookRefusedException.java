@@ -3,7 +3,7 @@ package io.restante.webhook;
 /**
  * A webhook may not be called, because its host is not allowed or unknown. The message is a code.
  */
-class WebhookRefusedException extends Exception {
+public class WebhookRefusedException extends Exception {
   private static final long serialVersionUID = 1L;
 
   /** The host is not on the list. */
@@ -19,7 +19,7 @@ class WebhookRefusedException extends Exception {
     super(code);
   }
 
-  String code() {
+  public String code() {
     return getMessage();
   }
 }

@@ -5,13 +5,17 @@ import io.restante.error.ValidationFailedException;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.apache.hc.client5.http.classic.methods.HttpPost;
+import org.apache.hc.core5.http.HttpHost;
+import org.apache.hc.core5.net.URIAuthority;
 
 /**
- * The URL of a webhook. Only one spelling of each host is valid, so that the list of allowed hosts
- * is checked for the same host that is called:
+ * The URL of a webhook or a push. Only one spelling of each host is valid, so that the list of
+ * allowed hosts is checked for the same host that is called:
  *
  * <ul>
  *   <li>names of letters, digits and hyphens, without a dot at the end
@@ -77,8 +81,8 @@ public record WebhookUrl(String scheme, String host, int port, String target) {
     return port >= 0 ? port : isSecure() ? 443 : 80;
   }
 
-  /** Returns the name of the lane in {@link WebhookLanes}. */
-  String hostAndPort() {
+  /** Returns the name under which calls count for the limits of one host. */
+  public String hostAndPort() {
     return host + " " + effectivePort();
   }
 
@@ -87,9 +91,24 @@ public record WebhookUrl(String scheme, String host, int port, String target) {
   }
 
   /** Returns the URL in its normal form. */
-  String text() {
+  public String text() {
     String shown = host.indexOf(':') >= 0 ? "[" + host + "]" : host;
     return scheme + "://" + shown + (port >= 0 ? ":" + port : "") + target;
+  }
+
+  /** Returns the host at each of its checked addresses. */
+  public List<HttpHost> at(List<InetAddress> addresses) {
+    return addresses.stream()
+        .map(address -> new HttpHost(scheme, address, host, effectivePort()))
+        .toList();
+  }
+
+  /** Returns a request to this URL, without a body. */
+  public HttpPost newPost() {
+    HttpPost request = new HttpPost(target);
+    request.setScheme(scheme);
+    request.setAuthority(new URIAuthority(host, port));
+    return request;
   }
 
   /** Returns true if the text is a valid name of a host. */

@@ -150,6 +150,7 @@ class ArchitectureTest {
               packages(
                   "access",
                   "audit",
+                  "backoff",
                   "body",
                   "command",
                   "consistency",
@@ -179,6 +180,7 @@ class ArchitectureTest {
                   "health",
                   "inbox",
                   "node",
+                  "push",
                   "saga",
                   "schedule",
                   "transfer",

@@ -45,6 +45,23 @@ class MessageCommandsIT {
   }
 
   @Test
+  void pushIsSetShownListedAndDeleted() {
+    ctl.ok("create topic prices");
+    ctl.ok("create group prices/shop");
+    for (String source : List.of("hello", "topics/prices/groups/shop")) {
+      assertThat(ctl.ok("push set " + source + " http://127.0.0.1:9/a")).startsWith("whsec_");
+      assertThat(ctl.ok("push set " + source + " http://127.0.0.1:9/b --body payload --timeout 5"))
+          .isEmpty();
+      assertThat(ctl.json("push show " + source).path("body").asText()).isEqualTo("PAYLOAD");
+      assertThat(ctl.ok("list pushes")).containsPattern(source + " +http://127.0.0.1:9/b");
+
+      ctl.run("push delete " + source).expect(2);
+      ctl.ok("push delete " + source + " --yes");
+    }
+    assertThat(ctl.json("list pushes").findValues("url")).isEmpty();
+  }
+
+  @Test
   void priorityAndFairnessKeyAreSentAndListed() {
     ctl.ok("create queue reports --set maxInFlightPerKey=5 --set maxLeasesPerSecond=2.5");
     ctl.ok("send reports 1");

@@ -22,7 +22,7 @@ import java.util.Map;
 
 /**
  * Work of each kind that is due, in a paused installation: two sagas, a schedule, a forward, a
- * webhook call and an expired envelope.
+ * push, a webhook call and an expired envelope.
  */
 final class WaitingWork implements AutoCloseable {
   private static final Duration LIMIT = Duration.ofMinutes(2);
@@ -34,6 +34,7 @@ final class WaitingWork implements AutoCloseable {
   private final RestTopic refunds;
   private final RestQueue source;
   private final RestQueue target;
+  private final RestQueue pushed;
   private final RestMailbox mailbox;
   private final WebhookReceiver receiver = WebhookReceiver.start();
 
@@ -44,6 +45,7 @@ final class WaitingWork implements AutoCloseable {
     refunds = RestTopic.in(domain, Map.of());
     source = RestQueue.in(domain, Map.of());
     target = RestQueue.in(domain, Map.of());
+    pushed = RestQueue.in(domain, Map.of());
     mailbox = domain.mailbox();
   }
 
@@ -63,6 +65,8 @@ final class WaitingWork implements AutoCloseable {
     admin
         .put(source.path() + "/forward", Map.of("domain", domain.domain(), "queue", target.name()))
         .expect(201);
+    pushed.enqueue("pushed").expect(201);
+    admin.put(pushed.path() + "/push", Map.of("url", receiver.url("/push"))).expect(201);
     receiver.register(mailbox, HOOK);
     mailbox.submitAll(List.of("mail", "expired"));
 
@@ -104,6 +108,7 @@ final class WaitingWork implements AutoCloseable {
         .containsExactly("paid", "unpaid");
     assertThat(RestTopic.ids(refunds.read(""))).isEmpty();
     assertThat(source.state("forwarded")).isEqualTo("READY");
+    assertThat(pushed.state("pushed")).isEqualTo("READY");
     assertThat(target.counter("storedMessages")).isZero();
     assertThat(webhookCalls()).isEqualTo(earlierWebhookCalls);
     assertThat(hasExpiredEnvelope()).isTrue();
@@ -111,6 +116,7 @@ final class WaitingWork implements AutoCloseable {
     assertThat(status.at("/overdue/sagas").asInt()).isGreaterThanOrEqualTo(2);
     assertThat(status.at("/overdue/schedules").asInt()).isPositive();
     assertThat(status.path("forwards").asInt()).isPositive();
+    assertThat(status.path("pushes").asInt()).isPositive();
   }
 
   /** Waits until all work is done. Returns the events that the sagas have sent. */
@@ -121,6 +127,7 @@ final class WaitingWork implements AutoCloseable {
             () -> {
               assertThat(admin.get(path("sagas?state=RUNNING")).json().path("sagas")).isEmpty();
               assertThat(source.state("forwarded")).isEqualTo("ACKED");
+              assertThat(pushed.state("pushed")).isEqualTo("ACKED");
               assertThat(target.counter("storedMessages")).isEqualTo(2);
               assertThat(webhookCalls()).isGreaterThan(earlierWebhookCalls);
               assertThat(hasExpiredEnvelope()).isFalse();
@@ -128,11 +135,12 @@ final class WaitingWork implements AutoCloseable {
     return refunds.readAll(100);
   }
 
-  /** Deletes the forward and the webhook, so that they do not keep shared nodes busy. */
+  /** Deletes the forward, the push and the webhook, so that they do not keep shared nodes busy. */
   @Override
   public void close() {
     try (receiver) {
       admin.delete(source.path() + "/forward");
+      admin.delete(pushed.path() + "/push");
       admin.delete(mailbox.path() + "/webhook");
     }
   }

@@ -74,8 +74,10 @@ class KeyRotationIT {
           "queue_failure",
           "topic_failure",
           "idempotency_record",
-          "mailbox_webhook");
+          "mailbox_webhook",
+          "push");
 
+  private static final String PUSH_URL = "http://127.0.0.1:9/";
   private static final ObjectMapper JSON = new ObjectMapper();
 
   @TempDir private static Path directory;
@@ -89,6 +91,7 @@ class KeyRotationIT {
   private static RestTopic topic;
   private static RestCollection stock;
   private static List<RestLeases<?, ?>> withDeadLetter;
+  private static String pushed;
   private static long oldKey;
   private static long newKey;
   private static long oldHashKey;
@@ -117,6 +120,8 @@ class KeyRotationIT {
     stock.writeAll(RestCollection.keys(BATCH + 1));
     target = RestQueue.in(fixture, Map.of());
     ScheduleCalls.create(target, "stored");
+    pushed = RestQueue.in(fixture, Map.of()).path() + "/push";
+    fixture.admin().put(pushed, Map.of("url", PUSH_URL)).expect(201);
     RestQueue failed = RestQueue.in(fixture, Map.of());
     failed.enqueue("dead").expect(201);
     RestGroup group = RestGroup.of(RestTopic.in(fixture, Map.of()), Map.of());
@@ -297,6 +302,8 @@ class KeyRotationIT {
         .allSatisfy(
             key -> assertThat(stock.as(own.admin(1)).read(key).text("value")).isEqualTo(key));
     assertThat(own.admin(1).get(ScheduleCalls.saga(target)).text("data")).isEqualTo("stored");
+    assertThat(own.admin(1).get(pushed).text("url")).isEqualTo(PUSH_URL);
+    own.admin(1).delete(pushed).expect(204);
     for (RestLeases<?, ?> source : withDeadLetter) {
       assertThat(
               own.admin(1).get(source.path() + "/dead-letters").json().findValuesAsText("detail"))

@@ -46,6 +46,7 @@ public final class TestServer {
                 ADMIN_TOKEN,
                 keyFile())
             .environment("RESTANTE_WEBHOOK_ALLOWED_HOSTS", "127.0.0.1")
+            .environment("RESTANTE_PUSH_ALLOWED_HOSTS", "127.0.0.1")
             .property("restante.amqp.port", Integer.toString(AMQP_PORT))
             .property("restante.amqp.tls.port", Integer.toString(AMQP_TLS_PORT))
             .property("restante.tls.keystore", CERTIFICATE.keystore().toString())

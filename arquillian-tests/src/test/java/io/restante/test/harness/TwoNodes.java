@@ -11,7 +11,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  *
  * <p>The database isolates snapshots, as MariaDB 11.6.2 and newer do by default: a transaction that
  * locks a row which changed since its snapshot fails with error 1020. A time to live of one second
- * is allowed, so that tests see envelopes expire. Webhooks may call loopback.
+ * is allowed, so that tests see envelopes expire. Webhooks and pushes may call loopback.
  */
 public final class TwoNodes {
 
@@ -32,6 +32,7 @@ public final class TwoNodes {
         .databaseOption("--innodb-snapshot-isolation=ON")
         .property("restante.mailbox.ttl.minimum", "PT1S")
         .environment("RESTANTE_WEBHOOK_ALLOWED_HOSTS", "127.0.0.1")
+        .environment("RESTANTE_PUSH_ALLOWED_HOSTS", "127.0.0.1")
         .start();
   }
 

@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import io.restante.test.contract.ResourceRows;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.TestServer;
 import io.restante.test.queue.RestQueue;
+import io.restante.test.webhook.WebhookReceiver;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -56,6 +58,23 @@ class QueueActionsIT extends BrowserCase {
         .confirm("Delete with 1 message")
         .shows("This domain has no queues");
     queue.get().expect(404);
+  }
+
+  @Test
+  void failingPushIsShownRetriedAndDeleted() {
+    RestQueue queue = queue("reports", Map.of());
+    queue.enqueue("m1").expect(201);
+    try (WebhookReceiver endpoint = WebhookReceiver.start().answering(503)) {
+      queue.caller().put(queue.path() + "/push", Map.of("url", endpoint.url("/run"))).expect(201);
+      endpoint.awaitCalls("/run", 2);
+
+      open("queues/reports").shows("Pushed to " + endpoint.url("")).shows("HTTP_503");
+      tab.inspect("push");
+      Locator notice = tab.page().locator(".notice");
+      tab.begin(notice, "Retry now").says("it sends as you").confirm("Retry now");
+      tab.begin(notice, "Delete push").confirm("Delete push");
+    }
+    queue.caller().get(queue.path() + "/push").expect(404);
   }
 
   @Test

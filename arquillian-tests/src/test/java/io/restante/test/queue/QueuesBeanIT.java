@@ -111,6 +111,24 @@ class QueuesBeanIT {
   }
 
   @Test
+  void prioritiesAndTurnsHoldInATransactionAndRollBackWithIt() throws Exception {
+    List<String> ids = List.of(id(), id(), id(), id());
+    queues.enqueue(producer(), message(ids.get(1), "1").withFairnessKey("acme"));
+    queues.enqueue(producer(), message(ids.get(3), "1").withFairnessKey("acme"));
+    queues.enqueue(producer(), message(ids.get(2), "1").withFairnessKey("globex"));
+    transaction.begin();
+    queues.enqueue(producer(), message(ids.get(0), "1").withPriority(9));
+    assertThat(receive(10)).extracting(Delivery::messageId).isEqualTo(ids);
+    transaction.rollback();
+
+    List<Delivery> again = receive(10);
+    again.forEach(this::ack);
+    assertThat(again)
+        .extracting(delivery -> delivery.subqueue().fairnessKey())
+        .containsExactly("acme", "globex", "acme");
+  }
+
+  @Test
   void transactionWithRepeatableReadIsRefused() throws Exception {
     transaction.begin();
     try (Connection connection = dataSource.getConnection()) {

@@ -20,6 +20,8 @@ public final class QueueCalls {
   private static final String SEEN =
       "{\"expectedStateVersion\":{version},\"expectedGeneration\":1}";
 
+  static final String PUSH = "{\"url\":\"http://127.0.0.1:9/\"}";
+
   static final List<Sample> SAMPLES =
       List.of(
           new Sample("GET", "/restante/v1/domains/{domain}/queues", QUEUES, null),
@@ -60,6 +62,10 @@ public final class QueueCalls {
               "{\"domain\":\"{domain}\",\"queue\":\"target\"}"),
           new Sample("GET", QUEUE + "/forward", TRANSFER, null),
           new Sample("DELETE", QUEUE + "/forward", TRANSFER, null),
+          new Sample("PUT", QUEUE + "/push", QUEUES, PUSH),
+          new Sample("GET", QUEUE + "/push", QUEUES, null),
+          new Sample("DELETE", QUEUE + "/push", QUEUES, null),
+          new Sample("GET", "/restante/v1/domains/{domain}/pushes", QUEUES, null),
           new Sample("GET", QUEUE + "/dead-letters", "deadletter:read", null),
           new Sample("POST", QUEUE + "/dead-letters/redrive", REDRIVE, "{\"max\":1}"),
           new Sample("GET", "/restante/v1/domains/{domain}/forwards", TRANSFER, null),
@@ -81,6 +87,11 @@ public final class QueueCalls {
     String act = route.template().substring(route.template().lastIndexOf('/') + 1);
     if (act.equals("forward")) {
       return Map.of("queue", forwarded(fixture).name());
+    }
+    if (act.equals("push")) {
+      RestQueue queue = RestQueue.in(fixture, Map.of());
+      fixture.admin().put(queue.path() + "/push", PUSH).expect(201);
+      return Map.of("queue", queue.name());
     }
     if (act.equals("{job}")) {
       RestQueue queue = RestQueue.in(fixture, Map.of());
@@ -109,10 +120,12 @@ public final class QueueCalls {
         queue.inspect("mail").json().path("stateVersion").asText());
   }
 
-  /** Deletes all forwards, so that their statements do not show in other tests. */
+  /** Deletes all forwards and pushes, so that their statements do not show in other tests. */
   public static void deleteForwards() {
-    if (Rows.count("SELECT COUNT(*) FROM queue_forward") > 0) {
-      Rows.change("DELETE FROM queue_forward");
+    for (String table : List.of("queue_forward", "push")) {
+      if (Rows.count("SELECT COUNT(*) FROM " + table) > 0) {
+        Rows.change("DELETE FROM " + table);
+      }
     }
   }
 

@@ -56,6 +56,9 @@ public final class TopicCalls {
           new Sample("POST", GROUP + "/seek", GROUPS, "{\"to\":\"END\",\"expectedGeneration\":1}"),
           new Sample("POST", GROUP + "/replay", GROUPS, "{\"key\":\"k\"}"),
           new Sample("GET", GROUP + "/events/{position}", GROUPS, null),
+          new Sample("PUT", GROUP + "/push", GROUPS, QueueCalls.PUSH),
+          new Sample("GET", GROUP + "/push", GROUPS, null),
+          new Sample("DELETE", GROUP + "/push", GROUPS, null),
           new Sample("POST", GROUP + "/receive", CONSUME_GROUP, "{}"),
           new Sample("POST", GROUP + "/deliveries/ack", CONSUME_GROUP, TOKENS),
           new Sample("POST", GROUP + "/deliveries/nack", CONSUME_GROUP, TOKENS),
@@ -85,6 +88,9 @@ public final class TopicCalls {
     }
     RestGroup group = RestGroup.of(topic, Map.of("maxAttempts", 1));
     group.result("nack", group.take());
+    if (route.template().endsWith("/push")) {
+      fixture.admin().put(group.path() + "/push", QueueCalls.PUSH).expect(201);
+    }
     return Map.of("topic", topic.name(), "group", group.name());
   }
 }

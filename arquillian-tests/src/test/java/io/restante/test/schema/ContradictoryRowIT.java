@@ -85,6 +85,10 @@ class ContradictoryRowIT {
       queue_message_counts: body_bytes = -1; generation = 0; attempts = -1
       queue_message_order: ordering_key = NULL; key_place = NULL
       queue_forward_failing: failures = 0; failing_since = NULL; last_error = NULL; next_at = NULL
+      push_source: queue_id = NULL
+      push_body: body = 'payload'
+      push_bounds: timeout_seconds = 0; timeout_seconds = 601; concurrency = 0; concurrency = 33
+      push_failing: failures = 0; failing_since = NULL; last_error = NULL; next_at = NULL
       queue_redrive_bounds: max_messages = 0; max_messages = -1; rate_per_second = 0
       queue_redrive_bounds: redriven = -1; redriven = max_messages + 1
       queue_redrive_end: next_at = NULL, finished_at = NULL

@@ -63,6 +63,10 @@ final class StoredRows {
         "INSERT INTO queue_forward SELECT id, 'p', 'd', 'q', 'x', 1, 'r', 1, created_at, NULL,"
             + " created_at, 1, 'TIMEOUT', '9000-01-01' FROM queue WHERE id = ?",
         queueId);
+    Rows.change(
+        "INSERT INTO push SELECT NULL, id, NULL, 'x', 1, 'PAYLOAD', 1, 1, 'r', 1, created_at, NULL,"
+            + " created_at, 1, 'TIMEOUT', '9000-01-01' FROM queue WHERE id = ?",
+        queueId);
     // Other applications fill the inbox, in transactions of their own.
     Rows.change(
         "INSERT INTO inbox (domain, scope, message_id, message_type, message_version,"
@@ -84,12 +88,16 @@ final class StoredRows {
         .expect(201);
   }
 
-  /** One message is a dead letter, which also writes an event to the outbox. One is leased. */
+  /**
+   * One message is a dead letter, which also writes an event to the outbox. One is leased, and one
+   * waits in a subqueue.
+   */
   private static void fillQueue(RestQueue queue) {
     queue.enqueueOrdered("failed", "a").expect(201);
     queue.result("nack", queue.take());
     queue.enqueueOrdered("leased", "b").expect(201);
     queue.take(Map.of("requestId", "r1"));
+    queue.enqueue("keyed", Map.of("orderingKey", "c", "fairnessKey", "k")).expect(201);
     queue.caller().post(queue.path() + "/dead-letters/redrive", Map.of("max", 1)).expect(202);
   }
 
@@ -125,6 +133,7 @@ final class StoredRows {
       case "installation" -> "slot = 1";
       case "node" -> "name = '" + domain + "'";
       case "outbox" -> "subject_type = 'queue' AND subject_id = " + queueId;
+      case "push", "subqueue", "subqueue_place" -> "queue_id = " + queueId;
       case "queue_message" -> "state = 2 AND queue_id = " + queueId;
       case "topic_delivery", "topic_failure", "topic_busy_key", "topic_receipt" ->
           "group_id = (SELECT id FROM topic_group WHERE topic_id = %d)".formatted(topicId);

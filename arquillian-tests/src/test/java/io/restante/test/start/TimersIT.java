@@ -34,6 +34,7 @@ class TimersIT {
     "delete finished redrives, 4/10",
     "redrive dead letters, *",
     "forward messages, *",
+    "push messages, *",
     "read the dispatch state, *",
     "delete finished sagas, 41",
     "delete old occurrences and ended schedules, 43",

@@ -4,10 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import io.restante.test.mailbox.RestMailbox;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -23,7 +25,10 @@ import java.util.concurrent.Executors;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/** An HTTP server that receives webhook calls on this machine. It answers 204 by default. */
+/**
+ * An HTTP server that receives the calls of webhooks and pushes on this machine. It answers 204 by
+ * default.
+ */
 public final class WebhookReceiver implements AutoCloseable {
 
   private static final Duration LIMIT = Duration.ofMinutes(1);
@@ -33,8 +38,9 @@ public final class WebhookReceiver implements AutoCloseable {
   private final HttpServer server;
   private volatile HttpHandler answer = exchange -> exchange.sendResponseHeaders(204, -1);
 
-  private WebhookReceiver() throws IOException {
-    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 1_000);
+  private WebhookReceiver(int port) throws IOException {
+    server =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 1_000);
     server.setExecutor(threads);
     server.createContext("/", this::handle);
     server.start();
@@ -42,23 +48,46 @@ public final class WebhookReceiver implements AutoCloseable {
 
   /** Starts a receiver on a free port of 127.0.0.1. */
   public static WebhookReceiver start() {
+    return start(0);
+  }
+
+  public static WebhookReceiver start(int port) {
     try {
-      return new WebhookReceiver();
+      return new WebhookReceiver(port);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  /** A received call. */
-  public record Call(String path, String body, String event, String timestamp, String signature) {
+  /**
+   * A received call.
+   *
+   * @param hex the bytes of the body
+   */
+  public record Call(String path, String body, String hex, Headers headers) {
+    public String header(String name) {
+      return headers.getFirst(name);
+    }
+
+    public String event() {
+      return header("Restante-Event");
+    }
+
+    public String timestamp() {
+      return header("Restante-Timestamp");
+    }
+
+    public String signature() {
+      return header("Restante-Signature");
+    }
 
     /** Returns true if the signature is the HMAC of timestamp and body with this secret. */
     public boolean isSignedWith(String secret) {
       try {
         Mac mac = Mac.getInstance("HmacSHA256");
         mac.init(new SecretKeySpec(secret.getBytes(UTF_8), "HmacSHA256"));
-        byte[] expected = mac.doFinal((timestamp + "." + body).getBytes(UTF_8));
-        return signature.equals("v1=" + HexFormat.of().formatHex(expected));
+        byte[] expected = mac.doFinal((timestamp() + "." + body).getBytes(UTF_8));
+        return signature().equals("v1=" + HexFormat.of().formatHex(expected));
       } catch (GeneralSecurityException e) {
         throw new IllegalStateException(e);
       }
@@ -111,14 +140,15 @@ public final class WebhookReceiver implements AutoCloseable {
   private void handle(HttpExchange exchange) throws IOException {
     try (exchange) {
       HttpHandler present = answer;
-      String body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
+      byte[] body = exchange.getRequestBody().readAllBytes();
       calls.add(
           new Call(
               exchange.getRequestURI().toString(),
-              body,
-              exchange.getRequestHeaders().getFirst("Restante-Event"),
-              exchange.getRequestHeaders().getFirst("Restante-Timestamp"),
-              exchange.getRequestHeaders().getFirst("Restante-Signature")));
+              new String(body, UTF_8),
+              HexFormat.of().formatHex(body),
+              exchange.getRequestHeaders()));
+      // The handler may read the body again.
+      exchange.setStreams(new ByteArrayInputStream(body), null);
       present.handle(exchange);
     }
   }

@@ -103,11 +103,19 @@ public record Address(Kind kind, List<String> names) implements Comparable<Addre
   }
 
   public Request put(JsonObject body) {
-    return Request.put(kind.template(), names.toArray()).body(body);
+    return put("", body);
+  }
+
+  public Request put(String below, JsonObject body) {
+    return Request.put(kind.template() + below, names.toArray()).body(body);
   }
 
   public Request delete() {
-    return Request.delete(kind.template(), names.toArray());
+    return delete("");
+  }
+
+  public Request delete(String below) {
+    return Request.delete(kind.template() + below, names.toArray());
   }
 
   /** Returns the names with slashes: {@code main/orders}. */

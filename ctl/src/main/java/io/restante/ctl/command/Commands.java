@@ -32,6 +32,7 @@ public final class Commands {
           ReceiveCommand.class,
           TailCommand.class,
           DeadLettersCommand.class,
+          PushCommand.class,
           TokenCommand.class,
           ExportCommand.class,
           DiffCommand.class,

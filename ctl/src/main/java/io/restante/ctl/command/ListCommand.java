@@ -104,6 +104,7 @@ final class ListCommand implements Action {
           pages(list, api, () -> Address.parse(domain, owner, Kind.QUEUE).get("/messages"));
       case "subqueues" ->
           unfiltered(list, api, Address.parse(domain, owner, Kind.QUEUE).get("/subqueues"));
+      case "pushes" -> unfiltered(list, api, Request.get("/domains/{}/pushes", domain));
       case "groups" ->
           topics(api, domain).stream()
               .flatMap(topic -> pages(list, api, () -> topic.get("/groups")).stream())
@@ -146,6 +147,7 @@ final class ListCommand implements Action {
     all.put("subqueues", "priority KEY=fairnessKey ready LEASED=inFlight");
     all.put(
         "forwards", "source peer domain queue prefix WAITING=waitingMessages FAILING=failing.code");
+    all.put("pushes", "resource url concurrency ACCEPTED=lastAcceptedAt FAILING=failing.code");
     all.put(
         "mailboxes",
         "mailbox PENDING=pendingCount BYTES=pendingBytes FULL%=fullPercent retention webhook");

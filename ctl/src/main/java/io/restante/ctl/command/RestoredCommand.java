@@ -47,7 +47,7 @@ final class RestoredCommand implements Action {
     lines.addAll(
         Table.of(
             "DISPATCH=state OVERDUE-SAGAS=overdue.sagas"
-                + " OVERDUE-SCHEDULES=overdue.schedules forwards",
+                + " OVERDUE-SCHEDULES=overdue.schedules forwards pushes",
             List.of(result.object("dispatch"))));
     session.result(result, lines);
     return ExitCode.OK;

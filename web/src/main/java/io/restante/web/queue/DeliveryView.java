@@ -33,7 +33,7 @@ public record DeliveryView(
     Instant leaseUntil,
     int generation,
     ProtectedParts redacted) {
-  static DeliveryView of(Delivery delivery) {
+  public static DeliveryView of(Delivery delivery) {
     return new DeliveryView(
         delivery.messageId(),
         new RawJson(delivery.payload()),

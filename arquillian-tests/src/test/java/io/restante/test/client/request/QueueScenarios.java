@@ -21,6 +21,8 @@ import io.restante.queue.ReceiveRequest;
 import io.restante.queue.RetryJitter;
 import io.restante.queue.Settlement;
 import io.restante.test.fixture.TestDomain;
+import io.restante.topic.GroupAddress;
+import io.restante.topic.TopicAddress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -31,7 +33,12 @@ import org.junit.jupiter.api.function.Executable;
 record QueueScenarios(RestanteClient client, TestDomain fixture) {
   Stream<Executable> all() {
     return Stream.of(
-        this::manage, this::sendAndSettle, this::listAndPurge, this::redrive, this::forward);
+        this::manage,
+        this::sendAndSettle,
+        this::listAndPurge,
+        this::redrive,
+        this::forward,
+        this::push);
   }
 
   private void manage() {
@@ -124,6 +131,24 @@ record QueueScenarios(RestanteClient client, TestDomain fixture) {
     assertThat(queues.findForward(queue)).isPresent();
     queues.deleteForward(queue);
     assertThat(queues.findForward(queue)).isEmpty();
+  }
+
+  private void push() {
+    JsonObject settings = JsonObject.of("url", "http://127.0.0.1:9/");
+    QueueAddress queue = create("pushed");
+    GroupAddress group = new GroupAddress(new TopicAddress(fixture.domain(), "pushed"), "g");
+    client.topics().put(group.topic());
+    client.groups().put(group);
+
+    assertThat(client.queues().putPush(queue, settings).text("secret")).startsWith("whsec_");
+    assertThat(client.groups().putPush(group, settings).text("secret")).startsWith("whsec_");
+    assertThat(client.queues().pushes(fixture.domain()))
+        .containsExactly(
+            client.queues().findPush(queue).orElseThrow(),
+            client.groups().findPush(group).orElseThrow());
+    client.queues().deletePush(queue);
+    client.groups().deletePush(group);
+    assertThat(client.queues().pushes(fixture.domain())).isEmpty();
   }
 
   private QueueAddress create(String name) {

@@ -176,4 +176,23 @@ public final class GroupRequests {
   public JsonObject discard(GroupAddress group, JsonObject selection) {
     return transport.send(path(group).post("/dead-letters/discard").body(selection)).body();
   }
+
+  /**
+   * Pushes the events of a group to an HTTP endpoint. Fields: {@code url}, {@code body}, {@code
+   * timeoutSeconds}, {@code concurrency}, {@code newSecret}. Only the answer that creates the
+   * {@code secret} has it.
+   */
+  public JsonObject putPush(GroupAddress group, JsonObject settings) {
+    return transport.send(path(group).below("/push").put(settings)).body();
+  }
+
+  /** Returns the settings and the state of a push. */
+  public Optional<JsonObject> findPush(GroupAddress group) {
+    return transport.find(path(group).below("/push").get(), Function.identity());
+  }
+
+  /** Stops pushing the events of a group. */
+  public void deletePush(GroupAddress group) {
+    transport.send(path(group).below("/push").delete());
+  }
 }

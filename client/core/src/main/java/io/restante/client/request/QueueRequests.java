@@ -194,7 +194,9 @@ public final class QueueRequests {
     return transport.send(path(queue).post("/resume"), StateJson::queue);
   }
 
-  /** Returns {@code subqueues}, the 100 largest without the plain messages, and their {@code total}. */
+  /**
+   * Returns {@code subqueues}, the 100 largest without the plain messages, and their {@code total}.
+   */
   public JsonObject subqueues(QueueAddress queue) {
     return transport.send(path(queue).below("/subqueues").get()).body();
   }
@@ -296,6 +298,31 @@ public final class QueueRequests {
   /** Stops forwarding the messages of a queue. */
   public void deleteForward(QueueAddress queue) {
     transport.send(path(queue).below("/forward").delete());
+  }
+
+  /**
+   * Pushes the messages of a queue to an HTTP endpoint. Fields: {@code url}, {@code body}, {@code
+   * timeoutSeconds}, {@code concurrency}, {@code newSecret}. Only the answer that creates the
+   * {@code secret} has it.
+   */
+  public JsonObject putPush(QueueAddress queue, JsonObject settings) {
+    return transport.send(path(queue).below("/push").put(settings)).body();
+  }
+
+  /** Returns the settings and the state of a push. */
+  public Optional<JsonObject> findPush(QueueAddress queue) {
+    return transport.find(path(queue).below("/push").get(), Function.identity());
+  }
+
+  /** Stops pushing the messages of a queue. */
+  public void deletePush(QueueAddress queue) {
+    transport.send(path(queue).below("/push").delete());
+  }
+
+  /** Returns the first 100 pushes of the queues and groups of a domain. */
+  public List<JsonObject> pushes(String domain) {
+    return transport.send(
+        path("/domains/{}/pushes", domain).get(), answer -> answer.objects("pushes"));
   }
 
   private static ResourcePath message(QueueAddress queue, String messageId) {

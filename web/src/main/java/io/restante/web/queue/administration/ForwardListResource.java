@@ -1,5 +1,6 @@
 package io.restante.web.queue.administration;
 
+import io.restante.backoff.Failing;
 import io.restante.resource.ResourceLists;
 import io.restante.resource.ResourcePage;
 import io.restante.resource.ResourceQuery;
@@ -41,7 +42,7 @@ public class ForwardListResource {
       String runsAs,
       Instant createdAt,
       Instant lastAcceptedAt,
-      ForwardState.Failing failing) {
+      Failing failing) {
     private static ListedForward of(ForwardList.Item item) {
       ForwardState state = item.state();
       return new ListedForward(

@@ -17,7 +17,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 @Schema(name = "EventDelivery")
 public record EventDeliveryView(
     @JsonUnwrapped EventView event, String token, long fence, int attempt, Instant leaseUntil) {
-  static EventDeliveryView of(EventDelivery delivery) {
+  public static EventDeliveryView of(EventDelivery delivery) {
     return new EventDeliveryView(
         EventView.of(delivery.event()),
         delivery.token(),

@@ -1,0 +1,119 @@
+package io.restante.ctl.command;
+
+import io.restante.client.json.JsonObject;
+import io.restante.ctl.api.Address;
+import io.restante.ctl.api.Kind;
+import io.restante.ctl.terminal.ExitCode;
+import io.restante.ctl.terminal.Table;
+import java.util.Locale;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    name = "push",
+    description = "Push a queue or a group to an HTTP endpoint.",
+    subcommands = {PushCommand.Set.class, PushCommand.Show.class, PushCommand.Delete.class},
+    footer = {
+      "  restantectl push set reports https://reports.example.org/run",
+      "  restantectl list pushes"
+    })
+final class PushCommand {
+  private static final String PUSH = "/push";
+
+  /** A command for the push of one queue or group. */
+  abstract static class OfSource implements Action {
+    @Parameters(
+        index = "0",
+        paramLabel = "SOURCE",
+        description = "A queue, or topics/NAME/groups/NAME.")
+    String source;
+
+    Address source(Session session) {
+      return Address.parse(session.domain(), source, Kind.QUEUE, Kind.GROUP);
+    }
+  }
+
+  @Command(
+      name = "set",
+      description = "Create or replace a push. Prints a new secret, which cannot be shown again.",
+      footer = {
+        "  (umask 077; restantectl push set reports https://reports.example.org/run > push.secret)",
+        "  restantectl push set topics/prices/groups/shop https://shop.example.org/ --body payload"
+      })
+  static final class Set extends OfSource {
+    @Parameters(index = "1", paramLabel = "URL", description = "The endpoint.")
+    String endpoint;
+
+    @Option(names = "--body", paramLabel = "FORM", description = "delivery (default) or payload.")
+    String body;
+
+    @Option(
+        names = "--timeout",
+        paramLabel = "SECONDS",
+        description = "The limit of a call. Default: 30.")
+    Integer timeoutSeconds;
+
+    @Option(
+        names = "--concurrency",
+        paramLabel = "N",
+        description = "Calls at once on each node. Default: 8.")
+    Integer concurrency;
+
+    @Option(names = "--new-secret", description = "Change the secret. Both sign for a day.")
+    boolean newSecret;
+
+    @Override
+    public ExitCode run(Session session) {
+      Address address = source(session);
+      JsonObject settings =
+          JsonObject.of("url", endpoint)
+              .with("body", body == null ? null : body.toUpperCase(Locale.ROOT))
+              .with("timeoutSeconds", timeoutSeconds)
+              .with("concurrency", concurrency)
+              .with("newSecret", newSecret);
+      JsonObject push = session.api().call(address.put(PUSH, settings));
+      session.terminal().note("Set the push of the " + address + ".");
+      session.result(push, Stream.ofNullable(push.text("secret")).toList());
+      return ExitCode.OK;
+    }
+  }
+
+  @Command(
+      name = "show",
+      description = "Show the settings and the state of a push.",
+      footer = {
+        "  restantectl push show reports",
+        "  restantectl push show topics/prices/groups/shop --json"
+      })
+  static final class Show extends OfSource {
+    @Override
+    public ExitCode run(Session session) {
+      JsonObject push = session.api().call(source(session).get(PUSH));
+      session.result(push, Table.of(push));
+      return ExitCode.OK;
+    }
+  }
+
+  @Command(
+      name = "delete",
+      description = "Delete a push with its secret. The messages stay.",
+      footer = {
+        "  restantectl push delete reports --yes",
+        "  restantectl push delete topics/prices/groups/shop --yes"
+      })
+  static final class Delete extends OfSource {
+    @Option(names = "--yes", description = "Confirm the deletion.")
+    boolean yes;
+
+    @Override
+    public ExitCode run(Session session) {
+      Address address = source(session);
+      Session.requireYes(yes, "The secret of a deleted push cannot be used again.");
+      session.api().call(address.delete(PUSH));
+      session.result(JsonObject.of("deleted", true), "Deleted the push of the " + address + ".");
+      return ExitCode.OK;
+    }
+  }
+}

@@ -1,0 +1,154 @@
+package io.restante.push;
+
+import io.restante.access.Caller;
+import io.restante.backoff.BackOff;
+import io.restante.identifier.Address;
+import io.restante.keys.Keys;
+import io.restante.resource.ResourceId;
+import io.restante.resource.ResourceKind;
+import io.restante.webhook.WebhookUrl;
+import jakarta.persistence.Column;
+import jakarta.persistence.Embedded;
+import jakarta.persistence.Entity;
+import jakarta.persistence.EnumType;
+import jakarta.persistence.Enumerated;
+import jakarta.persistence.GeneratedValue;
+import jakarta.persistence.GenerationType;
+import jakarta.persistence.Id;
+import jakarta.persistence.Table;
+import java.time.Instant;
+import java.util.Optional;
+
+/** The push of a queue or of a group. Each of its sends is one call. */
+@Entity
+@Table(name = "push")
+public class Push {
+
+  @Id
+  @GeneratedValue(strategy = GenerationType.IDENTITY)
+  private long id;
+
+  @Column(name = "queue_id", updatable = false)
+  private Long queueId;
+
+  @Column(name = "group_id", updatable = false)
+  private Long groupId;
+
+  private byte[] target;
+
+  @Column(name = "encryption_key")
+  private long encryptionKey;
+
+  @Enumerated(EnumType.STRING)
+  private PushBody body;
+
+  @Column(name = "timeout_seconds")
+  private int timeoutSeconds;
+
+  private int concurrency;
+
+  @Column(name = "runs_as")
+  private String runsAs;
+
+  @Column(name = "created_at")
+  private Instant createdAt;
+
+  @Embedded private BackOff backOff = BackOff.NEW;
+
+  protected Push() {}
+
+  Push(ResourceId source, Instant now) {
+    createdAt = now;
+    queueId = source.kind() == ResourceKind.QUEUE ? (Long) source.id() : null;
+    groupId = source.kind() == ResourceKind.GROUP ? (Long) source.id() : null;
+  }
+
+  Caller runsAs() {
+    return new Caller(runsAs);
+  }
+
+  BackOff backOff() {
+    return backOff;
+  }
+
+  void changeBackOff(BackOff next) {
+    backOff = next;
+  }
+
+  long id() {
+    return id;
+  }
+
+  PushBody body() {
+    return body;
+  }
+
+  int timeoutSeconds() {
+    return timeoutSeconds;
+  }
+
+  int concurrency() {
+    return concurrency;
+  }
+
+  /**
+   * Returns the URL and the secrets, or nothing if the push is new or they are damaged.
+   *
+   * @throws io.restante.keys.MissingKeyException if this node does not have the encryption key
+   */
+  Optional<PushTarget> target(Keys keys) {
+    return Optional.ofNullable(target)
+        .flatMap(encrypted -> keys.decrypt(encrypted, encryptionKey, purpose()))
+        .map(PushTarget::parse);
+  }
+
+  /** Replaces the settings, and ends the back-off. Returns the secret if it is new. */
+  Optional<PushSecret> replace(PushRequest wanted, Caller caller, Keys keys, Instant now) {
+    WebhookUrl url = WebhookUrl.parse(wanted.url());
+    Optional<PushTarget> present = target(keys);
+    PushTarget next =
+        present
+            .map(before -> before.change(url, wanted.newSecret(), now))
+            .orElseGet(() -> PushTarget.withNewSecret(url));
+    store(next, keys);
+    body = wanted.body();
+    timeoutSeconds = wanted.timeoutSeconds();
+    concurrency = wanted.concurrency();
+    runsAs = caller.principalId();
+    backOff = backOff.ended();
+    return present.isEmpty() || wanted.newSecret() ? Optional.of(next.secret()) : Optional.empty();
+  }
+
+  /** Encrypts the target with the current key. Returns its size, or 0 if it is damaged. */
+  int encryptAgain(Keys keys) {
+    Optional<PushTarget> decrypted = target(keys);
+    decrypted.ifPresent(present -> store(present, keys));
+    return decrypted.isPresent() ? target.length : 0;
+  }
+
+  /**
+   * @param secret the secret to show, or null
+   */
+  PushState state(Address source, Keys keys, String secret) {
+    return new PushState(
+        source.resource(),
+        target(keys).map(present -> present.url().text()).orElse(null),
+        body,
+        timeoutSeconds,
+        concurrency,
+        runsAs,
+        createdAt,
+        backOff.acceptedAt(),
+        backOff.failing(),
+        secret);
+  }
+
+  private void store(PushTarget wanted, Keys keys) {
+    target = keys.encrypt(wanted.bytes(), purpose());
+    encryptionKey = Keys.encryptionKey(target).orElseThrow();
+  }
+
+  private String purpose() {
+    return queueId == null ? "push of group " + groupId : "push of queue " + queueId;
+  }
+}

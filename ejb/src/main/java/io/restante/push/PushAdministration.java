@@ -1,0 +1,131 @@
+package io.restante.push;
+
+import io.restante.access.Caller;
+import io.restante.access.Capability;
+import io.restante.access.service.AccessControl;
+import io.restante.audit.AuditEntry;
+import io.restante.audit.AuditTrail;
+import io.restante.error.NotFoundException;
+import io.restante.identifier.Address;
+import io.restante.keys.Keys;
+import io.restante.resource.Change;
+import io.restante.resource.DomainService;
+import io.restante.resource.ResourceId;
+import io.restante.topic.GroupAddress;
+import io.restante.webhook.WebhookUrl;
+import jakarta.ejb.Stateless;
+import jakarta.ejb.TransactionAttribute;
+import jakarta.ejb.TransactionAttributeType;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Sets, shows and deletes pushes. A change locks the counters of the queue or group, and then the
+ * push. It commits together with its audit entry. Each address is that of a queue or of a group.
+ */
+@Stateless
+public class PushAdministration {
+  private static final int LISTED = 100;
+
+  @Inject private PushStore store;
+  @Inject private PushSources sources;
+  @Inject private PushClient client;
+  @Inject private AccessControl access;
+  @Inject private DomainService domains;
+  @Inject private AuditTrail audit;
+  @Inject private Keys keys;
+  @Inject private Clock clock;
+
+  /** The first pushes by their resources, and the number of all. */
+  public record PushList(List<PushState> pushes, long total) {}
+
+  /** Requires the grants to read or delete a push. */
+  @TransactionAttribute(TransactionAttributeType.SUPPORTS)
+  public void requireManager(Caller caller, Address address) {
+    sources.of(address).requireManager(caller);
+  }
+
+  /** Requires the grants to set a push. */
+  @TransactionAttribute(TransactionAttributeType.SUPPORTS)
+  public void requireSetter(Caller caller, Address address) {
+    requireManager(caller, address);
+    sources.of(address).requireConsumer(caller);
+  }
+
+  /**
+   * Requires that the URL may be called. Holds no transaction, because it waits for the name
+   * service. The caller has checked the grants.
+   *
+   * @throws RestanteException WEBHOOK_REFUSED if the host is not allowed or unknown
+   */
+  @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
+  public void requireAllowed(PushRequest wanted) {
+    client.requireAllowed(WebhookUrl.parse(wanted.url()));
+  }
+
+  /**
+   * Creates or replaces a push. A message that is leased after the commit gets the new settings.
+   */
+  public Change<PushState> put(Caller caller, Address address, PushRequest wanted) {
+    requireSetter(caller, address);
+    ResourceId source = sources.of(address).lock();
+    Optional<Push> present = store.lockOf(source);
+    Push push = present.orElseGet(() -> new Push(source, clock.instant()));
+    Optional<PushSecret> secret = push.replace(wanted, caller, keys, clock.instant());
+    if (present.isEmpty()) {
+      store.add(push);
+    }
+    audit.record(
+        AuditEntry.of(caller.principalId(), "push.set")
+            .on(address)
+            .withDetail(
+                "to "
+                    + WebhookUrl.parse(wanted.url())
+                    + (secret.isPresent() ? ", new secret" : "")));
+    return new Change<>(
+        push.state(address, keys, secret.map(PushSecret::text).orElse(null)), present.isEmpty());
+  }
+
+  @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
+  public PushState get(Caller caller, Address address) {
+    requireManager(caller, address);
+    return state(store.of(sources.of(address).find()).orElseThrow(NotFoundException::new));
+  }
+
+  /** Lists the pushes that the caller may manage, if their resources have a prefix. */
+  @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
+  public PushList list(Caller caller, String domain, String prefix) {
+    // Refuses a caller without any grant in the domain, and then a domain that does not exist.
+    access.patterns(caller, List.of(Capability.QUEUE_MANAGE), domain, "pushes");
+    domains.requireId(domain);
+    List<StoredPush> all =
+        store.in(domain).stream()
+            .filter(
+                push ->
+                    push.source().resource().startsWith(prefix) && mayManage(caller, push.source()))
+            .sorted(Comparator.comparing(push -> push.source().resource()))
+            .toList();
+    return new PushList(all.stream().limit(LISTED).map(this::state).toList(), all.size());
+  }
+
+  /** Deletes a push. Calls that run are completed. */
+  public void delete(Caller caller, Address address) {
+    requireManager(caller, address);
+    store.delete(store.lockOf(sources.of(address).lock()).orElseThrow(NotFoundException::new));
+    audit.record(AuditEntry.of(caller.principalId(), "push.delete").on(address));
+  }
+
+  private boolean mayManage(Caller caller, Address source) {
+    return source instanceof GroupAddress group
+        ? access.allows(caller, Capability.GROUP_MANAGE, group)
+            && access.allows(caller, Capability.TOPIC_READ, group.topic())
+        : access.allows(caller, Capability.QUEUE_MANAGE, source);
+  }
+
+  private PushState state(StoredPush push) {
+    return push.row().state(push.source(), keys, null);
+  }
+}

@@ -1,0 +1,122 @@
+package io.restante.push;
+
+import io.micrometer.core.instrument.Counter;
+import io.restante.config.LiveConfig;
+import io.restante.config.Settings;
+import io.restante.http.CheckedClient;
+import io.restante.metrics.Meters;
+import io.restante.metrics.Metric;
+import io.restante.time.Deadline;
+import io.restante.time.Ticker;
+import io.restante.webhook.AllowedHosts;
+import io.restante.webhook.WebhookGuard;
+import io.restante.webhook.WebhookRefusedException;
+import io.restante.webhook.WebhookUrl;
+import jakarta.annotation.PostConstruct;
+import jakarta.annotation.Resource;
+import jakarta.enterprise.concurrent.ManagedThreadFactory;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.net.InetAddress;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.apache.hc.core5.http.HttpHost;
+
+/**
+ * Calls the endpoints of pushes. A call waits for the name service and the endpoint, without any
+ * lock.
+ */
+@ApplicationScoped
+class PushClient {
+  private static final String HOSTS = "restante.push.allowed-hosts";
+  private static final Metric CALLS =
+      new Metric("restante_push_calls_total", "Calls of pushes on this node");
+
+  @Inject private Settings settings;
+  @Inject private Meters meters;
+  @Inject private Ticker ticker;
+  @Inject private Clock clock;
+  @Resource private ManagedThreadFactory threadFactory;
+
+  private WebhookGuard guard;
+  private ScheduledThreadPoolExecutor alarms;
+  private CheckedClient http;
+  private volatile DeliveryJson json;
+  private volatile boolean closed;
+
+  private record Allowed(AllowedHosts hosts) {
+    @Override
+    public String toString() {
+      return "pushes to " + hosts;
+    }
+  }
+
+  /**
+   * Has a thread of its own for the time limits, because managed ones rest while the server is
+   * suspended.
+   */
+  @PostConstruct
+  void create() {
+    LiveConfig<Allowed> allowed =
+        new LiveConfig<>(() -> new Allowed(AllowedHosts.read(settings, HOSTS)), ticker::nanos);
+    guard = new WebhookGuard(() -> allowed.get().hosts(), InetAddress::getAllByName);
+    alarms =
+        new ScheduledThreadPoolExecutor(1, threadFactory, new ThreadPoolExecutor.DiscardPolicy());
+    alarms.setRemoveOnCancelPolicy(true);
+    http =
+        new CheckedClient(
+            (task, delay) -> alarms.schedule(task, delay.toMillis(), TimeUnit.MILLISECONDS),
+            Duration.ofSeconds(PushRequest.LONGEST_TIMEOUT_SECONDS));
+    Stream.of(CallResult.Outcome.values()).forEach(this::calls);
+  }
+
+  void open(DeliveryJson format) {
+    json = format;
+  }
+
+  /** Ends the calls that run. Their messages are released. */
+  void close() {
+    closed = true;
+    http.close();
+    alarms.shutdownNow();
+  }
+
+  void requireAllowed(WebhookUrl url) {
+    guard.requireAllowed(url, HOSTS);
+  }
+
+  /** Calls the endpoint once, unless the time for that is over. */
+  CallResult call(StoredPush push, PushTarget target, PushedMessage message, Deadline deadline) {
+    CallResult result;
+    try {
+      List<HttpHost> addresses = target.url().at(guard.resolve(target.url()));
+      if (deadline.isOver()) {
+        return CallResult.WITHDRAWN;
+      }
+      result =
+          CallResult.of(
+              http.post(
+                  addresses,
+                  () ->
+                      CallContent.request(
+                          target, push.source(), push.row().body(), message, json, clock.instant()),
+                  deadline));
+    } catch (WebhookRefusedException e) {
+      result = new CallResult(CallResult.Outcome.RELEASED, e.code(), null);
+    }
+    if (closed && result.outcome() != CallResult.Outcome.ACKED) {
+      return CallResult.WITHDRAWN;
+    }
+    calls(result.outcome()).increment();
+    return result;
+  }
+
+  private Counter calls(CallResult.Outcome outcome) {
+    return meters.counter(CALLS, "outcome", outcome.name());
+  }
+}

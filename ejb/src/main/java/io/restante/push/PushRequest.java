@@ -1,0 +1,39 @@
+package io.restante.push;
+
+import io.restante.error.ValidationFailedException;
+import io.restante.webhook.WebhookUrl;
+
+/**
+ * The settings of a push. An absent field has its default.
+ *
+ * @param concurrency the most calls at the same time, on each node
+ * @param newSecret whether a push that exists gets another secret
+ */
+public record PushRequest(
+    String url, PushBody body, Integer timeoutSeconds, Integer concurrency, Boolean newSecret) {
+  static final int LONGEST_TIMEOUT_SECONDS = 600;
+  private static final int MOST_CALLS = 32;
+
+  public PushRequest {
+    url = WebhookUrl.parse(url).text();
+    body = body == null ? PushBody.DELIVERY : body;
+    timeoutSeconds = within("timeoutSeconds", timeoutSeconds, 30, LONGEST_TIMEOUT_SECONDS);
+    concurrency = within("concurrency", concurrency, 8, MOST_CALLS);
+    newSecret = Boolean.TRUE.equals(newSecret);
+    // The normal form may have one more character, and must be read again.
+    WebhookUrl.parse(url);
+  }
+
+  private static int within(String field, Integer value, int otherwise, int most) {
+    if (value != null && (value < 1 || value > most)) {
+      throw new ValidationFailedException(field, "must be 1 to " + most);
+    }
+    return value == null ? otherwise : value;
+  }
+
+  /** Returns no path and no query, which may contain secrets. */
+  @Override
+  public String toString() {
+    return "a push to " + WebhookUrl.parse(url);
+  }
+}

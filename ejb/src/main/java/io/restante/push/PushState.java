@@ -1,0 +1,30 @@
+package io.restante.push;
+
+import io.restante.backoff.Failing;
+import java.time.Instant;
+
+/**
+ * A push as its operator sees it.
+ *
+ * @param resource its queue or group, as grants name it
+ * @param url null if the stored one is damaged
+ * @param lastAcceptedAt when the endpoint last accepted a message, exact to 10 seconds; or null
+ * @param failing null unless the push backs off
+ * @param secret null, except in the answer that creates it
+ */
+public record PushState(
+    String resource,
+    String url,
+    PushBody body,
+    int timeoutSeconds,
+    int concurrency,
+    String runsAs,
+    Instant createdAt,
+    Instant lastAcceptedAt,
+    Failing failing,
+    String secret) {
+  @Override
+  public String toString() {
+    return "the push of " + resource;
+  }
+}

@@ -1,0 +1,131 @@
+package io.restante.push;
+
+import io.restante.backoff.BackOff;
+import io.restante.backoff.SendReport;
+import io.restante.database.Entities;
+import io.restante.database.Row;
+import io.restante.database.Sql;
+import io.restante.resource.ResourceId;
+import io.restante.resource.ResourceKind;
+import jakarta.ejb.Stateless;
+import jakarta.ejb.TransactionAttribute;
+import jakarta.ejb.TransactionAttributeType;
+import jakarta.inject.Inject;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.PersistenceContext;
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+import org.jboss.logging.Logger;
+
+/**
+ * Table {@code push}. A call locks the row alone, in a short transaction. If a node dies during a
+ * trial, the next trial begins when the lease has expired.
+ */
+@Stateless
+public class PushStore {
+  private static final Logger LOG = Logger.getLogger(PushStore.class);
+  private static final String WITH_SOURCE =
+      """
+      select new io.restante.push.StoredPush(
+          p, d.name, q.name, t.name, g.name, coalesce(q.maxLeaseSeconds, g.maxLeaseSeconds))
+        from Push p left join Queue q on q.id = p.queueId
+          left join io.restante.topic.group.store.Group g on g.id = p.groupId left join Topic t on t.id = g.topicId
+          join Domain d on d.id = coalesce(q.domainId, t.domainId)
+      """;
+  private static final Sql UNFINISHED =
+      new Sql(
+          """
+          SELECT COALESCE(c.stored_messages - c.dead_letter_messages, g.unfinished, 0)
+            FROM push p LEFT JOIN queue_counter c ON c.queue_id = p.queue_id
+              LEFT JOIN topic_progress g ON g.group_id = p.group_id
+            WHERE p.id = ?""");
+
+  @PersistenceContext private EntityManager entities;
+  @Inject private Clock clock;
+
+  @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
+  public List<StoredPush> all() {
+    return entities.createQuery(WITH_SOURCE, StoredPush.class).getResultList();
+  }
+
+  @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
+  public List<StoredPush> in(String domain) {
+    return where("d.name", domain);
+  }
+
+  @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
+  public Optional<StoredPush> read(long id) {
+    return where("p.id", id).stream().findFirst();
+  }
+
+  @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
+  public Optional<StoredPush> of(ResourceId source) {
+    return where(field(source), source.id()).stream().findFirst();
+  }
+
+  /** Locks the push of a queue or group, which the caller has locked. */
+  public Optional<Push> lockOf(ResourceId source) {
+    return entities
+        .createQuery("select p.id from Push p where " + field(source) + " = :id", Long.class)
+        .setParameter("id", source.id())
+        .getResultList()
+        .stream()
+        .findFirst()
+        .flatMap(this::lock);
+  }
+
+  public Optional<Push> lock(long id) {
+    return Optional.ofNullable(Entities.lock(entities, Push.class, id));
+  }
+
+  public void add(Push push) {
+    entities.persist(push);
+  }
+
+  public void delete(Push locked) {
+    entities.remove(locked);
+  }
+
+  /** Returns true if the source has no message that is leased or waits for an attempt. */
+  public boolean isDrained(StoredPush push) {
+    return UNFINISHED.list(entities, Row::number, push.row().id()).contains(0L);
+  }
+
+  /**
+   * Begins a trial. Returns nothing if the push has changed since it was read: another node may
+   * have been first.
+   */
+  public Optional<StoredPush> beginTrial(StoredPush read) {
+    Optional<Push> unchanged =
+        lock(read.row().id())
+            .filter(push -> push.backOff().revision() == read.backOff().revision());
+    unchanged.ifPresent(
+        push -> push.changeBackOff(push.backOff().withTrialAt(clock.instant().plus(read.lease()))));
+    return unchanged.map(read::with);
+  }
+
+  /** Stores the result of a call. Returns the push after that, or nothing if it was deleted. */
+  public Optional<StoredPush> apply(StoredPush begun, SendReport report) {
+    String subject = "The push of " + begun.source().domain() + "/" + begun.source().resource();
+    Optional<Push> present = lock(begun.row().id());
+    present.ifPresent(
+        push -> {
+          BackOff before = push.backOff();
+          push.changeBackOff(before.after(report, begun.backOff().revision(), clock.instant()));
+          push.backOff().logChange(before, LOG, subject);
+        });
+    return present.map(begun::with);
+  }
+
+  private List<StoredPush> where(String field, Object value) {
+    return entities
+        .createQuery(WITH_SOURCE + " where " + field + " = :value", StoredPush.class)
+        .setParameter("value", value)
+        .getResultList();
+  }
+
+  private static String field(ResourceId source) {
+    return source.kind() == ResourceKind.QUEUE ? "p.queueId" : "p.groupId";
+  }
+}

@@ -1,0 +1,50 @@
+package io.restante.push;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import io.restante.webhook.WebhookUrl;
+import java.time.Duration;
+import java.time.Instant;
+
+/**
+ * The URL and the secrets of a push. They are stored encrypted.
+ *
+ * @param former the secret before the last change, which also signs until {@code formerUntil}
+ */
+record PushTarget(WebhookUrl url, PushSecret secret, PushSecret former, Instant formerUntil) {
+  private static final Duration OVERLAP = Duration.ofDays(1);
+  private static final String BETWEEN = "\n";
+
+  static PushTarget withNewSecret(WebhookUrl url) {
+    PushSecret secret = PushSecret.generate();
+    return new PushTarget(url, secret, secret, Instant.EPOCH);
+  }
+
+  static PushTarget parse(byte[] clear) {
+    String[] parts = new String(clear, US_ASCII).split(BETWEEN, -1);
+    return new PushTarget(
+        WebhookUrl.parse(parts[0]),
+        new PushSecret(parts[1]),
+        new PushSecret(parts[2]),
+        Instant.parse(parts[3]));
+  }
+
+  byte[] bytes() {
+    return String.join(BETWEEN, url.text(), secret.text(), former.text(), formerUntil.toString())
+        .getBytes(US_ASCII);
+  }
+
+  PushTarget change(WebhookUrl other, boolean newSecret, Instant now) {
+    return newSecret
+        ? new PushTarget(other, PushSecret.generate(), secret, now.plus(OVERLAP))
+        : new PushTarget(other, secret, former, formerUntil);
+  }
+
+  /** Returns the header {@code webhook-signature}. */
+  String sign(String id, Instant now, byte[] body) {
+    String signature = secret.sign(id, now.getEpochSecond(), body);
+    return now.isBefore(formerUntil)
+        ? signature + " " + former.sign(id, now.getEpochSecond(), body)
+        : signature;
+  }
+}

@@ -1,0 +1,255 @@
+package io.restante.push;
+
+import io.restante.access.Caller;
+import io.restante.backoff.SendReport;
+import io.restante.backoff.Settling;
+import io.restante.error.ErrorCode;
+import io.restante.keys.Keys;
+import io.restante.time.Deadline;
+import io.restante.time.Ticker;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutorService;
+
+/**
+ * Runs one push on this node. It has at most one receive, and up to {@code concurrency} calls. The
+ * receive, the back-off and each settlement are commits of their own, and no lock is held during a
+ * call. If the node dies, the leases expire, and the messages are pushed again.
+ *
+ * <p>After a failure or during a back-off there is no receive, until {@link Pushers} passes the row
+ * again.
+ */
+final class Pusher {
+  private static final Duration LONGEST_WAIT = Duration.ofSeconds(20);
+  private static final int NACKS_IN_A_ROW = 10;
+  private static final String WORK = "A push";
+
+  private final Node node;
+  private final PushSource source;
+
+  private StoredPush push;
+  private PushReceive receive;
+  private int calls;
+  private int nacks;
+  private boolean ended;
+
+  /**
+   * What all pushes of a node share.
+   *
+   * @param steps the threads that begin and end receives
+   * @param threads has a thread for each slot
+   */
+  record Node(
+      PushStore store,
+      PushClient client,
+      CallSlots slots,
+      ExecutorService steps,
+      ExecutorService threads,
+      Keys keys,
+      Clock clock,
+      Ticker ticker) {}
+
+  Pusher(Node node, PushSource source, StoredPush push) {
+    this.node = node;
+    this.source = source;
+    this.push = push;
+  }
+
+  /**
+   * Takes the row as it was just read, and starts a receive if one may run. An outdated row does no
+   * harm, because it is read again before a message is sent.
+   */
+  synchronized void update(StoredPush read) {
+    if (read.backOff().revision() != push.backOff().revision()) {
+      nacks = 0;
+      cancelReceive();
+    }
+    push = read;
+    start();
+  }
+
+  /**
+   * Returns false if a new pusher must run the row. After a restore, its id may be that of another
+   * push.
+   */
+  synchronized boolean runs(StoredPush read) {
+    return !ended && read.source().equals(push.source());
+  }
+
+  /** Leases no more. Calls that run are completed. */
+  synchronized void end() {
+    ended = true;
+    cancelReceive();
+  }
+
+  private void cancelReceive() {
+    if (receive != null) {
+      receive.cancel();
+    }
+  }
+
+  private synchronized void start() {
+    StoredPush begun = push;
+    int free = begun.row().concurrency() - calls;
+    if (ended || receive != null || free <= 0 || !begun.backOff().isDue(node.clock().instant())) {
+      return;
+    }
+    PushReceive next = new PushReceive(node.slots(), node.steps(), () -> onEmpty(begun));
+    receive = next;
+    var unused =
+        CompletableFuture.completedStage(begun.backOff().isFailing() ? 1 : free)
+            .thenComposeAsync(most -> receive(next, begun, most), node.steps())
+            .whenCompleteAsync((nothing, failure) -> onEnd(next, failure), node.steps());
+  }
+
+  private CompletionStage<Void> receive(PushReceive next, StoredPush begun, int most) {
+    Caller caller = begun.row().runsAs();
+    PushTarget target = begun.row().target(node.keys()).orElse(null);
+    if (target == null || !source.mayConsume(caller)) {
+      ErrorCode why = target == null ? ErrorCode.STORAGE_DAMAGED : ErrorCode.FORBIDDEN;
+      follow(node.store().apply(begun, SendReport.failed(why.name(), null)));
+      return CompletableFuture.completedStage(null);
+    }
+    return next.takeSlots(target.url().hostAndPort(), most)
+        .thenCompose(slots -> source.receive(caller, begun.request(slots), LONGEST_WAIT, next))
+        .thenAcceptAsync(messages -> startCalls(next, begun, target, messages), node.steps());
+  }
+
+  private void onEnd(PushReceive finished, Throwable failure) {
+    finished.giveSlotsBack();
+    synchronized (this) {
+      receive = null;
+    }
+    if (failure == null) {
+      start();
+    } else {
+      Settling.logUnlessRefused(WORK, failure);
+    }
+  }
+
+  /** Ends a back-off if no message is left for a trial. */
+  private void onEmpty(StoredPush begun) {
+    try {
+      if (begun.backOff().isFailing() && node.store().isDrained(begun)) {
+        follow(node.store().apply(begun, SendReport.IDLE));
+      }
+    } catch (RuntimeException failure) {
+      Settling.logUnlessRefused(WORK, failure);
+    }
+  }
+
+  private void startCalls(
+      PushReceive from, StoredPush begun, PushTarget target, List<PushedMessage> messages) {
+    if (messages.isEmpty()) {
+      return;
+    }
+    Deadline deadline = Deadline.in(begun.lease().dividedBy(2));
+    Optional<StoredPush> confirmed = confirm(begun);
+    synchronized (this) {
+      calls += messages.size();
+    }
+    for (PushedMessage message : messages) {
+      from.passSlot();
+      node.threads()
+          .execute(
+              () -> {
+                try {
+                  settle(
+                      begun,
+                      message,
+                      confirmed
+                          .map(present -> call(present, target, message, deadline))
+                          .orElse(CallResult.WITHDRAWN));
+                } catch (RuntimeException failure) {
+                  Settling.logUnlessRefused(WORK, failure);
+                } finally {
+                  endCall(target);
+                }
+              });
+    }
+  }
+
+  /**
+   * Reads the push after the receive, so that no message goes to an earlier URL or is sent during a
+   * back-off. Begins the trial if one is due. Returns nothing if the messages must be released.
+   */
+  private Optional<StoredPush> confirm(StoredPush begun) {
+    try {
+      Optional<StoredPush> present = node.store().read(begun.row().id());
+      follow(present);
+      Optional<StoredPush> unchanged =
+          present.filter(
+              read -> read.backOff().revision() == begun.backOff().revision() && !hasEnded());
+      if (unchanged.isEmpty() || !begun.backOff().isFailing()) {
+        return unchanged.map(read -> begun.with(read.row()));
+      }
+      Optional<StoredPush> trial = node.store().beginTrial(begun);
+      trial.ifPresent(this::update);
+      return trial;
+    } catch (RuntimeException failure) {
+      Settling.logUnlessRefused(WORK, failure);
+      return Optional.empty();
+    }
+  }
+
+  /**
+   * Stores a back-off before the message is released, so that no other receive sends it at once.
+   */
+  private CallResult call(
+      StoredPush begun, PushTarget target, PushedMessage message, Deadline deadline) {
+    CallResult result = node.client().call(begun, target, message, deadline);
+    SendReport report =
+        result.report(countNacks(begun, result) >= NACKS_IN_A_ROW || begun.backOff().isFailing());
+    try {
+      if (begun.backOff().isChangedBy(report, node.clock().instant())) {
+        follow(node.store().apply(begun, report));
+      }
+    } catch (RuntimeException failure) {
+      // The answer still counts for the message.
+      Settling.logUnlessRefused(WORK, failure);
+    }
+    return result;
+  }
+
+  private synchronized int countNacks(StoredPush begun, CallResult result) {
+    if (begun.backOff().revision() == push.backOff().revision()) {
+      nacks = result.outcome() == CallResult.Outcome.NACKED ? nacks + 1 : 0;
+    }
+    return nacks;
+  }
+
+  private void settle(StoredPush begun, PushedMessage message, CallResult result) {
+    Settling.repeat(
+        () ->
+            source
+                .settle(
+                    begun.row().runsAs(),
+                    result.outcome().settlement,
+                    result.settlement(message.token()))
+                .toCompletableFuture()
+                .join(),
+        begun.lease(),
+        node.ticker());
+  }
+
+  private void endCall(PushTarget target) {
+    node.slots().giveBack(target.url().hostAndPort(), 1);
+    synchronized (this) {
+      calls--;
+    }
+    start();
+  }
+
+  /** Takes the row, or ends if it was deleted. */
+  private void follow(Optional<StoredPush> present) {
+    present.ifPresentOrElse(this::update, this::end);
+  }
+
+  private synchronized boolean hasEnded() {
+    return ended;
+  }
+}

@@ -1,0 +1,122 @@
+package io.restante.push;
+
+import io.restante.backoff.SendThreads;
+import io.restante.config.Settings;
+import io.restante.job.MaintenanceTask;
+import io.restante.keys.Keys;
+import io.restante.metrics.Meters;
+import io.restante.metrics.Metric;
+import io.restante.time.StopLimit;
+import io.restante.time.Ticker;
+import jakarta.annotation.Resource;
+import jakarta.enterprise.concurrent.ManagedThreadFactory;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Produces;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Keeps a {@link Pusher} running for each push, on every node. There is no leader: the leases
+ * distribute the messages.
+ */
+@ApplicationScoped
+public class Pushers {
+  /** These threads wait only for short statements. Each push has at most two tasks for them. */
+  private static final int STEP_THREADS = 4;
+
+  @Inject private PushStore store;
+  @Inject private PushSources sources;
+  @Inject private PushClient client;
+  @Inject private Settings settings;
+  @Inject private Keys keys;
+  @Inject private Meters meters;
+  @Inject private Clock clock;
+  @Inject private Ticker ticker;
+  @Resource private ManagedThreadFactory threadFactory;
+
+  private final Map<Long, Pusher> pushers = new HashMap<>();
+  private final AtomicLong failing = new AtomicLong();
+
+  /** Null before the start and after the stop. */
+  private Pusher.Node node;
+
+  /** Reads the settings, so that a wrong one stops the deployment. Starts no thread. */
+  public synchronized void start(DeliveryJson json) {
+    int threads = (int) settings.number("restante.push.threads", 64, 2, 256);
+    client.open(json);
+    meters.gauge(new Metric("restante_push_failing", "Pushes that back off"), failing::get);
+    node =
+        new Pusher.Node(
+            store,
+            client,
+            new CallSlots(threads),
+            SendThreads.upTo(STEP_THREADS, threadFactory),
+            SendThreads.upTo(threads, threadFactory),
+            keys,
+            clock,
+            ticker);
+  }
+
+  /**
+   * Leases no more, waits for the calls that run, and releases the messages of those that take too
+   * long. To be called while the commands still run.
+   */
+  public void stop() {
+    Pusher.Node stopped = endAll();
+    if (stopped == null) {
+      return;
+    }
+    try {
+      stopped.slots().awaitFree(StopLimit.PUSH_CALLS.fromNow());
+      client.close();
+      stopped.slots().awaitFree(StopLimit.PUSH_RELEASES.fromNow());
+    } catch (InterruptedException e) {
+      client.close();
+      Thread.currentThread().interrupt();
+    }
+    stopped.steps().shutdownNow();
+    stopped.threads().shutdownNow();
+  }
+
+  /** Starts the pushes that are new, or whose back-off has ended. Does not wait for their calls. */
+  void startDue() {
+    List<StoredPush> all = store.all();
+    failing.set(all.stream().filter(push -> push.backOff().isFailing()).count());
+    follow(all);
+  }
+
+  private synchronized void follow(List<StoredPush> all) {
+    if (node == null) {
+      return;
+    }
+    Map<Long, Pusher> others = new HashMap<>(pushers);
+    pushers.clear();
+    for (StoredPush push : all) {
+      long id = push.row().id();
+      boolean continues = others.containsKey(id) && others.get(id).runs(push);
+      pushers.put(
+          id, continues ? others.remove(id) : new Pusher(node, sources.of(push.source()), push));
+      pushers.get(id).update(push);
+    }
+    others.values().forEach(Pusher::end);
+  }
+
+  private synchronized Pusher.Node endAll() {
+    Pusher.Node running = node;
+    node = null;
+    pushers.values().forEach(Pusher::end);
+    return running;
+  }
+
+  @ApplicationScoped
+  static class Tasks {
+    @Produces
+    MaintenanceTask startDue(Pushers pushers) {
+      return MaintenanceTask.at("*", "push messages", pushers::startDue);
+    }
+  }
+}

@@ -1,0 +1,43 @@
+package io.restante.push;
+
+import io.restante.backoff.BackOff;
+import io.restante.identifier.Address;
+import io.restante.queue.QueueAddress;
+import io.restante.queue.ReceiveRequest;
+import io.restante.topic.GroupAddress;
+import io.restante.topic.TopicAddress;
+import java.time.Duration;
+
+/** A push with its queue or group, as they were read at one time. */
+public record StoredPush(Push row, Address source, int maxLeaseSeconds) {
+  /** For the query. Either the queue is null, or the topic and the group. */
+  public StoredPush(
+      Push row, String domain, String queue, String topic, String group, Integer maxLeaseSeconds) {
+    this(
+        row,
+        queue == null
+            ? new GroupAddress(new TopicAddress(domain, topic), group)
+            : new QueueAddress(domain, queue),
+        maxLeaseSeconds);
+  }
+
+  BackOff backOff() {
+    return row.backOff();
+  }
+
+  StoredPush with(Push changed) {
+    return new StoredPush(changed, source, maxLeaseSeconds);
+  }
+
+  /**
+   * Returns the length of a lease. A call may take half of it, and the rest is for the settlement.
+   */
+  Duration lease() {
+    return Duration.ofSeconds(Math.min(2L * row.timeoutSeconds(), maxLeaseSeconds));
+  }
+
+  /** Returns a request that is refused if protected parts would be missing. */
+  ReceiveRequest request(int messages) {
+    return new ReceiveRequest(null, messages, ReceiveRequest.MAX_BYTES, lease()).withComplete(true);
+  }
+}

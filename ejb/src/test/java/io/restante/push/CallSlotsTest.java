@@ -1,0 +1,35 @@
+package io.restante.push;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.Test;
+
+class CallSlotsTest {
+  private final CallSlots slots = new CallSlots(8);
+
+  @Test
+  void hostGetsHalfAndItsWaitingRequestDelaysNoOtherHost() {
+    assertThat(slots.take("a", 32)).isCompletedWithValue(4);
+    CompletionStage<Integer> waiting = slots.take("a", 32);
+
+    assertThat(slots.take("b", 3)).isCompletedWithValue(3);
+    assertThat(waiting).isNotDone();
+
+    slots.giveBack("a", 2);
+    assertThat(waiting).isCompletedWithValue(2);
+  }
+
+  @Test
+  void fullNodeServesRequestsInTheirOrder() {
+    assertThat(slots.take("a", 4)).isCompletedWithValue(4);
+    assertThat(slots.take("b", 4)).isCompletedWithValue(4);
+    CompletionStage<Integer> first = slots.take("c", 4);
+    CompletionStage<Integer> second = slots.take("a", 4);
+
+    slots.giveBack("a", 1);
+
+    assertThat(first).isCompletedWithValue(1);
+    assertThat(second).isNotDone();
+  }
+}

@@ -1,0 +1,42 @@
+package io.restante.web.push;
+
+import io.restante.identifier.Address;
+import io.restante.push.PushAdministration;
+import io.restante.push.PushRequest;
+import io.restante.push.PushState;
+import io.restante.resource.Change;
+import io.restante.web.call.Call;
+import io.restante.web.idempotency.Responses;
+import io.restante.web.idempotency.Writes;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.core.Response;
+
+/** The writes that the pushes of queues and groups share. */
+@ApplicationScoped
+class PushWrites {
+  static final String REPLACES =
+      "Replaces all settings, and ends the back-off. The push runs as the caller. Only the response that creates a secret shows it.";
+
+  @Inject private PushAdministration pushes;
+  @Inject private Writes writes;
+
+  Response put(Call call, Address source, PushRequest request) {
+    return writes.runSecretAfter(
+        call.facts(),
+        request,
+        (access, caller) -> pushes.requireSetter(caller, source),
+        () -> pushes.requireAllowed(request),
+        () -> {
+          Change<PushState> change = pushes.put(call.caller(), source, request);
+          return Responses.json(change.created() ? 201 : 200, change.state());
+        });
+  }
+
+  Response delete(Call call, Address source) {
+    return writes.run(
+        call.facts(),
+        (access, caller) -> pushes.requireManager(caller, source),
+        () -> pushes.delete(call.caller(), source));
+  }
+}

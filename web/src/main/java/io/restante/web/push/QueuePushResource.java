@@ -1,0 +1,70 @@
+package io.restante.web.push;
+
+import io.restante.push.PushAdministration;
+import io.restante.push.PushRequest;
+import io.restante.push.PushState;
+import io.restante.web.call.QueueCall;
+import io.restante.web.error.OpenApiRefusals;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.BeanParam;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.PUT;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.extensions.Extension;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+
+/** Routes that set, show and delete the push of a queue. */
+@Path("/v1/domains/{domain}/queues/{queue}/push")
+@ApplicationScoped
+@Produces(MediaType.APPLICATION_JSON)
+@Tag(name = "Push")
+public class QueuePushResource {
+  @Inject private PushAdministration pushes;
+  @Inject private PushWrites writes;
+
+  @PUT
+  @Consumes(MediaType.APPLICATION_JSON)
+  @Extension(name = OpenApiRefusals.ALSO, value = "WEBHOOK_REFUSED")
+  @Operation(
+      operationId = "putQueuePush",
+      summary = "Push the messages of a queue to an HTTP endpoint",
+      description = PushWrites.REPLACES)
+  @APIResponse(
+      responseCode = "200",
+      description = "Replaced",
+      content = @Content(schema = @Schema(implementation = PushState.class)))
+  @APIResponse(
+      responseCode = "201",
+      description = "Created",
+      content = @Content(schema = @Schema(implementation = PushState.class)))
+  public Response put(@BeanParam QueueCall call, PushRequest request) {
+    return writes.put(call, call.address(), request);
+  }
+
+  @GET
+  @Operation(operationId = "getQueuePush", summary = "Show the push of a queue")
+  public PushState get(@BeanParam QueueCall call) {
+    return pushes.get(call.caller(), call.address());
+  }
+
+  @DELETE
+  @Produces(MediaType.WILDCARD)
+  @Operation(
+      operationId = "deleteQueuePush",
+      summary = "Delete the push of a queue",
+      description = "The messages wait for other consumers.")
+  @APIResponse(responseCode = "204", description = "Deleted")
+  public Response delete(@BeanParam QueueCall call) {
+    return writes.delete(call, call.address());
+  }
+}
