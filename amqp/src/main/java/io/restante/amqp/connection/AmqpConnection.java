@@ -255,11 +255,8 @@ public final class AmqpConnection implements Peer {
   }
 
   private void read() {
-    if (!input.isEmpty()) {
-      active = true;
-      lastInput = now();
-    }
-    while (!input.isEmpty() && isReading() && !holding && hasRoomForAnswers()) {
+    // The socket adds input at any time, so each look at it must be able to note the first bytes.
+    while (hasInput() && isReading() && !holding && hasRoomForAnswers()) {
       try {
         engine.read(input, this::onEvent);
       } catch (RuntimeException malformed) {
@@ -273,9 +270,18 @@ public final class AmqpConnection implements Peer {
         write();
       }
     }
-    if (!isReading()) {
+    if (!isReading() && hasInput()) {
       input.clear();
     }
+  }
+
+  private boolean hasInput() {
+    if (input.isEmpty()) {
+      return false;
+    }
+    active = true;
+    lastInput = now();
+    return true;
   }
 
   private boolean isReading() {

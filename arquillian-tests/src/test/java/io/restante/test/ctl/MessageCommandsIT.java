@@ -50,7 +50,9 @@ class MessageCommandsIT {
     ctl.ok("create group prices/shop");
     for (String source : List.of("hello", "topics/prices/groups/shop")) {
       assertThat(ctl.ok("push set " + source + " http://127.0.0.1:9/a")).startsWith("whsec_");
-      assertThat(ctl.ok("push set " + source + " http://127.0.0.1:9/b --body payload --timeout 5"))
+      assertThat(
+              ctl.ok(
+                  "push set " + source + " http://127.0.0.1:9/b --body payload --call-timeout 5"))
           .isEmpty();
       assertThat(ctl.json("push show " + source).path("body").asText()).isEqualTo("PAYLOAD");
       assertThat(ctl.ok("list pushes")).containsPattern(source + " +http://127.0.0.1:9/b");

@@ -50,7 +50,7 @@ final class PushCommand {
     String body;
 
     @Option(
-        names = "--timeout",
+        names = "--call-timeout",
         paramLabel = "SECONDS",
         description = "The limit of a call. Default: 30.")
     Integer timeoutSeconds;
