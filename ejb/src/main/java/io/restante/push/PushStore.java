@@ -31,7 +31,7 @@ public class PushStore {
           p, d.name, q.name, t.name, g.name, coalesce(q.maxLeaseSeconds, g.maxLeaseSeconds))
         from Push p left join Queue q on q.id = p.queueId
           left join io.restante.topic.group.store.Group g on g.id = p.groupId left join Topic t on t.id = g.topicId
-          join Domain d on d.id = coalesce(q.domainId, t.domainId)
+          left join Domain d on d.id = coalesce(q.domainId, t.domainId)
       """;
   private static final Sql UNFINISHED =
       new Sql(

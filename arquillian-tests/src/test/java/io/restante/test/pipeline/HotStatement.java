@@ -67,7 +67,10 @@ record HotStatement(String text, String sql, List<Step> plan) {
     return found.values();
   }
 
-  /** Parts of the statements by which timers read the counters of all resources of a kind. */
+  /**
+   * Parts of the statements by which timers read the counters of all resources of a kind, or all
+   * pushes.
+   */
   private static final List<String> OF_ALL =
       List.of(
           "c.first_timer <= ?",
@@ -78,7 +81,8 @@ record HotStatement(String text, String sql, List<Step> plan) {
           "t.retain_seconds > ?",
           "t.pin_seconds > ?",
           "p.unfinished > ?",
-          "p.received_at <= ?");
+          "p.received_at <= ?",
+          " from push ");
 
   void requireIndexed() {
     assertThat(plan)

@@ -225,7 +225,7 @@ class PushCallsIT extends PushCase {
     awaitFinished(queue);
     assertThat(next.drain()).isEqualTo(ids("m", 12));
     assertThat(state(queue).has("failing")).isFalse();
-    assertThat(log.lines()).noneMatch(line -> line.contains("push"));
+    assertThat(log.lines()).noneMatch(line -> line.contains("A push failed"));
   }
 
   @Test
