@@ -15,6 +15,9 @@ public record PushRequest(
   private static final int MOST_CALLS = 32;
 
   public PushRequest {
+    if (url == null) {
+      throw new ValidationFailedException("url", "is required");
+    }
     url = WebhookUrl.parse(url).text();
     body = body == null ? PushBody.DELIVERY : body;
     timeoutSeconds = within("timeoutSeconds", timeoutSeconds, 30, LONGEST_TIMEOUT_SECONDS);

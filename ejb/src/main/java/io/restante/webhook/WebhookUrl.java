@@ -135,7 +135,7 @@ public record WebhookUrl(String scheme, String host, int port, String target) {
     try {
       return new URI(text);
     } catch (URISyntaxException e) {
-      throw refused("must be a URL");
+      throw refused("must be a URL that begins with http:// or https://");
     }
   }
 

@@ -98,6 +98,8 @@ class PushSettingsIT extends PushCase {
       Refusals.require(reply, 400, "VALIDATION_FAILED");
       assertThat(reply.text("detail")).contains(wrong.keySet());
     }
+    assertThat(queue.caller().put(queue.path() + "/push", Map.of()).text("detail"))
+        .contains("url is required");
     Reply unlisted = push(queue, Map.of("url", "http://127.0.0.2:9/"));
     Refusals.require(unlisted, 400, "WEBHOOK_REFUSED");
     assertThat(unlisted.text("detail")).contains("restante.push.allowed-hosts");

@@ -55,6 +55,7 @@ public final class SubqueueBench {
     if (!form.snapshot().isZero()) {
       withSnapshot();
     }
+    new TurnLayouts(form, servers.jdbc(), figures).run();
   }
 
   private void withSnapshot() {
