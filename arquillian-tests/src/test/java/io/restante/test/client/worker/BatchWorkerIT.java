@@ -111,6 +111,25 @@ class BatchWorkerIT extends WorkerCase {
   }
 
   @Test
+  void lossOfOneLeaseAcknowledgesNoOtherMessageOfTheBatch() {
+    queue.enqueueAll(ids(3));
+    BlockingHandler<Batch<ReceivedMessage>> blocking = new BlockingHandler<>();
+    client
+        .worker(orders)
+        .leaseDuration(Duration.ofSeconds(6))
+        .batchHandler(10, blocking::handle)
+        .start();
+    blocking.awaitCalls(1);
+
+    eventually(() -> queue.act("cancel", "m0").expect(200));
+
+    blocking.awaitCalls(2);
+    assertThat(List.of("m1", "m2")).map(queue::state).isSubsetOf("READY", "LEASED");
+    blocking.proceed();
+    List.of("m1", "m2").forEach(id -> awaitState(queue, id, "ACKED"));
+  }
+
+  @Test
   void aThrottleLimitsTheLeasesAndLetsAcknowledgementsPass() {
     queue.enqueueAll(ids(5));
     Throttle throttle = new Throttle();

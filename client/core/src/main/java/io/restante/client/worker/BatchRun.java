@@ -16,7 +16,7 @@ record BatchRun<T>(WorkerContext context, WorkerBuilder.Settings<T> settings, Le
     try {
       held.get(0).handler().run(() -> handle(held, deliveries));
     } finally {
-      // If a lease was lost before the start, the handler has not run for the others.
+      // If a lease was lost, the handler has not run for the others, or not to its end.
       held.forEach(lease -> leases.decide(lease, HandlerOutcome.RELEASED, null));
       leases.handlerEnded();
     }
@@ -33,6 +33,10 @@ record BatchRun<T>(WorkerContext context, WorkerBuilder.Settings<T> settings, Le
       }
     } catch (Throwable thrown) {
       ofAll = thrown;
+    }
+    if (held.get(0).handler().isCancelled()) {
+      // An interrupted handler may return with its work undone, so its result does not count.
+      return;
     }
     Failures failures = new Failures(context, settings, leases);
     for (int i = 0; i < held.size(); i++) {

@@ -131,9 +131,12 @@ final class Leases {
     return true;
   }
 
-  /** Decides instead of the handler, and interrupts it. */
+  /** Decides instead of the handler, for all its leases. Then interrupts it. */
   void overrule(Lease lease, HandlerOutcome outcome, String reason) {
     if (decide(lease, outcome, reason)) {
+      all().stream()
+          .filter(other -> other.handler().equals(lease.handler()))
+          .forEach(other -> decide(other, outcome, reason));
       lease.handler().cancel();
     }
   }
