@@ -55,7 +55,6 @@ public final class SubqueueBench {
     if (!form.snapshot().isZero()) {
       withSnapshot();
     }
-    new TurnLayouts(form, servers.jdbc(), figures).run();
   }
 
   private void withSnapshot() {
