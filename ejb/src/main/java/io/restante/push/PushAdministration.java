@@ -7,6 +7,7 @@ import io.restante.audit.AuditEntry;
 import io.restante.audit.AuditTrail;
 import io.restante.error.NotFoundException;
 import io.restante.identifier.Address;
+import io.restante.identifier.Identifiers;
 import io.restante.keys.Keys;
 import io.restante.resource.Change;
 import io.restante.resource.DomainService;
@@ -98,6 +99,7 @@ public class PushAdministration {
   /** Lists the pushes that the caller may manage, if their resources have a prefix. */
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
   public PushList list(Caller caller, String domain, String prefix) {
+    Identifiers.require("domain", domain);
     // Refuses a caller without any grant in the domain, and then a domain that does not exist.
     access.patterns(caller, List.of(Capability.QUEUE_MANAGE), domain, "pushes");
     domains.requireId(domain);

@@ -100,6 +100,7 @@ class PushSettingsIT extends PushCase {
     }
     assertThat(queue.caller().put(queue.path() + "/push", Map.of()).text("detail"))
         .contains("url is required");
+    Refusals.require(domain.admin().get("/domains/%F0%9F%93%A6/pushes"), 400, "VALIDATION_FAILED");
     Reply unlisted = push(queue, Map.of("url", "http://127.0.0.2:9/"));
     Refusals.require(unlisted, 400, "WEBHOOK_REFUSED");
     assertThat(unlisted.text("detail")).contains("restante.push.allowed-hosts");
