@@ -40,6 +40,13 @@ final class CallSlots {
     return request.granted();
   }
 
+  /** Completes a request with no slot, if it still waits. */
+  synchronized void withdraw(CompletionStage<Integer> granted) {
+    if (waiting.removeIf(request -> request.granted().equals(granted))) {
+      granted.toCompletableFuture().complete(0);
+    }
+  }
+
   synchronized void giveBack(String host, int slots) {
     if (slots == 0) {
       return;

@@ -12,7 +12,6 @@ import io.restante.keys.Keys;
 import io.restante.resource.Change;
 import io.restante.resource.DomainService;
 import io.restante.resource.ResourceId;
-import io.restante.topic.GroupAddress;
 import io.restante.webhook.WebhookUrl;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
@@ -105,9 +104,8 @@ public class PushAdministration {
     domains.requireId(domain);
     List<StoredPush> all =
         store.in(domain).stream()
-            .filter(
-                push ->
-                    push.source().resource().startsWith(prefix) && mayManage(caller, push.source()))
+            .filter(push -> push.source().resource().startsWith(prefix))
+            .filter(push -> sources.of(push.source()).mayManage(caller))
             .sorted(Comparator.comparing(push -> push.source().resource()))
             .toList();
     return new PushList(all.stream().limit(LISTED).map(this::state).toList(), all.size());
@@ -118,13 +116,6 @@ public class PushAdministration {
     requireManager(caller, address);
     store.delete(store.lockOf(sources.of(address).lock()).orElseThrow(NotFoundException::new));
     audit.record(AuditEntry.of(caller.principalId(), "push.delete").on(address));
-  }
-
-  private boolean mayManage(Caller caller, Address source) {
-    return source instanceof GroupAddress group
-        ? access.allows(caller, Capability.GROUP_MANAGE, group)
-            && access.allows(caller, Capability.TOPIC_READ, group.topic())
-        : access.allows(caller, Capability.QUEUE_MANAGE, source);
   }
 
   private PushState state(StoredPush push) {

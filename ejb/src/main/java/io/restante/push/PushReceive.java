@@ -29,10 +29,18 @@ final class PushReceive implements WaitingClient {
     this.onEmpty = onEmpty;
   }
 
-  /** Completes on {@code steps}, with the number of messages that may be leased. */
+  /**
+   * Completes on {@code steps}, with the number of messages that may be leased. That is 0 if the
+   * receive is cancelled while it waits for a slot.
+   */
   CompletionStage<Integer> takeSlots(String ofHost, int most) {
     host = ofHost;
-    return slots.take(ofHost, most).thenApplyAsync(held::addAndGet, steps);
+    CompletionStage<Integer> granted = slots.take(ofHost, most);
+    wake = () -> slots.withdraw(granted);
+    if (cancelled) {
+      slots.withdraw(granted);
+    }
+    return granted.thenApplyAsync(held::addAndGet, steps);
   }
 
   /** Passes a slot to a call, which must give it back. */

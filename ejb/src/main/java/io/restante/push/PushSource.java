@@ -15,6 +15,9 @@ interface PushSource {
   /** Requires the grants to read or change the push. */
   void requireManager(Caller caller);
 
+  /** Returns true if {@link #requireManager} would succeed. Audits nothing. */
+  boolean mayManage(Caller caller);
+
   /** Requires the grants to get complete messages. */
   void requireConsumer(Caller caller);
 

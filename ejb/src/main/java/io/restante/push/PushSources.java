@@ -66,6 +66,11 @@ class PushSources {
     }
 
     @Override
+    public boolean mayManage(Caller caller) {
+      return access.allows(caller, Capability.QUEUE_MANAGE, queue);
+    }
+
+    @Override
     public void requireConsumer(Caller caller) {
       access.require(caller, Capability.QUEUE_CONSUME, queue);
       protectedContent.requireReader(caller, queue, queueDirectory.require(queue).protection());
@@ -116,6 +121,12 @@ class PushSources {
     public void requireManager(Caller caller) {
       access.require(caller, Capability.GROUP_MANAGE, group);
       access.require(caller, Capability.TOPIC_READ, group.topic());
+    }
+
+    @Override
+    public boolean mayManage(Caller caller) {
+      return access.allows(caller, Capability.GROUP_MANAGE, group)
+          && access.allows(caller, Capability.TOPIC_READ, group.topic());
     }
 
     @Override

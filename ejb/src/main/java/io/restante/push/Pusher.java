@@ -115,7 +115,11 @@ final class Pusher {
       return CompletableFuture.completedStage(null);
     }
     return next.takeSlots(target.url().hostAndPort(), most)
-        .thenCompose(slots -> source.receive(caller, begun.request(slots), LONGEST_WAIT, next))
+        .thenCompose(
+            slots ->
+                slots == 0
+                    ? CompletableFuture.completedStage(List.<PushedMessage>of())
+                    : source.receive(caller, begun.request(slots), LONGEST_WAIT, next))
         .thenAcceptAsync(messages -> startCalls(next, begun, target, messages), node.steps());
   }
 

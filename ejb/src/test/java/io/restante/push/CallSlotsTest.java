@@ -21,6 +21,21 @@ class CallSlotsTest {
   }
 
   @Test
+  void withdrawnRequestGetsNoSlotAndAGrantedOneKeepsItsSlots() {
+    CompletionStage<Integer> granted = slots.take("a", 4);
+    CompletionStage<Integer> withdrawn = slots.take("a", 4);
+    CompletionStage<Integer> later = slots.take("a", 4);
+
+    slots.withdraw(granted);
+    slots.withdraw(withdrawn);
+    slots.giveBack("a", 1);
+
+    assertThat(granted).isCompletedWithValue(4);
+    assertThat(withdrawn).isCompletedWithValue(0);
+    assertThat(later).isCompletedWithValue(1);
+  }
+
+  @Test
   void fullNodeServesRequestsInTheirOrder() {
     assertThat(slots.take("a", 4)).isCompletedWithValue(4);
     assertThat(slots.take("b", 4)).isCompletedWithValue(4);

@@ -187,6 +187,25 @@ class PushCallsIT extends PushCase {
   }
 
   @Test
+  void pushThatLeavesASilentHostDoesNotWaitForIt() {
+    endpoint.answering(this::hold);
+    RestQueue stays = RestQueue.in(domain, ONE_ATTEMPT);
+    RestQueue leaves = RestQueue.in(domain, ONE_ATTEMPT);
+    push(leaves, Map.of()).expect(201);
+    stays.enqueueAll(ids("m", 32));
+    push(stays, Map.of("concurrency", 32, "timeoutSeconds", 150)).expect(201);
+    endpoint.awaitCalls(RUN, 32);
+    leaves.enqueue("m").expect(201);
+
+    try (WebhookReceiver other = WebhookReceiver.start()) {
+      push(leaves, Map.of("url", other.url(RUN))).expect(200);
+      awaitFinished(leaves);
+    }
+
+    assertThat(endpoint.calls()).hasSize(32);
+  }
+
+  @Test
   void limitOfAKeyHoldsForItsCalls() {
     endpoint.answering(this::hold);
     RestQueue queue = RestQueue.in(domain, Map.of("maxInFlightPerKey", 2));
