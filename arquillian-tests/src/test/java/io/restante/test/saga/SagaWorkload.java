@@ -1,5 +1,6 @@
 package io.restante.test.saga;
 
+import io.restante.test.harness.Pace;
 import static io.restante.test.saga.RestSaga.steps;
 import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -85,6 +86,7 @@ public final class SagaWorkload implements Workload {
         return;
       }
       answered.add(saga);
+      Pace.pause();
     }
   }
 

@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 
 /**
  * A publisher that repeats each request until the server has published its events. So a test can
- * kill the server. All events have the same key.
+ * kill the server, or keep the topic full. All events have the same key.
  *
  * @param number a different number for each publisher
  */
@@ -29,7 +29,7 @@ record PatientPublisher(RestTopic topic, int number) {
     while (condition.getAsBoolean()) {
       int first = published.size();
       int events = 1 + random.nextInt(4);
-      JsonNode answer = Retries.untilSuccess(() -> publish(first, events)).json();
+      JsonNode answer = Retries.untilAdmitted(() -> publish(first, events)).json();
       (events == 1 ? List.of(answer) : answer.path("items"))
           .forEach(event -> published.add(Published.of(event)));
     }

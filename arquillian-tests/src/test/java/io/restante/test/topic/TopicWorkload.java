@@ -1,5 +1,6 @@
 package io.restante.test.topic;
 
+import io.restante.test.harness.Pace;
 import io.restante.test.durability.Clients;
 import io.restante.test.durability.Retries;
 import io.restante.test.durability.Workload;
@@ -37,7 +38,7 @@ public final class TopicWorkload implements Workload {
   public void start() {
     for (int i = 0; i < PUBLISHERS; i++) {
       PatientPublisher publisher = new PatientPublisher(topic, i);
-      publishers.start(() -> published.add(publisher.publishWhile(publishers::areRunning)));
+      publishers.start(() -> published.add(publisher.publishWhile(this::continues)));
     }
   }
 
@@ -61,6 +62,11 @@ public final class TopicWorkload implements Workload {
   @Override
   public void close() {
     publishers.close();
+  }
+
+  private boolean continues() {
+    Pace.pause();
+    return publishers.areRunning();
   }
 
   private long lastPosition() {
