@@ -71,6 +71,7 @@ class MonitoringIT {
         OwnServer.builder()
             .script("91-traces")
             .environment("RESTANTE_OTLP_ENDPOINT", collector.endpoint())
+            .environment("RESTANTE_PUSH_ALLOWED_HOSTS", "127.0.0.1")
             .property("otel.bsp.schedule.delay", "200")
             .start();
     management = own.management(0);
@@ -169,6 +170,9 @@ class MonitoringIT {
     RestQueue target = RestQueue.in(domain, Map.of("maxStoredMessages", 1));
     Map<String, ?> forward = Map.of("domain", target.domain(), "queue", target.name());
     source.caller().put(source.path() + "/forward", forward).expect(201);
+    RestQueue pushed = RestQueue.in(domain, Map.of());
+    Map<String, ?> closedPort = Map.of("url", "http://127.0.0.1:9/");
+    pushed.caller().put(pushed.path() + "/push", closedPort).expect(201);
     scrape();
     await()
         .atMost(LIMIT)
@@ -178,14 +182,19 @@ class MonitoringIT {
     failing.enqueue("1").expect(201);
     failing.result("nack", failing.take());
     source.enqueueAll(List.of("1", "2"));
+    pushed.enqueue("1").expect(201);
     awaitAlerts(filling, "RestanteQueueNearlyFull");
     awaitAlerts(failing, "RestanteQueueDeadLettersRise");
     awaitAlerts(source, "RestanteForwardFailing");
+    awaitAlertsOfNode("alertname='RestantePushFailing'", 1);
 
     filling.drain();
     failing.act("redrive", "1").expect(200);
     failing.drain();
     target.put(Map.of("maxStoredMessages", 10)).expect(200);
+    pushed.caller().delete(pushed.path() + "/push").expect(204);
+    pushed.drain();
+    awaitAlertsOfNode("alertname='RestantePushFailing'", 0);
     awaitAlerts(filling);
     awaitAlerts(failing);
     awaitAlerts(source);
@@ -324,14 +333,11 @@ class MonitoringIT {
 
   private static void awaitCheck(String check, int alerts) {
     Timers.trigger(management, "report the readiness of this node");
-    await()
-        .atMost(LIMIT)
-        .until(
-            () ->
-                prometheus
-                        .query("ALERTS{alertname='RestanteNotReady', check='" + check + "'}")
-                        .size()
-                    == alerts);
+    awaitAlertsOfNode("alertname='RestanteNotReady', check='" + check + "'", alerts);
+  }
+
+  private static void awaitAlertsOfNode(String labels, int alerts) {
+    await().atMost(LIMIT).until(() -> prometheus.query("ALERTS{" + labels + "}").size() == alerts);
   }
 
   private static Stream<String> metricsOf(String query) {
