@@ -8,9 +8,11 @@ import io.restante.bench.queue.ElasticMqSystem;
 import io.restante.bench.queue.QueueBench;
 import io.restante.bench.queue.QueuePeers;
 import io.restante.bench.queue.SubqueueBench;
+import io.restante.bench.queue.TurnLayouts;
 import io.restante.bench.schedule.ScheduleBench;
 import io.restante.bench.topic.TopicBench;
 import io.restante.bench.topic.TopicGrowth;
+import io.restante.bench.transfer.PushBench;
 import io.restante.bench.transfer.TransferBench;
 import io.restante.server.Ports;
 import java.io.IOException;
@@ -86,6 +88,10 @@ public final class Bench {
         new ScheduleBench(form, servers, figures).run();
       } else if (form.isForTransfers()) {
         new TransferBench(form, servers, figures).run();
+      } else if (form.isForPush()) {
+        new PushBench(form, servers, figures).run();
+      } else if (form.isForTurns()) {
+        new TurnLayouts(form, servers, figures).run();
       } else if (form.isForSubqueues()) {
         new SubqueueBench(form, servers, figures).run();
       } else if (form.isForConsole()) {

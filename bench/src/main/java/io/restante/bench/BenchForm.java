@@ -161,6 +161,16 @@ public record BenchForm(
     return name.equals("subqueues");
   }
 
+  /** Returns true if two ways to store the turns of subqueues are compared. */
+  boolean isForTurns() {
+    return name.equals("turns");
+  }
+
+  /** Returns true if pushes are measured. */
+  boolean isForPush() {
+    return name.equals("push");
+  }
+
   /** Returns true if an earlier build is compared with the current one. */
   boolean isForBuilds() {
     return name.equals("builds");
@@ -286,6 +296,10 @@ public record BenchForm(
               "metrics", 50, Duration.ofSeconds(2), Duration.ofSeconds(60), 64, 0, 50_000);
       case "subqueues" ->
           new BenchForm("subqueues", 10, Duration.ofSeconds(3), Duration.ofSeconds(90), 64, 0);
+      case "turns" ->
+          new BenchForm("turns", 10, Duration.ofSeconds(1), Duration.ofSeconds(10), 1, 0);
+      case "push" ->
+          new BenchForm("push", 6, Duration.ofSeconds(2), Duration.ofSeconds(60), 32, 0, 5_000);
       case "builds" ->
           new BenchForm("builds", 10, Duration.ofSeconds(5), Duration.ofSeconds(90), 64, 64);
       case "growth" ->
@@ -302,7 +316,7 @@ public record BenchForm(
       default ->
           throw new IllegalArgumentException(
               "bench.form is quick, full, builds, growth, webhooks, queues, one-client, start,"
-                  + " amqp, subqueues, topics, topic-growth,"
+                  + " amqp, subqueues, turns, push, topics, topic-growth,"
                   + " commands, schedules, transfers, client, console, metrics, profile,"
                   + " profile-batch, profile-queues-enqueue or profile-queues-receive");
     };

@@ -73,6 +73,7 @@ public final class Servers implements AutoCloseable {
         .environment("RESTANTE_KEYS_CREATE", "true")
         .environment(Unlimited.forAll())
         .environment("RESTANTE_WEBHOOK_ALLOWED_HOSTS", "127.0.0.1")
+        .environment("RESTANTE_PUSH_ALLOWED_HOSTS", "127.0.0.1")
         .environment("JAVA_TOOL_OPTIONS", System.getProperty("bench.jvm", ""))
         .heap("2g")
         .longLived()

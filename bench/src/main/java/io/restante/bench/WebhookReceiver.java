@@ -10,8 +10,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
-/** A receiver that counts webhook calls. */
-final class WebhookReceiver implements AutoCloseable {
+/** A receiver that counts the calls of webhooks or pushes. */
+public final class WebhookReceiver implements AutoCloseable {
   private static final int THREADS = 4;
   private static final long QUIET_NANOS = 5_000_000_000L;
 
@@ -19,7 +19,7 @@ final class WebhookReceiver implements AutoCloseable {
   private final ExecutorService threads = Executors.newFixedThreadPool(THREADS);
   private final HttpServer server;
 
-  WebhookReceiver() {
+  public WebhookReceiver() {
     try {
       server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 1_000);
     } catch (IOException e) {
@@ -38,7 +38,7 @@ final class WebhookReceiver implements AutoCloseable {
     server.start();
   }
 
-  String url() {
+  public String url() {
     return "http://127.0.0.1:" + server.getAddress().getPort() + "/";
   }
 
@@ -57,7 +57,7 @@ final class WebhookReceiver implements AutoCloseable {
     return seen;
   }
 
-  long calls() {
+  public long calls() {
     return calls.get();
   }
 

@@ -10,10 +10,7 @@ import io.restante.bench.Servers;
 import io.restante.bench.Texts;
 import io.restante.bench.WarmUp;
 import io.restante.bench.queue.RestQueues;
-import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
-import org.HdrHistogram.Histogram;
 
 /** Measures the throughput and the delay of a forward between two domains. */
 public final class TransferBench {
@@ -24,8 +21,6 @@ public final class TransferBench {
   private static final String SINGLE = "single";
   private static final int PAGE = 100;
   private static final int SINGLES_PER_SECOND = 10;
-  private static final Duration POLL = Duration.ofMillis(20);
-  private static final Duration LIMIT = Duration.ofMinutes(2);
 
   private final BenchForm form;
   private final Figures figures;
@@ -74,33 +69,8 @@ public final class TransferBench {
             1, form.round().multipliedBy(form.rounds()), SINGLES_PER_SECOND, i -> singleSender()));
   }
 
-  /**
-   * Measures from the first acknowledged batch, because a new forward starts at the next full
-   * second.
-   */
   private Load forwardBacklog() {
-    putForward(BACKLOG);
-    try (HttpConnection connection = sources.connect()) {
-      RestQueues.Session source = sources.open(connection, BACKLOG);
-      long left = awaitFewerThan(messages, source);
-      long start = System.nanoTime();
-      awaitFewerThan(1, source);
-      double perSecond = left * 1e9 / (System.nanoTime() - start);
-      connection.expect(204, "DELETE", sources.path(BACKLOG) + "/forward", null, new byte[0]);
-      return new Load(perSecond, messages, new Histogram(3));
-    }
-  }
-
-  private static long awaitFewerThan(int limit, RestQueues.Session source) {
-    long start = System.nanoTime();
-    while (System.nanoTime() - start < LIMIT.toNanos()) {
-      long stored = source.stored();
-      if (stored < limit) {
-        return stored;
-      }
-      LockSupport.parkNanos(POLL.toNanos());
-    }
-    throw new IllegalStateException("The forward has left " + source.stored() + " messages.");
+    return Backlog.emptyWith("forward", target(BACKLOG), sources, BACKLOG, messages);
   }
 
   private void requireForwarded(long expected) {
@@ -142,10 +112,13 @@ public final class TransferBench {
   }
 
   private void putForward(String queue) {
-    String body = "{\"domain\":\"%s\",\"queue\":\"%s\"}".formatted(TARGET_DOMAIN, queue);
     try (HttpConnection connection = sources.connect()) {
       connection.expect(
-          201, "PUT", sources.path(queue) + "/forward", "application/json", Texts.ascii(body));
+          201, "PUT", sources.path(queue) + "/forward", "application/json", target(queue));
     }
+  }
+
+  private static byte[] target(String queue) {
+    return Texts.ascii("{\"domain\":\"%s\",\"queue\":\"%s\"}".formatted(TARGET_DOMAIN, queue));
   }
 }

@@ -1,2 +1,2 @@
-/** The benchmark of forwards. It uses the clients of the benchmark of queues. */
+/** The benchmarks of forwards and pushes. They use the clients of the benchmark of queues. */
 package io.restante.bench.transfer;
