@@ -42,9 +42,8 @@ final class CallSlots {
 
   /** Completes a request with no slot, if it still waits. */
   synchronized void withdraw(CompletionStage<Integer> granted) {
-    if (waiting.removeIf(request -> request.granted().equals(granted))) {
-      granted.toCompletableFuture().complete(0);
-    }
+    granted.toCompletableFuture().complete(0);
+    waiting.removeIf(request -> request.granted().isDone());
   }
 
   synchronized void giveBack(String host, int slots) {
