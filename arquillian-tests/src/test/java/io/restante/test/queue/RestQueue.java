@@ -34,6 +34,11 @@ public final class RestQueue extends RestLeases<RestQueue, RestQueue.Given> {
     return new RestQueue(domain.admin(), domain.domain(), name);
   }
 
+  /** Returns a queue in a domain that no test has created. */
+  public static RestQueue named(RestClient caller, String domain, String name) {
+    return new RestQueue(caller, domain, name);
+  }
+
   @Override
   public RestQueue as(RestClient other) {
     return new RestQueue(other, domain, name);

@@ -1,6 +1,5 @@
 package io.restante.test.saga;
 
-import io.restante.test.harness.Pace;
 import static io.restante.test.saga.RestSaga.steps;
 import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -10,6 +9,7 @@ import io.restante.test.durability.Retries;
 import io.restante.test.durability.Workload;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.OwnServer;
+import io.restante.test.harness.Pace;
 import io.restante.test.harness.Reply;
 import io.restante.test.queue.RestQueue;
 import java.io.UncheckedIOException;

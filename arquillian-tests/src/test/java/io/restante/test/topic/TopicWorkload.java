@@ -1,11 +1,11 @@
 package io.restante.test.topic;
 
-import io.restante.test.harness.Pace;
 import io.restante.test.durability.Clients;
 import io.restante.test.durability.Retries;
 import io.restante.test.durability.Workload;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.OwnServer;
+import io.restante.test.harness.Pace;
 import io.restante.test.topic.Publisher.Published;
 import java.sql.Connection;
 import java.sql.SQLException;
