@@ -232,7 +232,8 @@ public final class RestQueues implements QueueSystem {
     }
   }
 
-  private Client batchEnqueuer(String queue, String more) {
+  /** Returns the same kind of client, whose messages have more fields, each after a comma. */
+  Client batchEnqueuer(String queue, String more) {
     Session session = new Session(queue, () -> more);
     return Client.of(() -> session.enqueueBatch(Session.BATCH, i -> queue), session::close);
   }
@@ -363,6 +364,11 @@ public final class RestQueues implements QueueSystem {
       return answer().findValuesAsText("messageId");
     }
 
+    /** Returns the fairness keys of the messages that the last request has received. */
+    List<String> receivedKeys() {
+      return answer().findValuesAsText("fairnessKey");
+    }
+
     public void acknowledge(List<String> tokens) {
       String items =
           tokens.stream()
@@ -403,7 +409,7 @@ public final class RestQueues implements QueueSystem {
   }
 
   /** Returns a session whose messages have more fields, each with a comma before it. */
-  QueueSession openWith(String queue, Supplier<String> fields) {
+  Session openWith(String queue, Supplier<String> fields) {
     return new Session(queue, fields);
   }
 }

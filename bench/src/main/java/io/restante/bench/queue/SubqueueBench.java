@@ -1,6 +1,7 @@
 package io.restante.bench.queue;
 
 import io.restante.bench.BenchForm;
+import io.restante.bench.Client;
 import io.restante.bench.Costs;
 import io.restante.bench.Figures;
 import io.restante.bench.HttpConnection;
@@ -11,6 +12,7 @@ import io.restante.bench.WarmUp;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
 import java.util.Random;
 import java.util.concurrent.ThreadLocalRandom;
 
@@ -18,6 +20,10 @@ import java.util.concurrent.ThreadLocalRandom;
 public final class SubqueueBench {
   private static final String PLAIN = "plain";
   private static final String KEYED = "keyed";
+  private static final String SHARED = "shared";
+  private static final int BACKLOG = 100_000;
+  private static final int BATCH = RestQueues.Session.BATCH;
+  private static final int SMALL_MESSAGES = 1_000;
   private static final int KEYS = 100;
   private static final int PRIORITIES = 3;
 
@@ -51,10 +57,42 @@ public final class SubqueueBench {
               dropped.add(PLAIN, plain().perSecond());
               dropped.add(KEYED, keyed().perSecond());
             });
-    compare("life");
-    if (!form.snapshot().isZero()) {
-      withSnapshot();
+    List<String> cases = form.select(List.of("backlog", "life"));
+    if (cases.contains("backlog")) {
+      behindBacklog();
     }
+    if (cases.contains("life")) {
+      compare("life");
+      if (!form.snapshot().isZero()) {
+        withSnapshot();
+      }
+    }
+  }
+
+  /** Measures how long the messages of one key take while another key has a backlog. */
+  private void behindBacklog() {
+    queues.make(SHARED);
+    Load.times(4, BACKLOG / BATCH, i -> queues.batchEnqueuer(SHARED, fairnessKey("large")));
+    Load small = Load.times(1, SMALL_MESSAGES, i -> smallTenant());
+    figures.addMillis("backlog", small);
+    figures.add("backlog.maxMillis", small.micros().getMaxValue() / 1e3);
+  }
+
+  /** Returns a client that sends a message, and consumes single ones until it has finished it. */
+  private Client smallTenant() {
+    RestQueues.Session session = queues.openWith(SHARED, () -> fairnessKey("small"));
+    return Client.of(
+        () -> {
+          session.enqueue();
+          boolean isOwn = false;
+          while (!isOwn) {
+            List<String> tokens = session.take(1, "");
+            isOwn = session.receivedKeys().get(0).equals("small");
+            session.acknowledge(tokens);
+          }
+          return 1;
+        },
+        session::close);
   }
 
   private void withSnapshot() {
@@ -93,9 +131,12 @@ public final class SubqueueBench {
 
   private static String fields() {
     Random random = ThreadLocalRandom.current();
-    return ",\"fairnessKey\":\"k"
-        + random.nextInt(KEYS)
-        + "\",\"priority\":"
+    return fairnessKey("k" + random.nextInt(KEYS))
+        + ",\"priority\":"
         + (3 + random.nextInt(PRIORITIES));
+  }
+
+  private static String fairnessKey(String key) {
+    return ",\"fairnessKey\":\"" + key + "\"";
   }
 }
