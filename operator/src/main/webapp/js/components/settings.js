@@ -7,6 +7,8 @@ import { Facts } from "./facts.js";
 import { Panel } from "./panel.js";
 /** @import { Field, Item, View } from "../types.js" */
 
+const UNLIMITED_IF_0 = ["retainSeconds", "pinSeconds", "ttlSeconds", "maxInFlightPerKey", "maxLeasesPerSecond"];
+
 /**
  * The settings of a resource.
  *
@@ -30,7 +32,7 @@ function settingText(name, value) {
   if (typeof value !== "number") return undefined;
   if (name.endsWith("Bytes")) return sizeText(value);
   if (name.endsWith("Millis")) return value < 1_000 ? `${value} ms` : durationText(value / 1_000);
-  if (value === 0 && ["retainSeconds", "pinSeconds", "ttlSeconds"].includes(name)) return T.noLimit;
+  if (value === 0 && UNLIMITED_IF_0.includes(name)) return T.noLimit;
   if (name.endsWith("Seconds")) return durationText(value);
-  return numberText(value);
+  return Number.isInteger(value) ? numberText(value) : String(value);
 }

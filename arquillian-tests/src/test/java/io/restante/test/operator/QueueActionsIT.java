@@ -17,6 +17,7 @@ import io.restante.test.webhook.WebhookReceiver;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /** What operators do with queues, messages and forwards. */
@@ -79,7 +80,7 @@ class QueueActionsIT extends BrowserCase {
 
   @Test
   void keyAtItsLimitIsShownAndTheLimitIsRaised() {
-    RestQueue queue = queue("reports", Map.of("maxInFlightPerKey", 1));
+    RestQueue queue = queue("reports", Map.of("maxInFlightPerKey", 1, "retryFactor", 1.25));
     for (String id : List.of("m1", "m2")) {
       queue.enqueue(id, Map.of("priority", 7, "fairnessKey", "<b>acme")).expect(201);
     }
@@ -88,6 +89,8 @@ class QueueActionsIT extends BrowserCase {
     open("queues/reports").shows("Priorities and fairness keys");
 
     assertThat(tab.row("<b>acme")).containsText("1 (the key is at its limit)");
+    assertThat(tab.main()).containsText(Pattern.compile("Leases per second\\s*No limit"));
+    assertThat(tab.main()).containsText(Pattern.compile("Retry factor\\s*1\\.25"));
     tab.inspect("subqueues");
     tab.begin(tab.head(), "Edit")
         .fill("Leases for each fairness key (0: no limit)", "2")
