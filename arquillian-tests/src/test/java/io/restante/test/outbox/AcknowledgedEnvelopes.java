@@ -9,8 +9,6 @@ import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.OwnServer;
 import io.restante.test.harness.RestClient;
 import io.restante.test.mailbox.RestMailbox;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -26,6 +24,9 @@ import java.util.Map;
  * that was stored twice.
  */
 final class AcknowledgedEnvelopes {
+
+  /** Longer than a claim lasts (30 s), and than a consumer may take (2 min). */
+  static final Duration LONG = Duration.ofMinutes(3);
 
   private static final Duration LIMIT = Duration.ofMinutes(1);
 
@@ -58,24 +59,8 @@ final class AcknowledgedEnvelopes {
     acknowledge(ids, node);
   }
 
-  /**
-   * Submits and acknowledges envelopes at the first node, which dies before it answers or soon
-   * after. Acknowledges them again after the restart.
-   *
-   * @param restart waits until the node is dead, and starts it
-   */
-  void finalizeSomeAtADyingNode(int number, Runnable restart) {
-    String[] ids = submitSome(number, 0);
-    try {
-      acknowledge(ids, 0);
-    } catch (UncheckedIOException died) {
-      assertThat(died).hasRootCauseInstanceOf(IOException.class);
-    }
-    restart.run();
-    acknowledge(ids, 0);
-  }
-
-  private String[] submitSome(int number, int node) {
+  /** Submits envelopes at a node, and returns their ids. */
+  String[] submitSome(int number, int node) {
     RestMailbox at = held.as(RestClient.at(own.baseUri(node)).withToken(sender.token()));
     String[] ids = new String[number];
     for (int i = 0; i < number; i++) {
@@ -86,7 +71,7 @@ final class AcknowledgedEnvelopes {
     return ids;
   }
 
-  private void acknowledge(String[] ids, int node) {
+  void acknowledge(String[] ids, int node) {
     assertThat(held.as(own.admin(node)).acknowledge(sender.id(), ids))
         .isSubsetOf("COMMITTED", "ALREADY_COMMITTED");
   }
@@ -108,6 +93,13 @@ final class AcknowledgedEnvelopes {
           WHERE m.name = '%s' AND o.state = '%s'
         """
             .formatted(home.name(), state));
+  }
+
+  /** Waits until the dispatcher has nothing to do, also for other tests. */
+  void awaitNoDueEvent() {
+    String due =
+        "SELECT COUNT(*) FROM outbox WHERE state = 'PENDING' AND available_at <= UTC_TIMESTAMP(6)";
+    await().atMost(LIMIT).until(() -> number(due) == 0);
   }
 
   /** Returns the greatest number of attempts of an event. */

@@ -1,7 +1,6 @@
 package io.restante.test.outbox;
 
-import java.util.Arrays;
-import java.util.stream.Collectors;
+import io.restante.test.harness.Hold;
 
 /** A moment in the life of an outbox event at which a test kills the node. */
 enum Moment {
@@ -36,7 +35,7 @@ enum Moment {
       METHOD %3$s
       AT %4$s
       IF %5$s AND incrementCounter("%1$s") == %6$d
-      DO createRendezvous("death", %7$d); rendezvous("death"); killJVM()
+      DO %7$s
       ENDRULE
 
       """;
@@ -55,10 +54,8 @@ enum Moment {
     this.nth = nth;
   }
 
-  /** Returns Byteman rules that kill the JVM when a thread has reached each of the moments. */
-  static String deathAt(Moment... moments) {
-    return Arrays.stream(moments)
-        .map(m -> RULE.formatted(m, m.type, m.method, m.place, m.condition, m.nth, moments.length))
-        .collect(Collectors.joining());
+  /** Returns the Byteman rule that holds a thread at this moment. */
+  String rule(Hold hold) {
+    return RULE.formatted(this, type, method, place, condition, nth, hold.action());
   }
 }

@@ -15,9 +15,11 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Two nodes with one database. Each one has its own Artemis. */
 @OnTwoNodes
+@Isolated
 class OutboxOnTwoNodesIT {
 
   private static final Duration LIMIT = Duration.ofMinutes(1);

@@ -24,21 +24,23 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Transactions that submit an envelope and send a message: of an application, and of an atomic
  * command. Both are stored or none, also if the server or the database is killed. With {@code
- * -Psoak}, the server is killed at each statement.
+ * -Psoak}, the server is killed before and after the commit, and loses its connection at each
+ * statement.
  */
 @OnFaultServer
+@Isolated
 class BothKindsKillIT {
   private static final String WAR = "both.war";
   private static final Duration LIMIT = Duration.ofMinutes(1);
@@ -113,15 +115,28 @@ class BothKindsKillIT {
 
     int commit = all.indexOf(TransactionSteps.COMMIT) + 1;
     if (Soak.ON) {
-      killDatabaseAt(way, commit);
-      for (int step : Soak.kills(IntStream.rangeClosed(1, all.size()).boxed().toList())) {
-        killServerAt(way, step);
+      for (int step = 1; step < commit; step++) {
+        disconnectAt(way, step);
       }
+      killDatabaseAt(way, commit);
+      killServerAt(way, commit);
+      killServerAt(way, all.size());
     } else if (way == Way.APPLICATION) {
       killDatabaseAt(way, commit);
     } else {
       killServerAt(way, commit);
     }
+  }
+
+  /** The database rolls back as after a kill. The node may repeat the transaction by itself. */
+  private static void disconnectAt(Way way, int step) throws SQLException {
+    String id = way + "-cut-" + step;
+    steps.disconnectAt(way.transaction, step);
+    boolean isAnswered = way.send(id);
+    assertThat(steps.seen()).hasSizeGreaterThanOrEqualTo(step);
+    steps.end();
+    assertThat(stored(id)).as("after %s", steps.seen()).isEqualTo(isAnswered ? 2 : 0);
+    await().atMost(LIMIT).until(() -> way.send(id + "-again"));
   }
 
   private static void killServerAt(Way way, int step) throws SQLException {

@@ -1,6 +1,7 @@
 package io.restante.test.pipeline;
 
 import io.restante.test.harness.FaultServer;
+import io.restante.test.harness.Hold;
 import io.restante.test.harness.ServerRules;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -68,7 +69,7 @@ final class TransactionSteps {
           AND clear("%1$d " + Thread.currentThread().getName())
           AND traceln("steps %1$d", "committed")
           AND incrementCounter("steps %1$d") == %2$d
-      DO killJVM()
+      DO %3$s
       ENDRULE
       """;
 
@@ -98,6 +99,11 @@ final class TransactionSteps {
   /** Records the steps, and ends the server at the given one, counted from 1. */
   void killAt(Beginning beginning, int step) {
     doAt(beginning, step, KILL_SERVER);
+  }
+
+  /** Records the steps, and holds the thread at the given one until the server is killed. */
+  void holdAt(Beginning beginning, int step) {
+    doAt(beginning, step, Hold.UNTIL_KILLED);
   }
 
   /** Records the steps, and kills another process at the given one. */
@@ -142,7 +148,7 @@ final class TransactionSteps {
             step,
             "TRUE",
             atCommit));
-    text.append(LAST.formatted(number, step));
+    text.append(LAST.formatted(number, step, atCommit));
     rules.add(text.toString());
   }
 

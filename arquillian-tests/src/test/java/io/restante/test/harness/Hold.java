@@ -1,0 +1,34 @@
+package io.restante.test.harness;
+
+import static org.awaitility.Awaitility.await;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+
+/** The action of Byteman rules that hold threads of {@link FaultServer} until it is killed. */
+public final class Hold {
+  /** Holds the thread, and does not report it. No rule sends this signal. */
+  public static final String UNTIL_KILLED = "waitFor(\"never\")";
+
+  private final Path file;
+
+  /**
+   * @param directory where the server reports the held threads
+   */
+  public Hold(Path directory) {
+    file = directory.resolve("held-" + FaultServer.rules().nextNumber() + ".txt");
+  }
+
+  /** Returns the text for the clause {@code DO} of a rule. */
+  public String action() {
+    return "traceOpen(\"%1$s\", \"%1$s\"); traceln(\"%1$s\", \"held\"); %2$s"
+        .formatted(file, UNTIL_KILLED);
+  }
+
+  public void awaitThreads(int number) {
+    await(number + " held threads")
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> Files.exists(file) ? Files.readAllLines(file).size() : 0, n -> n == number);
+  }
+}
