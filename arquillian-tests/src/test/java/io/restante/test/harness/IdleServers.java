@@ -11,13 +11,19 @@ import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.TestPlan;
 
 /**
- * The listener that stops {@link FaultServer} and {@link TwoNodes} after their last test class,
- * because idle servers take processor time from the remaining tests.
+ * The listener that stops {@link FaultServer}, {@link TwoNodes} and {@link ExtendedServer} after
+ * their last test class, because idle servers take processor time from the remaining tests.
  */
 public final class IdleServers implements TestExecutionListener {
 
   private static final Map<Class<? extends Annotation>, Runnable> SERVERS =
-      Map.of(OnFaultServer.class, FaultServer::stop, OnTwoNodes.class, TwoNodes::stop);
+      Map.of(
+          OnFaultServer.class,
+          FaultServer::stop,
+          OnTwoNodes.class,
+          TwoNodes::stop,
+          OnExtendedServer.class,
+          ExtendedServer::stop);
 
   private final Map<Class<? extends Annotation>, AtomicInteger> classes = new ConcurrentHashMap<>();
 

@@ -8,9 +8,11 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.restante.test.fixture.RestResource;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.group.RestGroup;
+import io.restante.test.harness.Collector;
+import io.restante.test.harness.ExtendedServer;
 import io.restante.test.harness.Management;
 import io.restante.test.harness.Metrics;
-import io.restante.test.harness.OnOwnServer;
+import io.restante.test.harness.OnExtendedServer;
 import io.restante.test.harness.OwnServer;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.record.RestCollection;
@@ -35,17 +37,16 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A node as operators watch it: with Prometheus, the alert rules, the board and a collector of
- * traces. It has its own database, because gauges show only the largest resources.
+ * traces. It is the first class on its server, because it checks the totals of the database.
  */
-@Tag("system")
-@OnOwnServer
+@OnExtendedServer
+@Order(1)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class MonitoringIT {
   private static final Duration LIMIT = Duration.ofMinutes(2);
@@ -66,14 +67,8 @@ class MonitoringIT {
 
   @BeforeAll
   static void start() throws IOException {
-    collector = new Collector();
-    own =
-        OwnServer.builder()
-            .script("91-traces")
-            .environment("RESTANTE_OTLP_ENDPOINT", collector.endpoint())
-            .environment("RESTANTE_PUSH_ALLOWED_HOSTS", "127.0.0.1")
-            .property("otel.bsp.schedule.delay", "200")
-            .start();
+    own = ExtendedServer.running();
+    collector = ExtendedServer.collector();
     management = own.management(0);
     prometheus = new Prometheus(directory, own.node(0).managementPort());
     await()
@@ -86,8 +81,7 @@ class MonitoringIT {
   static void stop() {
     prometheus.close();
     management.close();
-    own.close();
-    collector.close();
+    own.setClockOffset(0, Duration.ZERO);
   }
 
   /** At the first start after the scripts, three warnings of WildFly come before its filters. */

@@ -15,7 +15,6 @@ import java.io.StringWriter;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Properties;
 import java.util.concurrent.TimeUnit;
 import org.jboss.dmr.ModelNode;
@@ -29,13 +28,6 @@ enum ShopRuntime {
     @Override
     AutoCloseable start(OwnServer server, String domain) throws IOException, URISyntaxException {
       try (Management management = server.management(0)) {
-        for (String name :
-            List.of("reactive-streams-operators-smallrye", "reactive-messaging-smallrye")) {
-          management.execute(
-              Management.operation(
-                  "add", "extension", "org.wildfly.extension.microprofile." + name));
-          management.execute(Management.operation("add", "subsystem", "microprofile-" + name));
-        }
         ModelNode database =
             Management.operation("add", "subsystem", "datasources", "data-source", "shop");
         database.get("jndi-name").set("java:jboss/datasources/shop");
@@ -45,7 +37,6 @@ enum ShopRuntime {
         database.get("password").set(server.database().password());
         management.execute(database);
       }
-      server.node(0).restart().awaitReady();
       Management management = server.management(0);
       management.deploy(
           ShrinkWrap.create(WebArchive.class, "shop.war")

@@ -1,4 +1,4 @@
-package io.restante.test.monitoring;
+package io.restante.test.harness;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
@@ -13,7 +13,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.zip.GZIPInputStream;
 
 /** A receiver of OTLP over HTTP on loopback. It keeps the bodies and the paths of all requests. */
-final class Collector implements AutoCloseable {
+public final class Collector implements AutoCloseable {
   private final HttpServer server;
   private final Set<String> paths = ConcurrentHashMap.newKeySet();
   private final List<String> received = new CopyOnWriteArrayList<>();
@@ -29,11 +29,11 @@ final class Collector implements AutoCloseable {
   }
 
   /** Returns all bytes, each as one character. The protocol leaves texts and ids as they are. */
-  String received() {
+  public String received() {
     return String.join("", received);
   }
 
-  Set<String> paths() {
+  public Set<String> paths() {
     return paths;
   }
 

@@ -1,0 +1,22 @@
+package io.restante.test.harness;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.parallel.ResourceLock;
+
+/**
+ * The annotation for tests on {@link ExtendedServer}. They run one after another, in parallel with
+ * tests on other servers.
+ */
+@Target(ElementType.TYPE)
+@Retention(RetentionPolicy.RUNTIME)
+@Tag("slow")
+@Tag("system")
+@Execution(ExecutionMode.CONCURRENT)
+@ResourceLock("ExtendedServer")
+public @interface OnExtendedServer {}
