@@ -9,10 +9,12 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** The contracts of two nodes with one database. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @OnTwoNodes
+@Isolated
 class ClusterIT
     implements SharedMailboxContract,
         OneOutcomeContract,

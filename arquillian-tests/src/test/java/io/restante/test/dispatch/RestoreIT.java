@@ -27,12 +27,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Two nodes on a restored database, with each way of noticing alone. The tests deploy the EAR
  * again, which has the effect of a restart in a fraction of its time.
  */
 @OnTwoNodes
+@Isolated
 class RestoreIT {
   private static final String SETTING = "restante.start-restored";
   private static final String REPORT = "report that this node runs";

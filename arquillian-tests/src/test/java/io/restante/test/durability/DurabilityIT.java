@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 import io.restante.test.atomic.AtomicWorkload;
 import io.restante.test.client.worker.WorkerWorkload;
 import io.restante.test.harness.FaultServer;
+import io.restante.test.harness.MachineSpeed;
 import io.restante.test.harness.OnFaultServer;
 import io.restante.test.harness.OwnServer;
 import io.restante.test.harness.Reply;
@@ -26,12 +27,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * The answers of the server stay true after kills and stops of WildFly and MariaDB. All workloads
  * share two kills with the traffic of mailboxes. With {@code -Psoak}, that traffic meets 200 more.
  */
 @OnFaultServer
+@Isolated
 class DurabilityIT {
 
   private static final int MORE_ROUNDS = Soak.repeats(0, 200);
@@ -52,8 +55,7 @@ class DurabilityIT {
 
   private static final Duration OUTAGE = Duration.ofSeconds(Soak.size(3, 60));
 
-  /** The short form shares the machine. A stop that hangs is ended after a minute. */
-  private static final Duration LONGEST_STOP = Duration.ofSeconds(Soak.size(40, 10));
+  private static final Duration LONGEST_STOP = Duration.ofSeconds(10);
 
   private final OwnServer own = FaultServer.running();
 
@@ -65,6 +67,7 @@ class DurabilityIT {
 
   @TestFactory
   Stream<DynamicTest> answersStayTrueAfterADatabaseOutageKillsAndARestart() {
+    Duration longestStop = MachineSpeed.scale(LONGEST_STOP);
     try (Traffic traffic = Traffic.on(own)) {
       traffic.awaitProgress();
       stopDatabaseForAWhile(traffic);
@@ -82,28 +85,21 @@ class DurabilityIT {
               dynamicTest("Traffic", () -> traffic.assertNothingLost(own)),
               dynamicTest(
                   "A stop does not wait for clients",
-                  () -> assertThat(stop).isLessThan(LONGEST_STOP))));
+                  () -> assertThat(stop).isLessThan(longestStop))));
     }
   }
 
   private Stream<DynamicTest> killDuringAllWorkloads(Traffic traffic) {
-    try (Workloads workloads =
-        new Workloads(
-            new AtomicWorkload(own.admin(0)),
-            new WorkerWorkload(own, 70),
-            new InboxWorkload(own),
-            new TopicWorkload(own),
-            new SagaWorkload(own),
-            new GroupWorkload(own),
-            new MoveWorkload(own))) {
-      workloads.start();
-      for (Crash crash : List.of(Crash.DATABASE, Crash.BOTH)) {
-        workloads.awaitProgress();
-        inject(crash, traffic);
-      }
-      workloads.verify();
-      return workloads.results();
-    }
+    return Workloads.run(
+        List.of(
+            () -> new AtomicWorkload(own.admin(0)),
+            () -> new WorkerWorkload(own, 70),
+            () -> new InboxWorkload(own),
+            () -> new TopicWorkload(own),
+            () -> new SagaWorkload(own),
+            () -> new GroupWorkload(own),
+            () -> new MoveWorkload(own)),
+        List.of(() -> inject(Crash.DATABASE, traffic), () -> inject(Crash.BOTH, traffic)));
   }
 
   private void inject(Crash crash, Traffic traffic) {

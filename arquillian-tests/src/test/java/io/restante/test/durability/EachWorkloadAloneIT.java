@@ -17,11 +17,13 @@ import java.sql.SQLException;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The long forms of the workloads. Each has the server to itself, and meets many kills. */
 @OnFaultServer
+@Isolated
 @Tag("soak")
 class EachWorkloadAloneIT {
 

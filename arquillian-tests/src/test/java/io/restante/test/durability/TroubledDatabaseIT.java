@@ -29,6 +29,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * A database that refuses writes, or that was restored from a backup. A refused write returns an
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("system")
 @OnFaultServer
+@Isolated
 class TroubledDatabaseIT {
 
   private static final Duration LIMIT = Duration.ofMinutes(1);

@@ -44,6 +44,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * A rotation of the keys for encryption and hashing, node by node, as the operations guide
@@ -52,6 +53,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("system")
 @OnTwoNodes
+@Isolated
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class KeyRotationIT {
 

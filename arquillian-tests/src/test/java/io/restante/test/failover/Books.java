@@ -36,8 +36,8 @@ final class Books implements AutoCloseable {
   private final AtomicLong steps = new AtomicLong();
   private volatile Duration pause = PAUSE;
 
-  Books(OwnServer own) {
-    this(own, IntStream.range(0, own.size()).mapToObj(own::admin).toList());
+  Books(OwnServer own, Book... more) {
+    this(own, IntStream.range(0, own.size()).mapToObj(own::admin).toList(), more);
   }
 
   /**

@@ -5,11 +5,12 @@ import static org.awaitility.Awaitility.await;
 
 import io.restante.test.atomic.AtomicWorkload;
 import io.restante.test.durability.Workload;
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.harness.MachineSpeed;
 import io.restante.test.harness.OnOwnServer;
 import io.restante.test.harness.OwnServer;
 import io.restante.test.harness.RestClient;
 import io.restante.test.harness.ServerLog;
-import io.restante.test.harness.Soak;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -20,22 +21,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
- * Two nodes under load, while their connections are cut, silenced and redirected, and the primary
- * becomes read-only or changes. The test prints how long each kind of fault has stopped the
- * clients.
+ * Two nodes under load over REST, AMQP and a push, while their connections are cut, silenced and
+ * redirected, and the primary becomes read-only or changes. The test prints how long each kind of
+ * fault has stopped the clients.
  */
 @OnOwnServer
+@Isolated
 class DatabaseFaultsIT {
 
-  /** Only the long form has the machine to itself, so only there the time says something. */
-  private static final Duration RECOVERY = Duration.ofSeconds(Soak.size(180, 30));
+  private static final Duration RECOVERY = Duration.ofSeconds(30);
 
   private final Map<DatabaseFault, List<Duration>> recoveries = new EnumMap<>(DatabaseFault.class);
 
   @Test
   void noAnsweredWriteIsLostOrDoubled() throws IOException, SQLException {
+    Duration longestRecovery = MachineSpeed.scale(RECOVERY);
     try (ReplicatedSetup setup = new ReplicatedSetup()) {
       setup.start();
       OwnServer own = setup.own();
@@ -43,12 +46,16 @@ class DatabaseFaultsIT {
       RestClient anyNode =
           RestClient.atAnyOf(() -> own.baseUri(ThreadLocalRandom.current().nextInt(own.size())))
               .withToken(own.adminToken());
-      try (Books books = new Books(own);
-          Workload commands = new AtomicWorkload(anyNode, 2)) {
+      try (PushBook push = new PushBook(TestDomain.newDomain(own.admin(0)));
+          Books books = new Books(own, push);
+          Workload commands = new AtomicWorkload(anyNode, 2);
+          Workload amqp = new AmqpWorkload(own)) {
         books.start();
         commands.start();
+        amqp.start();
         books.awaitProgress();
         for (DatabaseFault fault : DatabaseFault.plan()) {
+          amqp.awaitProgress();
           fault.inject(setup);
           recoveries.computeIfAbsent(fault, key -> new ArrayList<>()).add(books.awaitProgress());
           DatabaseFault.awaitReadiness(own, 200);
@@ -57,13 +64,14 @@ class DatabaseFaultsIT {
         assertThat(logs).allMatch(DatabaseFaultsIT::namesAnotherServer);
         awaitEndOfSilentSessions(setup);
         commands.verify();
+        amqp.verify();
         books.verify();
       }
     }
     assertThat(recoveries)
         .allSatisfy(
             (fault, times) ->
-                assertThat(Collections.max(times)).as("%s", fault).isLessThan(RECOVERY));
+                assertThat(Collections.max(times)).as("%s", fault).isLessThan(longestRecovery));
   }
 
   private static boolean namesAnotherServer(ServerLog log) {

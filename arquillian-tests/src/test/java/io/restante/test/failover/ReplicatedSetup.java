@@ -38,6 +38,7 @@ final class ReplicatedSetup implements AutoCloseable {
     OwnServer.Builder builder =
         OwnServer.builder()
             .nodes(2)
+            .environment("RESTANTE_PUSH_ALLOWED_HOSTS", "127.0.0.1")
             .databaseUrl(0, "jdbc:mariadb://%s/restante".formatted(movingAddress.address()))
             .databaseUrl(
                 1,

@@ -27,12 +27,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Queues on two nodes with one database, also when one node is killed. With {@code -Psoak}, the
  * test redrives 50,000 messages and sends 40,000 while a node is killed.
  */
 @OnTwoNodes
+@Isolated
 class QueuesOnTwoNodesIT {
 
   private static final int MESSAGES = Soak.size(400, 40_000);

@@ -19,8 +19,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 @OnTwoNodes
+@Isolated
 class KillIT {
 
   private static final long YEAR = Duration.ofDays(366).toMillis();

@@ -11,9 +11,11 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Applications that send while they, their database or the server are killed. */
 @OnFaultServer
+@Isolated
 class OutboxKillIT {
   private static EmbeddedMariaDb mariaDb;
 

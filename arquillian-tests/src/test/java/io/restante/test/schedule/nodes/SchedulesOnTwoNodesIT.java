@@ -15,12 +15,14 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Two nodes with different clocks run the same schedules while they are killed in turn. With {@code
  * -Psoak}, 200 schedules run for ten minutes and at least ten kills.
  */
 @OnTwoNodes
+@Isolated
 class SchedulesOnTwoNodesIT {
   private static final int PAIRS = Soak.size(10, 100);
   private static final int KILLS = Soak.repeats(1, 10);

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Transfers while nodes and databases are killed, and while the network fails. Each message is
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
  * -Psoak}, each process is killed at each point, during 100,000 messages.
  */
 @OnFaultServer
+@Isolated
 class TransferKillIT {
   private static final int MESSAGES = Soak.size(300, 100_000);
   private static final int ACKED = 3;
