@@ -893,10 +893,39 @@
                   </parameter>
                 </configuration>
               </execution>
+              <execution>
+                <id>448516b9</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>cmp</goal>
+                </goals>
+                <configuration>
+                  <oldVersion>
+                    <file>
+                      <path>${restante.baselines}/448516b9/jars/${project.artifactId}.jar</path>
+                    </file>
+                  </oldVersion>
+                  <parameter>
+                    <includeModules>
+                      <includeModule>restante-(api|inbox-guard|client|sessions|testkit|messaging|spring|junit)</includeModule>
+                    </includeModules>
+                  </parameter>
+                </configuration>
+              </execution>
             </executions>
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <!-- ./mvnw -Psoak verify runs all tests but those with the tag "system", in their long forms. The next
+           profile overrides this one, so that a slice of .ci/run has its named tests with any tag. -->
+      <id>soak</id>
+      <properties>
+        <restante.test.soak>true</restante.test.soak>
+        <restante.test.excluded>system</restante.test.excluded>
+        <restante.test.jvms>1</restante.test.jvms>
+      </properties>
     </profile>
     <profile>
       <!-- A test that is named with -Dit.test runs with any tag. -->
@@ -934,15 +963,6 @@
         <skip.unit.tests>true</skip.unit.tests>
         <restante.test.tags>slow,system</restante.test.tags>
         <restante.test.excluded>soak</restante.test.excluded>
-        <restante.test.jvms>1</restante.test.jvms>
-      </properties>
-    </profile>
-    <profile>
-      <!-- ./mvnw -Psoak verify runs all tests but those with the tag "system", in their long forms. -->
-      <id>soak</id>
-      <properties>
-        <restante.test.soak>true</restante.test.soak>
-        <restante.test.excluded>system</restante.test.excluded>
         <restante.test.jvms>1</restante.test.jvms>
       </properties>
     </profile>

@@ -13,18 +13,23 @@ import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 
 /**
- * Prints the slowest test classes and the failed tests of a Maven run, from the reports of Surefire
- * and Failsafe. The arguments are the project's directory and the start of the run. Older reports
- * are ignored.
+ * Prints the slowest test classes and the skipped, repeated and failed tests of a run, from the
+ * reports of Surefire and Failsafe. The arguments are the project's directory and the start of the
+ * run. Older reports are ignored.
  */
 class TestReport {
   private static final int SLOWEST = 20;
+
+  /** A test prints a line with this beginning if it repeats a workload. */
+  private static final String REPEATED = "[repeated] ";
 
   private record TestClass(String name, int tests, double seconds) {}
 
   public static void main(String[] arguments) throws Exception {
     List<TestClass> classes = new ArrayList<>();
     List<String> failed = new ArrayList<>();
+    List<String> skipped = new ArrayList<>();
+    List<String> repeated = new ArrayList<>();
     for (File report : reports(Path.of(arguments[0]), Instant.parse(arguments[1]))) {
       Element suite =
           DocumentBuilderFactory.newInstance()
@@ -40,10 +45,20 @@ class TestReport {
       NodeList tests = suite.getElementsByTagName("testcase");
       for (int i = 0; i < tests.getLength(); i++) {
         Element test = (Element) tests.item(i);
+        String name = test.getAttribute("classname") + " " + test.getAttribute("name");
         if (has(test, "failure") || has(test, "error")) {
-          failed.add(test.getAttribute("classname") + " " + test.getAttribute("name"));
+          failed.add(name);
+        } else if (test.getElementsByTagName("skipped").item(0) instanceof Element reason) {
+          String text = reason.getAttribute("message") + "\n" + reason.getTextContent();
+          skipped.add(name + ": " + text.strip().lines().findFirst().orElse("no reason"));
         }
       }
+      suite
+          .getTextContent()
+          .lines()
+          .map(String::strip)
+          .filter(line -> line.startsWith(REPEATED))
+          .forEach(line -> repeated.add(line.substring(REPEATED.length())));
     }
     if (classes.isEmpty()) {
       return;
@@ -55,15 +70,21 @@ class TestReport {
     slowest.forEach(c -> System.out.println(line(c)));
     System.out.println(line(sum("sum of these " + slowest.size(), slowest)));
     System.out.println(line(sum("sum of all " + classes.size(), classes)));
-    if (!failed.isEmpty()) {
-      System.out.println("Failed tests:");
-      failed.stream().sorted().forEach(System.out::println);
+    list("Skipped tests:", skipped);
+    list("Repeated workloads:", repeated);
+    list("Failed tests:", failed);
+  }
+
+  private static void list(String title, List<String> lines) {
+    if (!lines.isEmpty()) {
+      System.out.println(title);
+      lines.stream().sorted().forEach(System.out::println);
     }
   }
 
   private static List<File> reports(Path project, Instant start) throws IOException {
     try (Stream<Path> poms =
-        Files.find(project, 3, (file, attributes) -> file.endsWith("pom.xml"))) {
+        Files.find(project, 4, (file, attributes) -> file.endsWith("pom.xml"))) {
       return poms.map(pom -> pom.resolveSibling("target"))
           .flatMap(
               target ->

@@ -1,0 +1,111 @@
+"""Usage: .ci/run [all | core | soak | SUITE | SLICE]...
+
+Without an argument, runs the core and then the suites that fit into the budget.
+"all" runs the core and all suites. "soak" runs all slices of the soak, which takes hours.
+"""
+
+import sys
+from collections.abc import Callable, Sequence
+from functools import partial
+
+from budget import Budget, in_order
+from steps import StepFailed, Steps
+from suites import Catalog, Suite, git
+
+# About the commits of one change.
+RECENT_COMMITS = 20
+
+
+class Run:
+    """One run of .ci/run. It ends with a line for each step, also for those that it left out."""
+
+    def __init__(self, catalog: Catalog) -> None:
+        self._catalog = catalog
+        self._steps = Steps(catalog)
+        self._summary: list[str] = []
+
+    def within_budget(self) -> None:
+        budget = Budget(self._catalog.budget_minutes, self._core())
+        self._note(f"The first step took {budget.slowness:.2f} times its recorded time.")
+        commits = int(git("rev-list", "--count", "HEAD"))
+        changed = git("log", f"--max-count={RECENT_COMMITS}", "--format=", "--name-only").splitlines()
+        for suite in in_order(self._catalog.suites, commits, changed):
+            elapsed = self._steps.elapsed_minutes()
+            if budget.allows(suite, elapsed):
+                self._suite(suite)
+            else:
+                self._note(
+                    f"LEFT OUT {suite.name}: it needs about {budget.estimate(suite):.1f} min, and "
+                    f"{max(0, budget.minutes - elapsed):.1f} were left. Run it with .ci/run {suite.name}"
+                )
+
+    def named(self, suites: Sequence[Suite]) -> None:
+        if suites[0] != self._catalog.core:
+            self._steps.install_packages()
+        for suite in suites:
+            if suite == self._catalog.core:
+                self._core()
+            else:
+                self._suite(suite)
+
+    def print_summary(self) -> None:
+        self._steps.report_tests()
+        print("[ci] Summary:", *self._summary, sep="\n[ci]   ")
+        print(f"[ci] {self._steps.elapsed_minutes():.1f} min in all.")
+
+    def _core(self) -> float:
+        """Returns the time of the first step, divided by its recorded time."""
+        minutes = self._timed("verify", self._steps.verify)
+        self._timed("linters", self._steps.lint)
+        self._suite(self._catalog.core)
+        return minutes / self._catalog.verify_minutes
+
+    def _suite(self, suite: Suite) -> None:
+        self._timed(suite.name, partial(self._steps.suite, suite))
+
+    def _timed(self, name: str, step: Callable[[], None]) -> float:
+        print(f"[ci] Running {name}.")
+        began = self._steps.elapsed_minutes()
+        result = "FAILED"
+        try:
+            step()
+            result = "passed"
+        finally:
+            minutes = self._steps.elapsed_minutes() - began
+            self._note(f"{name} {result} in {minutes:.1f} min.")
+        return minutes
+
+    def _note(self, line: str) -> None:
+        print(f"[ci] {line}")
+        self._summary.append(line)
+
+
+def main(arguments: Sequence[str]) -> int:
+    catalog = Catalog.read()
+    suites = [catalog.core, *catalog.suites, *catalog.slices]
+    choices: dict[str, Sequence[Suite]] = {suite.name: [suite] for suite in suites}
+    choices.update(all=[catalog.core, *catalog.suites], soak=catalog.slices)
+    unknown = [argument for argument in arguments if argument not in choices]
+    if unknown:
+        print(__doc__, *(f"{suite.name:17}{suite.minutes:5.1f} min  {suite.about}" for suite in suites), sep="\n")
+        if unknown[0] in ("-h", "--help"):
+            return 0
+        print(f"\nThere is no suite {unknown[0]!r}.", file=sys.stderr)
+        return 2
+
+    run = Run(catalog)
+    try:
+        if arguments:
+            run.named([suite for argument in arguments for suite in choices[argument]])
+        else:
+            run.within_budget()
+    except StepFailed as failure:
+        run.print_summary()
+        print(f"[ci] {failure} No later step has run.")
+        return 1
+    run.print_summary()
+    return 0
+
+
+if __name__ == "__main__":
+    sys.exit(main(sys.argv[1:]))

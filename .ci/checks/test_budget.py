@@ -1,0 +1,31 @@
+import unittest
+
+from budget import Budget, in_order
+from suites import Suite
+
+QUEUES = Suite("queues", "", 4, packages=["queue"])
+PUSH = Suite("push", "", 3, packages=["push"], classes=["SilentHostIT"])
+RELEASE = Suite("release", "", 6, watches=["server"])
+SUITES = [QUEUES, PUSH, RELEASE]
+
+
+class BudgetTest(unittest.TestCase):
+    def test_each_suite_is_first_once_in_as_many_commits_as_there_are_suites(self):
+        changed = ["ejb/src/main/java/io/restante/push/Pusher.java"]
+
+        self.assertCountEqual(SUITES, [in_order(SUITES, commits, changed)[0] for commits in range(100, 103)])
+
+    def test_the_suite_with_most_changes_follows_the_first(self):
+        changed = ["server/pom.xml", "server/README.md", "web/src/main/java/io/restante/web/push/PushResource.java"]
+        named = ["arquillian-tests/src/test/java/io/restante/test/other/SilentHostIT.java"] * 2
+
+        self.assertEqual([QUEUES, RELEASE, PUSH], in_order(SUITES, 0, changed))
+        self.assertEqual([QUEUES, PUSH, RELEASE], in_order(SUITES, 0, changed + named))
+
+    def test_a_suite_starts_only_if_its_scaled_time_fits(self):
+        self.assertTrue(Budget(45, slowness=1).allows(RELEASE, 35))
+        self.assertFalse(Budget(45, slowness=2).allows(RELEASE, 35))
+        self.assertTrue(Budget(45, slowness=2).allows(PUSH, 35))
+
+    def test_a_quick_first_step_does_not_shorten_the_estimate(self):
+        self.assertFalse(Budget(45, slowness=0.5).allows(RELEASE, 40))
