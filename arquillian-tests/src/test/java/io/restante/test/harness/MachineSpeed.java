@@ -11,7 +11,7 @@ import java.util.stream.LongStream;
  */
 public final class MachineSpeed {
   /** The time of the work on two idle cores of an AMD EPYC, where the limits hold as they are. */
-  private static final Duration REFERENCE = Duration.ofMillis(100);
+  private static final Duration REFERENCE = Duration.ofMillis(170);
 
   private static final int CORES = 2;
   private static final int ROUNDS = 5;
