@@ -37,6 +37,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
@@ -53,10 +54,16 @@ public final class RestanteClient implements AutoCloseable {
   private final Listeners listeners;
   private final Started started;
   private final PayloadMapper mapper;
+  private final Function<Throwable, String> nackDetail;
 
   private RestanteClient(
-      Transport transport, Listeners listeners, Started started, PayloadMapper mapper) {
+      Transport transport,
+      Listeners listeners,
+      Started started,
+      PayloadMapper mapper,
+      Function<Throwable, String> nackDetail) {
     this.mapper = mapper;
+    this.nackDetail = nackDetail;
     this.transport = transport;
     this.listeners = listeners;
     this.started = started;
@@ -119,17 +126,19 @@ public final class RestanteClient implements AutoCloseable {
    * client. Its workers and outboxes do not use the key.
    */
   public RestanteClient withIdempotencyKey(String key) {
-    return new RestanteClient(transport.withKey(key), listeners, started, mapper);
+    return new RestanteClient(transport.withKey(key), listeners, started, mapper, nackDetail);
   }
 
   /** Returns the builder of a worker that handles the messages of a queue. */
   public WorkerBuilder<ReceivedMessage> worker(QueueAddress queue) {
-    return WorkerBuilder.of(context(queue.domain(), queue.resource()), queue);
+    return WorkerBuilder.of(context(queue.domain(), queue.resource()), queue)
+        .nackDetail(nackDetail);
   }
 
   /** Returns the builder of a worker that handles the events of a consumer group. */
   public WorkerBuilder<ReceivedEvent> worker(GroupAddress group) {
-    return WorkerBuilder.of(context(group.domain(), group.resource()), group);
+    return WorkerBuilder.of(context(group.domain(), group.resource()), group)
+        .nackDetail(nackDetail);
   }
 
   /** Returns the builder of a worker that handles the envelopes of a mailbox. */
@@ -195,6 +204,7 @@ public final class RestanteClient implements AutoCloseable {
     private List<String> endpoints = List.of();
     private Supplier<String> token;
     private PayloadMapper mapper = PayloadMapper.none();
+    private Function<Throwable, String> nackDetail;
     private Duration timeout = Duration.ofSeconds(30);
     private HttpClient.Builder http =
         HttpClient.newBuilder()
@@ -242,6 +252,16 @@ public final class RestanteClient implements AutoCloseable {
       return this;
     }
 
+    /**
+     * Sets the default of {@link WorkerBuilder#nackDetail} for all workers. Without this call, they
+     * send the class and the message of an exception, unless the system property {@code
+     * restante.nack-detail} or the variable {@code RESTANTE_NACK_DETAIL} is {@code false}.
+     */
+    public Builder nackDetail(Function<Throwable, String> detail) {
+      nackDetail = Objects.requireNonNull(detail);
+      return this;
+    }
+
     /** Adds a listener. */
     public Builder listener(ClientListener listener) {
       listeners.add(listener);
@@ -253,13 +273,17 @@ public final class RestanteClient implements AutoCloseable {
       if (endpoints.isEmpty() || token == null) {
         throw new IllegalStateException("Set endpoint and token before you build the client.");
       }
+      Function<Throwable, String> detail =
+          Objects.requireNonNullElseGet(
+              nackDetail, () -> NackDetailSetting.read(System::getProperty, System::getenv));
       Listeners all = new Listeners();
       listeners.forEach(all::add);
       return new RestanteClient(
           new Transport(new Endpoints(endpoints, token, http.build()), timeout, all),
           all,
           new Started(),
-          mapper);
+          mapper,
+          detail);
     }
 
     private static String requireUrl(String url) {

@@ -71,6 +71,10 @@ record ChannelSettings(Config config) {
     return config.getOptionalValue("outbox", Boolean.class).orElse(false);
   }
 
+  boolean omitsNackDetail() {
+    return !config.getOptionalValue("nack-detail", Boolean.class).orElse(true);
+  }
+
   Optional<Integer> concurrency() {
     // SmallRye has an attribute "concurrency" of its own, which makes copies of the channel.
     return config.getOptionalValue("max-in-flight", Integer.class);

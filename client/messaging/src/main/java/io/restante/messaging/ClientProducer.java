@@ -21,6 +21,9 @@ class ClientProducer {
             .endpoint(config.getValue("restante.endpoint", String[].class))
             .token(() -> config.getValue("restante.token", String.class));
     config.getOptionalValue("restante.timeout", Duration.class).ifPresent(client::timeout);
+    if (!config.getOptionalValue("restante.nack-detail", Boolean.class).orElse(true)) {
+      client.nackDetail(failure -> null);
+    }
     listeners.forEach(client::listener);
     return client.build();
   }

@@ -108,6 +108,9 @@ final class IncomingChannel implements Publisher<Message<?>> {
     settings.concurrency().ifPresent(worker::concurrency);
     settings.duration("lease-duration").ifPresent(worker::leaseDuration);
     settings.duration("handler-timeout").ifPresent(worker::handlerTimeout);
+    if (settings.omitsNackDetail()) {
+      worker.nackDetail(failure -> null);
+    }
     return handover -> worker.throttle(handover.throttle()).handler(handler(handover)).start();
   }
 

@@ -92,6 +92,10 @@ record ListenerDefinition(
     resolve(annotation.handlerTimeout())
         .map(DurationStyle::detectAndParse)
         .ifPresent(worker::handlerTimeout);
+    // A client that the application has defined does not know the property.
+    if (RestanteAutoConfiguration.omitsNackDetail(environment)) {
+      worker.nackDetail(failure -> null);
+    }
     Optional<Integer> batchSize = resolve(annotation.batchSize()).map(Integer::valueOf);
     if (batchSize.isPresent()) {
       BatchHandler<Incoming> method = handlers.only().asBatchHandlerOf(type);

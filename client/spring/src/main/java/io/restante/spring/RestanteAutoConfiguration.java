@@ -46,7 +46,8 @@ import org.springframework.jdbc.core.JdbcTemplate;
     })
 @EnableConfigurationProperties({
   RestanteAutoConfiguration.Settings.class,
-  RestanteAutoConfiguration.ListenerSettings.class
+  RestanteAutoConfiguration.ListenerSettings.class,
+  RestanteAutoConfiguration.TemplateSettings.class
 })
 public final class RestanteAutoConfiguration {
   private static final String DECLARATIONS = "restanteDeclarations";
@@ -65,6 +66,9 @@ public final class RestanteAutoConfiguration {
       @DefaultValue("true") boolean autoStartup,
       @DefaultValue("30s") Duration shutdownTimeout,
       @DefaultValue("false") boolean createResources) {}
+
+  @ConfigurationProperties("restante.template")
+  record TemplateSettings(@DefaultValue("false") boolean bytesAsJson) {}
 
   @Bean
   @ConditionalOnMissingBean
@@ -89,6 +93,9 @@ public final class RestanteAutoConfiguration {
             .token(() -> environment.getRequiredProperty("restante.token"))
             .timeout(settings.timeout())
             .mapper(mapper);
+    if (omitsNackDetail(environment)) {
+      client.nackDetail(failure -> null);
+    }
     listeners.orderedStream().forEach(client::listener);
     return client.build();
   }
@@ -124,8 +131,13 @@ public final class RestanteAutoConfiguration {
   @Bean
   @DependsOn(DECLARATIONS)
   RestanteTemplate restanteTemplate(
-      Sender sender, PayloadMapper mapper, Environment environment, Traces traces) {
-    return new RestanteTemplate(sender, mapper, domain(environment), traces);
+      Sender sender,
+      PayloadMapper mapper,
+      Environment environment,
+      Traces traces,
+      TemplateSettings settings) {
+    return new RestanteTemplate(
+        sender, mapper, domain(environment), traces, settings.bytesAsJson());
   }
 
   @Bean
@@ -142,6 +154,10 @@ public final class RestanteAutoConfiguration {
       ListenerSettings settings) {
     return new RestanteListeners(
         new ListenerDefinitions(context, mapper), client, declarations, settings);
+  }
+
+  static boolean omitsNackDetail(Environment environment) {
+    return !environment.getProperty("restante.nack-detail", Boolean.class, true);
   }
 
   /** Reads the property for each use, because each test has its own domain. */

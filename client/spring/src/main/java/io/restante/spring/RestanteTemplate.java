@@ -17,7 +17,8 @@ import java.util.function.Supplier;
  * transaction if there is one. Without the outbox, a call returns when the server has the item.
  *
  * <p>A payload of the type {@code String} is JSON text, and a {@code byte[]} is sent as bytes. The
- * application's mapper writes all others.
+ * application's mapper writes all others. With {@code restante.template.bytes-as-json}, the mapper
+ * also writes a {@code byte[]}.
  */
 public final class RestanteTemplate {
   private static final String BYTES = "application/octet-stream";
@@ -26,12 +27,19 @@ public final class RestanteTemplate {
   private final PayloadMapper json;
   private final Supplier<String> domain;
   private final Traces traces;
+  private final boolean bytesAsJson;
 
-  RestanteTemplate(Sender sender, PayloadMapper json, Supplier<String> domain, Traces traces) {
+  RestanteTemplate(
+      Sender sender,
+      PayloadMapper json,
+      Supplier<String> domain,
+      Traces traces,
+      boolean bytesAsJson) {
     this.sender = sender;
     this.json = json;
     this.domain = domain;
     this.traces = traces;
+    this.bytesAsJson = bytesAsJson;
   }
 
   /** Sends a message to a queue in the domain {@code restante.domain}. */
@@ -84,12 +92,12 @@ public final class RestanteTemplate {
         .withContentType(typeOf(payload));
   }
 
-  private static String typeOf(Object payload) {
-    return payload instanceof byte[] ? BYTES : null;
+  private String typeOf(Object payload) {
+    return payload instanceof byte[] && !bytesAsJson ? BYTES : null;
   }
 
   private String text(Object payload) {
-    if (payload instanceof byte[] bytes) {
+    if (payload instanceof byte[] bytes && !bytesAsJson) {
       return Payloads.ofBytes(BYTES, bytes);
     }
     return payload instanceof String text ? text : json.write(payload);

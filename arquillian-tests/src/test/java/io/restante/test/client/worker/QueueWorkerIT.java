@@ -13,6 +13,7 @@ import io.restante.client.worker.Worker;
 import io.restante.client.worker.WorkerBuilder;
 import io.restante.client.worker.WorkerState;
 import io.restante.queue.OutgoingMessage;
+import io.restante.test.harness.TestServer;
 import io.restante.test.proxy.Fault;
 import io.restante.test.proxy.ProxiedRequest;
 import io.restante.test.queue.RestQueue;
@@ -68,6 +69,22 @@ class QueueWorkerIT extends WorkerCase {
 
     awaitFailure("DEAD_LETTERED", "IOException");
     assertThat(queue.inspect("m").text("detail")).isEqualTo("Connection refused");
+  }
+
+  @Test
+  void theClientHasTheDefaultOfTheDetail() {
+    queue.put(Map.of("maxAttempts", 1)).expect(200);
+
+    open(clientOf(TestServer.baseUri()).nackDetail(failure -> null).build())
+        .worker(address(queue))
+        .handler(
+            message -> {
+              throw new IOException("Quotes the body");
+            })
+        .start();
+
+    awaitFailure("DEAD_LETTERED", "IOException");
+    assertThat(queue.inspect("m").json().has("detail")).isFalse();
   }
 
   @Test

@@ -184,8 +184,8 @@ public final class WorkerBuilder<T> {
   }
 
   /**
-   * Sets the free text that is stored with a dead letter. By default, it is the class and the
-   * message of the exception. If the function returns null, there is none.
+   * Sets the free text that is stored with a dead letter. If the function returns null, there is
+   * none. The client has the default, which is usually the class and the message of the exception.
    */
   public WorkerBuilder<T> nackDetail(Function<Throwable, String> detail) {
     nackDetail = Objects.requireNonNull(detail);
