@@ -23,6 +23,7 @@
     <module>amqp</module>
     <module>web</module>
     <module>operator</module>
+    <module>commit</module>
     <module>ear</module>
     <module>driver</module>
     <module>jms-config</module>
@@ -167,6 +168,12 @@
         <groupId>io.restante</groupId>
         <artifactId>restante-db</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.restante</groupId>
+        <artifactId>restante-commit</artifactId>
+        <version>${project.version}</version>
+        <scope>runtime</scope>
       </dependency>
       <dependency>
         <groupId>io.restante</groupId>

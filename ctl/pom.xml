@@ -53,6 +53,12 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- Optional, so that a new commit does not compile the modules again that depend on this one. -->
+    <dependency>
+      <groupId>io.restante</groupId>
+      <artifactId>restante-commit</artifactId>
+      <optional>true</optional>
+    </dependency>
     <!-- Only preflight connects to the database. -->
     <dependency>
       <groupId>org.mariadb.jdbc</groupId>

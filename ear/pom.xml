@@ -28,6 +28,10 @@
       <artifactId>restante-operator</artifactId>
       <type>war</type>
     </dependency>
+    <dependency>
+      <groupId>io.restante</groupId>
+      <artifactId>restante-commit</artifactId>
+    </dependency>
   </dependencies>
 
   <build>

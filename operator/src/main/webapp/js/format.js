@@ -90,3 +90,12 @@ export function sumOf(items, field) {
 export function randomText() {
   return Array.from(crypto.getRandomValues(new Uint8Array(16)), (byte) => byte.toString(16).padStart(2, "0")).join("");
 }
+
+/**
+ * Returns the beginning of a commit, which is enough to find it.
+ *
+ * @param {string} commit
+ */
+export function commitText(commit) {
+  return commit.slice(0, 8);
+}

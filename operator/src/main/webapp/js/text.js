@@ -613,6 +613,7 @@ export const T = {
   client: "Client",
   clientAddress: "Address",
   clientId: "Client id",
+  commit: "Commit",
   connectionsOfNode: "Only those of the node {node}",
   countersChecked: "Counters checked",
   databaseConnections: "Database connections",
@@ -784,6 +785,7 @@ export const T = {
   scheduleNoun: ["schedule", "schedules"],
 
   // pages/sign-in.js
+  commitIs: "(commit {commit})",
   noPrincipal: "You are signed in, but have no access yet.",
   providerIsAway: "The identity provider cannot be reached. Use a token.",
   sendSubject: "Send this subject to an administrator:",

@@ -7,7 +7,7 @@ import { Page } from "../components/page.js";
 import { Panel } from "../components/panel.js";
 import { actionColumn, numberColumn, Table, textColumn, timeColumn } from "../components/table.js";
 import { SLOWLY, useData } from "../data.js";
-import { NONE } from "../format.js";
+import { commitText, NONE } from "../format.js";
 import { fill, html } from "../html.js";
 import { consoleSettings } from "../session.js";
 import { T } from "../text.js";
@@ -34,6 +34,7 @@ const NODE_COLUMNS = [
   { label: T.state, cell: (node) => html`<${State} of=${node.status} />` },
   { label: T.checks, style: "wide", cell: checksOf },
   textColumn(T.version, "version"),
+  { label: T.commit, cell: (node) => (node.commit ? commitText(node.commit) : NONE) },
   {
     label: T.schema,
     cell: (node) =>

@@ -3,6 +3,7 @@ import { Problem, refusedToken, send, setToken } from "../api.js";
 import { ProblemNotice } from "../components/loaded.js";
 import { Notice } from "../components/notice.js";
 import { UserText } from "../components/user-text.js";
+import { commitText } from "../format.js";
 import { fill, html } from "../html.js";
 import { beginSignIn, finishSignIn, rememberProvider, takeReturning } from "../provider.js";
 import { consoleSettings, operator } from "../session.js";
@@ -15,7 +16,7 @@ refusedToken.watch(() => {
 });
 
 export function SignInPage() {
-  const offer = consoleSettings.use().signIn;
+  const { signIn: offer, version, commit } = consoleSettings.use();
   const [state, setState] = useState(
     /** @type {{waits?: boolean, problem?: Problem, subject?: string}} */ ({ waits: true }),
   );
@@ -71,7 +72,7 @@ export function SignInPage() {
         </form>
       </div>
       <p class="muted">
-        ${consoleSettings.value.version && fill(T.versionIs, { version: consoleSettings.value.version })}
+        ${version && fill(T.versionIs, { version })} ${commit && fill(T.commitIs, { commit: commitText(commit) })}
       </p>
     </main>
   `;

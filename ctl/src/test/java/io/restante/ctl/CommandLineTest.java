@@ -47,6 +47,17 @@ class CommandLineTest {
     }
   }
 
+  @Test
+  void versionShowsTheCommitOfTheBuildWithoutAServer() throws IOException {
+    String commit = Files.readString(Path.of("../commit/target/classes/META-INF/restante-commit"));
+
+    assertThat(run("version --client")).isZero();
+
+    assertThat(out.toString(UTF_8).lines().toList().get(1))
+        .startsWith("restantectl ")
+        .endsWith(commit.isEmpty() ? " -" : commit);
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

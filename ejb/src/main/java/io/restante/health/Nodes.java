@@ -3,12 +3,12 @@ package io.restante.health;
 import io.restante.access.Caller;
 import io.restante.access.service.AccessControl;
 import io.restante.consistency.ConsistencyCheck;
-import io.restante.database.JsonList;
 import io.restante.job.MaintenanceTask;
 import io.restante.node.NodeHealth;
 import io.restante.node.NodeRegistry;
 import io.restante.node.NodeState;
 import io.restante.node.NodeStatus;
+import io.restante.node.ThisNode;
 import io.restante.overview.Attention;
 import io.restante.overview.AttentionReason;
 import io.restante.overview.OverviewPart;
@@ -16,22 +16,15 @@ import io.restante.overview.Survey;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
-import jakarta.json.Json;
-import jakarta.json.JsonArray;
-import jakarta.json.JsonReader;
-import jakarta.json.JsonReaderFactory;
-import java.io.StringReader;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** The readiness of all nodes. Each node stores its own every ten seconds, in its row. */
 @ApplicationScoped
 public class Nodes implements OverviewPart {
-  private static final JsonReaderFactory READERS = Json.createReaderFactory(Map.of());
-
   @Inject private NodeRegistry registry;
+  @Inject private ThisNode thisNode;
   @Inject private Readiness readiness;
   @Inject private ConsistencyCheck consistency;
   @Inject private AccessControl access;
@@ -49,7 +42,9 @@ public class Nodes implements OverviewPart {
     gauges.set(checks);
     registry.report(
         new NodeHealth(
-            NodeStatus.valueOf(Check.worst(checks).name()), write(checks), consistency.lastEnd()));
+            NodeStatus.valueOf(Check.worst(checks).name()),
+            new StoredChecks(checks, thisNode.commit().orElse(null)).write(),
+            consistency.lastEnd()));
   }
 
   /** Returns the nodes that have run within the last day, by name. */
@@ -84,40 +79,15 @@ public class Nodes implements OverviewPart {
 
   private static NodeReport reportOf(NodeState node) {
     NodeHealth health = node.health();
+    StoredChecks stored = StoredChecks.read(health.checks());
     return new NodeReport(
         node.name(),
         node.version(),
+        stored.commit(),
         node.startedAt(),
         health.status(),
-        read(health.checks()),
+        stored.checks(),
         health.checkedAt(),
         node.seenAt());
-  }
-
-  /** Returns an array with name, status and detail for each check. */
-  private static String write(List<Check> checks) {
-    return JsonList.of(
-        checks,
-        (check, json) ->
-            JsonList.write(
-                    json.writeStartArray().write(check.name()).write(check.status().name()),
-                    check.detail())
-                .writeEnd());
-  }
-
-  private static List<Check> read(String checks) {
-    if (checks == null) {
-      return List.of();
-    }
-    try (JsonReader json = READERS.createReader(new StringReader(checks))) {
-      return json.readArray().getValuesAs(JsonArray.class).stream()
-          .map(
-              check ->
-                  new Check(
-                      check.getString(0),
-                      Check.Status.valueOf(check.getString(1)),
-                      check.getString(2, null)))
-          .toList();
-    }
   }
 }

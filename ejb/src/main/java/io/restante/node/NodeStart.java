@@ -156,8 +156,12 @@ public class NodeStart {
     start.complete();
     timers.start();
     due.start();
+    // The commit comes first, because scripts match the rest up to the end of the line.
     LOG.infof(
-        "Restante %s started on %s in %d s.",
-        node.version(), node.name(), start.duration().toSeconds());
+        "%sRestante %s started on %s in %d s.",
+        node.commit().map(commit -> "Commit " + commit + " of ").orElse(""),
+        node.version(),
+        node.name(),
+        start.duration().toSeconds());
   }
 }

@@ -3,12 +3,18 @@ package io.restante.node;
 import io.restante.config.Settings;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.UUID;
 
-/** The name of this node and the version of Restante that it runs. */
+/** The name of this node and the build of Restante that it runs. */
 @ApplicationScoped
 public class ThisNode {
+  private static final Optional<String> COMMIT = readCommit();
+
   private final String instance = UUID.randomUUID().toString();
   private String name;
 
@@ -35,5 +41,22 @@ public class ThisNode {
   public String version() {
     return Optional.ofNullable(ThisNode.class.getPackage().getImplementationVersion())
         .orElse("unknown");
+  }
+
+  /** Returns the commit of the build, unless its sources did not name one. */
+  public Optional<String> commit() {
+    return COMMIT;
+  }
+
+  /** The module {@code commit} puts the resource into the EAR. */
+  private static Optional<String> readCommit() {
+    try (InputStream resource = ThisNode.class.getResourceAsStream("/META-INF/restante-commit")) {
+      return resource == null
+          ? Optional.empty()
+          : Optional.of(new String(resource.readAllBytes(), StandardCharsets.US_ASCII))
+              .filter(commit -> !commit.isEmpty());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 }

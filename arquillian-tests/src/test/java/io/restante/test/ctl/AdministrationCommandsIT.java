@@ -44,6 +44,16 @@ class AdministrationCommandsIT {
   }
 
   @Test
+  void versionAndStatusShowTheBuildOfTheServer() {
+    JsonNode server = domain.admin().get("/whoami").json();
+    String commit = server.path("commit").asText("-");
+
+    assertThat(ctl.ok("version")).containsPattern("server +\\S+ +" + commit);
+    assertThat(ctl.json("version").at("/server/version")).isEqualTo(server.path("version"));
+    assertThat(ctl.ok("status")).contains("COMMIT", commit);
+  }
+
+  @Test
   @Tag("slow")
   void eachKindIsCreatedListedShownAndDeleted() {
     Map<String, String> things = new LinkedHashMap<>();

@@ -9,7 +9,6 @@ import java.io.StringWriter;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
@@ -41,6 +40,7 @@ public final class Commands {
           KeysCommand.class,
           RestoredCommand.class,
           PreflightCommand.class,
+          VersionCommand.class,
           CompletionCommand.class);
 
   private static final CommandLine.Help.Ansi PLAIN = CommandLine.Help.Ansi.OFF;
@@ -86,12 +86,9 @@ public final class Commands {
     CommandLine parser = new CommandLine(root);
     ALL.forEach(parser::addSubcommand);
     layOut(parser);
-    String version = Commands.class.getPackage().getImplementationVersion();
     Map<String, String> exitCodes = new LinkedHashMap<>();
     Stream.of(ExitCode.values()).forEach(c -> exitCodes.put(" " + c.number(), c.meaning()));
-    parser
-        .getCommandSpec()
-        .version("restantectl " + Objects.requireNonNullElse(version, "(unpacked)"));
+    parser.getCommandSpec().version("restantectl " + VersionCommand.ownVersion());
     parser.getCommandSpec().usageMessage().exitCodeList(exitCodes);
     return parser
         // A name or a body may begin with @.

@@ -165,7 +165,7 @@ final class ListCommand implements Action {
     all.put(
         "tokens",
         "ID=tokenId label CREATED=createdAt EXPIRES=expiresAt USED=lastUsedAt REVOKED=revokedAt");
-    all.put("nodes", "NODE=name status version STARTED=startedAt SEEN=seenAt");
+    all.put("nodes", "NODE=name status version STARTED=startedAt SEEN=seenAt commit");
     return all;
   }
 }

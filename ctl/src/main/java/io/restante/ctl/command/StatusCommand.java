@@ -62,12 +62,13 @@ final class StatusCommand implements Action {
                     .with("Version", (caller.has("version") ? caller : health).text("version"))
                     .with("Dispatch", caller.text("dispatch"))
                     .with("Principal", caller.text("name"))
-                    .with("Domain", status.text("domain"))));
+                    .with("Domain", status.text("domain"))
+                    .with("Commit", (caller.has("commit") ? caller : health).text("commit"))));
     add(
         lines,
         "CHECK=name status detail",
         health.objects("checks").stream().filter(c -> !"UP".equals(c.text("status"))).toList());
-    add(lines, "NODE=name status version SEEN=seenAt", status.objects("nodes"));
+    add(lines, "NODE=name status version SEEN=seenAt commit", status.objects("nodes"));
     JsonObject overview = status.object("overview");
     if (overview != null) {
       add(

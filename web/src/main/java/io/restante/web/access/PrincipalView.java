@@ -6,6 +6,7 @@ import io.restante.access.service.PrincipalKind;
 import io.restante.access.service.PrincipalState;
 import io.restante.access.service.TokenState;
 import io.restante.dispatch.DispatchState;
+import io.restante.node.ThisNode;
 import java.time.Instant;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -49,6 +50,7 @@ public record PrincipalView(
    * The principal of the caller.
    *
    * @param version the version of Restante
+   * @param commit the commit of the build, or null
    * @param dispatch the dispatch state of the installation
    */
   @Schema(name = "Caller")
@@ -59,8 +61,9 @@ public record PrincipalView(
       long policyEpoch,
       List<GrantsRequest.Item> grants,
       String version,
+      String commit,
       DispatchState dispatch) {
-    static Self of(Policy policy, String version, DispatchState dispatch) {
+    static Self of(Policy policy, ThisNode node, DispatchState dispatch) {
       PrincipalState principal = policy.principal();
       return new Self(
           principal.principalId(),
@@ -68,7 +71,8 @@ public record PrincipalView(
           principal.kind(),
           principal.policyEpoch(),
           policy.grants().stream().map(GrantsRequest.Item::of).toList(),
-          version,
+          node.version(),
+          node.commit().orElse(null),
           dispatch);
     }
   }

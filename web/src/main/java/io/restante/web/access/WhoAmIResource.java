@@ -31,6 +31,6 @@ public class WhoAmIResource {
   public PrincipalView.Self get(@Context HttpServletRequest http) {
     Caller caller = RequestFacts.of(http).caller();
     return PrincipalView.Self.of(
-        principals.policy(caller, caller.principalId()), node.version(), dispatch.state());
+        principals.policy(caller, caller.principalId()), node, dispatch.state());
   }
 }

@@ -35,7 +35,7 @@ public class HealthResource {
   @Path("live")
   @Operation(operationId = "getLiveness", summary = "Check that the node is running")
   public HealthView live() {
-    return new HealthView(Check.Status.UP, node.version(), List.of());
+    return view(Check.Status.UP, List.of());
   }
 
   @GET
@@ -57,7 +57,11 @@ public class HealthResource {
     Check.Status status = Check.worst(checks);
     return Response.status(status == Check.Status.DOWN ? 503 : 200)
         .type(MediaType.APPLICATION_JSON)
-        .entity(Json.write(new HealthView(status, node.version(), checks)))
+        .entity(Json.write(view(status, checks)))
         .build();
+  }
+
+  private HealthView view(Check.Status status, List<Check> checks) {
+    return new HealthView(status, node.version(), node.commit().orElse(null), checks);
   }
 }

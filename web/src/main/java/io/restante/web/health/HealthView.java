@@ -9,6 +9,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
  *
  * @param status the worst status of all checks
  * @param version the version of Restante
+ * @param commit the commit of the build, or null
  */
 @Schema(name = "Health")
-public record HealthView(Check.Status status, String version, List<Check> checks) {}
+public record HealthView(Check.Status status, String version, String commit, List<Check> checks) {}

@@ -41,7 +41,7 @@ public class SignInResource {
 
   /** The settings of the console. */
   @Schema(name = "OperatorSettings")
-  public record View(String version, String console, SignIn.SignInOffer signIn) {}
+  public record View(String version, String commit, String console, SignIn.SignInOffer signIn) {}
 
   /** The answer of the identity provider, and the values with which the page has asked for it. */
   public record SignInRequest(String code, String codeVerifier, String redirectUri) {
@@ -57,7 +57,10 @@ public class SignInResource {
       summary = "Show how operators sign in to the Restante console")
   public View get() {
     return new View(
-        node.version(), signIn.managementConsole().orElse(null), signIn.offer().orElse(null));
+        node.version(),
+        node.commit().orElse(null),
+        signIn.managementConsole().orElse(null),
+        signIn.offer().orElse(null));
   }
 
   @POST

@@ -83,7 +83,9 @@ record OverviewScenarios(RestanteClient client, TestDomain fixture) {
   }
 
   private void signIn() {
-    assertThat(client.overview().signInSettings().names()).containsExactly("version");
+    assertThat(client.overview().signInSettings().names())
+        .contains("version")
+        .isSubsetOf("version", "commit");
     assertThatThrownBy(() -> client.overview().signIn("code", "verifier", "http://127.0.0.1/"))
         .hasMessageContaining("restante.operator.client-id");
   }
