@@ -53,7 +53,7 @@ export function confirmRestore() {
     fields: [{ ...numberField("skip", T.raiseSequencesBy), required: true, hint: T.skipHint }],
     values: { skip: 1_000_000 },
     describe: () => T.restoreMeans,
-    call: (body) => ({ method: "POST", path: "/admin/restored", body }),
+    call: (body) => ({ method: "POST", path: "/admin/restored", body: { ...body, resume: false } }),
   };
 }
 

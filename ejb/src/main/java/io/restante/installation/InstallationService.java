@@ -4,6 +4,7 @@ import io.restante.access.Caller;
 import io.restante.access.service.AccessControl;
 import io.restante.audit.AuditEntry;
 import io.restante.audit.AuditTrail;
+import io.restante.config.Settings;
 import io.restante.consistency.ConsistencyTransaction;
 import io.restante.database.AfterCommit;
 import io.restante.database.MixedVersions;
@@ -38,6 +39,8 @@ public class InstallationService {
   /** The migration that nodes need to obey a pause. */
   private static final int MIGRATION = 17;
 
+  static final String RESUME_SETTING = "restante.resume-after-restore";
+
   @Inject private InstallationStore store;
   @Inject private DispatchGate gate;
   @Inject private ConsistencyTransaction resources;
@@ -45,6 +48,7 @@ public class InstallationService {
   @Inject private MixedVersions versions;
   @Inject private AccessControl access;
   @Inject private AuditTrail audit;
+  @Inject private Settings settings;
   @Inject private Clock clock;
 
   @Resource(lookup = "java:comp/TransactionSynchronizationRegistry")
@@ -99,13 +103,19 @@ public class InstallationService {
    * Raises all sequences, as {@link ConsistencyTransaction#restored} says, and ends the state
    * RESTORED in the same transaction.
    *
-   * @param resumes whether the state becomes RUNNING. If false, RESTORED becomes PAUSED
+   * @param resumes whether the state becomes RUNNING. If false, RESTORED becomes PAUSED. If null,
+   *     {@code restante.resume-after-restore} decides for RESTORED, and the other states stay
    */
-  public Map<ResourceKind, Integer> restored(Caller caller, long skipped, boolean resumes) {
+  public Map<ResourceKind, Integer> restored(Caller caller, long skipped, Boolean resumes) {
     Map<ResourceKind, Integer> raised = resources.restored(caller, skipped);
     sampler.forgetGrowth();
     Installation row = store.lock(clock.instant()).nextBeat().aboveLostBeats(store.databaseTime());
-    boolean runs = resumes || row.dispatch() == DispatchState.RUNNING;
+    boolean runs =
+        switch (row.dispatch()) {
+          case RUNNING -> true;
+          case RESTORED -> resumes == null ? settings.flag(RESUME_SETTING, false) : resumes;
+          case PAUSED -> Boolean.TRUE.equals(resumes);
+        };
     change(row, runs ? DispatchState.RUNNING : DispatchState.PAUSED, caller.principalId());
     return raised;
   }

@@ -44,7 +44,8 @@ public class RestoredResource {
    * The request after a restore.
    *
    * @param skip how far to raise each sequence. The default is 1,000,000
-   * @param resume whether the dispatch state becomes RUNNING. The default is false
+   * @param resume whether the dispatch state becomes RUNNING. If it is absent, {@code
+   *     restante.resume-after-restore} decides for the state RESTORED
    */
   @Schema(name = "RestoreRequest")
   public record Restored(Long skip, Boolean resume) {}
@@ -78,7 +79,7 @@ public class RestoredResource {
         Authorization.administrator("database.restored"),
         () -> {
           Map<ResourceKind, Integer> raised =
-              installation.restored(facts.caller(), skip, Boolean.TRUE.equals(request.resume()));
+              installation.restored(facts.caller(), skip, request.resume());
           return Responses.json(
               200,
               new Raised(
