@@ -65,6 +65,15 @@ public class RestoreWatch {
     refresh();
   }
 
+  /** Logs a state that waits for an administrator, because it may be from an earlier run. */
+  public void logWaitingState() {
+    if (!gate.isRunning()) {
+      LOG.infof(
+          "The dispatch state is %s. To continue, send %sPOST /admin/dispatch/resume.",
+          gate.state(), gate.isRestored() ? "POST /admin/restored, and then " : "");
+    }
+  }
+
   /** Reads the state without a lock. If the database fails, the node keeps the last state. */
   void refresh() {
     gate.refresh(

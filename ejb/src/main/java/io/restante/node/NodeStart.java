@@ -163,5 +163,6 @@ public class NodeStart {
         node.version(),
         node.name(),
         start.duration().toSeconds());
+    restores.logWaitingState();
   }
 }

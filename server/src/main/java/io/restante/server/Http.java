@@ -27,6 +27,11 @@ final class Http {
     }
   }
 
+  /** Returns the body of the response to a GET request, whatever its status. */
+  static String get(URI uri) throws IOException {
+    return send(HttpRequest.newBuilder(uri).timeout(LIMIT).build()).body();
+  }
+
   /** Sends a JSON document with PUT. Returns the response, whatever its status. */
   static HttpResponse<String> put(URI uri, String token, String json) throws IOException {
     return send(

@@ -58,8 +58,8 @@ final class RunFile {
     SecretFile.write(file, "{\n" + lines + "\n}\n");
   }
 
-  /** Returns the summary that a person needs for the first steps. */
-  String summary(boolean demo, Distribution distribution) {
+  /** Returns the summary that a person needs for the first steps, or to end a state that waits. */
+  String summary(boolean demo, Distribution distribution, Dispatch state) {
     return """
 
         Restante is ready.
@@ -69,8 +69,6 @@ final class RunFile {
           Base URL          %1$s
           WildFly console   %2$s (user %3$s, password in %4$s)
           Facts             %4$s
-
-        Create a queue, send a message and receive it:
 
         %7$s
         Ctrl-C stops it.
@@ -82,18 +80,64 @@ final class RunFile {
             file,
             adminToken,
             operatorUrl() + (demo ? "#/" + DEMO_DOMAIN : ""),
-            distribution.isPacked() ? stepsWithCtl(distribution) : stepsWithCurl());
+            nextSteps(distribution, state));
   }
 
-  private String stepsWithCtl(Distribution distribution) {
+  /** Returns one line for a shell. The JSON must have no apostrophe. */
+  static String curlPost(String url, String token, String json) {
+    String body = json == null ? "" : " -H 'Content-Type: application/json' -d '" + json + "'";
+    return "curl -X POST " + url + " -H 'Authorization: Bearer " + token + "'" + body;
+  }
+
+  private String nextSteps(Distribution distribution, Dispatch state) {
+    boolean ctl = distribution.isPacked();
+    String setUp = ctl ? setUpOfCtl(distribution) : "";
+    String confirm =
+        ctl
+            ? "restantectl restored --yes"
+            : curlPost(baseUrl() + "/admin/restored", adminToken, "{}") + "; echo";
+    String resume =
+        ctl
+            ? "restantectl resume installation"
+            : curlPost(baseUrl() + "/admin/dispatch/resume", adminToken, null);
+    return switch (state) {
+      case RUNNING ->
+          "Create a queue, send a message and receive it:\n\n"
+              + setUp
+              + (ctl ? stepsWithCtl() : stepsWithCurl());
+      case PAUSED ->
+          """
+          The dispatch state is PAUSED, so Restante delivers nothing. To continue, resume:
+
+          %s  %s
+          """
+              .formatted(setUp, resume);
+      case RESTORED ->
+          """
+          The dispatch state is RESTORED: the database was restored, so Restante accepts no messages
+          and delivers nothing. To continue, raise the sequences, and then resume:
+
+          %s  %s
+            %s
+          """
+              .formatted(setUp, confirm, resume);
+    };
+  }
+
+  private String setUpOfCtl(Distribution distribution) {
     return """
           export RESTANTE_DATA_DIR=%s
           export PATH=%s:"$PATH"
+        """
+        .formatted(forShell(file.getParent()), forShell(distribution.directory().resolve("bin")));
+  }
+
+  private static String stepsWithCtl() {
+    return """
           restantectl create queue hello
           restantectl send hello '{"item":"lamp"}'
           restantectl receive hello
-        """
-        .formatted(forShell(file.getParent()), forShell(distribution.directory().resolve("bin")));
+        """;
   }
 
   private String stepsWithCurl() {

@@ -1,18 +1,9 @@
 package io.restante.server;
 
-import io.restante.server.demo.Shop;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.URI;
-import java.net.http.HttpResponse;
 import java.nio.file.Path;
-import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 
 /**
  * The main class of {@code ./mvnw -Prun}, and the command {@code bin/restante dev}. It runs an
@@ -39,7 +30,7 @@ public final class RunRestante {
   private final RunOptions options;
   private EmbeddedMariaDb database;
   private WildFlyServer server;
-  private ScheduledExecutorService demo;
+  private StarterContent content;
   private volatile boolean stopping;
 
   private RunRestante(RunOptions options) {
@@ -79,13 +70,11 @@ public final class RunRestante {
       startServer();
       startDatabase();
       server.awaitReady();
-      createMailbox();
+      Dispatch state = Dispatch.ofNode(server.rootUri()).orElse(Dispatch.RUNNING);
+      startContent(state);
       RunFile facts = new RunFile(file("run.json"), server, database, adminToken());
-      if (options.demo()) {
-        startShop();
-      }
       facts.write();
-      System.out.println(facts.summary(options.demo(), options.distribution()));
+      System.out.println(facts.summary(options.demo(), options.distribution(), state));
       server.awaitEnd();
       requireStopping();
     } catch (IllegalStateException e) {
@@ -150,40 +139,10 @@ public final class RunRestante {
     return variables;
   }
 
-  /** Creates the mailbox {@code hello}, which first programs can use without a set-up. */
-  private void createMailbox() {
-    URI mailbox = server.rootUri().resolve("v1/domains/main/mailboxes/hello");
-    try {
-      HttpResponse<String> answer = Http.put(mailbox, adminToken(), "{}");
-      if (answer.statusCode() / 100 != 2) {
-        throw new IllegalStateException(
-            "PUT " + mailbox + " answered " + answer.statusCode() + ": " + answer.body());
-      }
-    } catch (IOException e) {
-      throw new IllegalStateException("PUT " + mailbox + " failed", e);
-    }
-  }
-
-  private synchronized void startShop() {
+  private synchronized void startContent(Dispatch state) {
     requireNotStopping();
-    Shop shop =
-        new Shop(
-            server.rootUri().resolve("v1"),
-            adminToken(),
-            RunFile.DEMO_DOMAIN,
-            InstantSource.system());
-    demo = Executors.newSingleThreadScheduledExecutor();
-    var unused = demo.scheduleWithFixedDelay(() -> step(shop), 0, 1, TimeUnit.SECONDS);
-  }
-
-  private void step(Shop shop) {
-    try {
-      shop.step();
-    } catch (UncheckedIOException e) {
-      if (!stopping) {
-        say("The shop got no answer, and tries again: " + e.getCause());
-      }
-    }
+    content = new StarterContent(server.rootUri(), adminToken(), options.demo());
+    content.start(state);
   }
 
   /**
@@ -196,8 +155,8 @@ public final class RunRestante {
     }
     stopping = true;
     RunFile.delete(file("run.json"));
-    if (demo != null) {
-      demo.shutdownNow();
+    if (content != null) {
+      content.close();
     }
     if (server != null) {
       say("Stopping WildFly");
