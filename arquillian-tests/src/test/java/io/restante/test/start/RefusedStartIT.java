@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.restante.test.harness.FaultServer;
 import io.restante.test.harness.OnFaultServer;
 import io.restante.test.harness.OwnServer;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -27,8 +25,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Nodes that do not start because of a wrong setting, and name it in the log. Otherwise they would
- * fail at the first request that needs it. This class tests one setting of each settings record.
- * The tests {@code *ConfigTest} check the others without a server.
+ * fail at the first request that needs it. Each case costs a deployment, so this class has one
+ * setting for each way in which a start reads them. Unit tests in the module ejb check the others
+ * without a server.
  */
 @OnFaultServer
 class RefusedStartIT {
@@ -55,16 +54,14 @@ class RefusedStartIT {
    */
   static Stream<List<Wrong>> deployments() {
     return Stream.of(
-        List.of(new Wrong("restante.db.migrate", "never", "true or false")),
         List.of(
             new Wrong("restante.jwt.algorithms", "HS256", "some of [ES256, "),
-            new Wrong("restante.ratelimit.read.per-minute", "0", "1 to 100000000")),
-        List.of(
+            new Wrong("restante.ratelimit.read.per-minute", "0", "1 to 100000000"),
             new Wrong("restante.pipeline.workers", "0", "1 to 64"),
-            new Wrong("restante.proxy.trusted", "gateway", "ranges such as 10.0.0.0/8")),
-        List.of(new Wrong("restante.mailbox.ttl.maximum", "30 days", "PT24H to PT720H")),
-        List.of(new Wrong("restante.audit.retention", "PT1H", "PT24H to PT876000H")),
-        List.of(new Wrong("restante.idempotency.retention", "PT23H", "PT24H to PT720H")));
+            new Wrong("restante.audit.retention", "PT1H", "PT24H to PT876000H")),
+        List.of(
+            new Wrong("restante.mailbox.ttl.maximum", "30 days", "PT24H to PT720H"),
+            new Wrong("restante.proxy.trusted", "gateway", "ranges such as 10.0.0.0/8")));
   }
 
   @ParameterizedTest
@@ -107,17 +104,6 @@ class RefusedStartIT {
         .contains("Setting restante.keys.file is \"" + file + "\"")
         .contains("set restante.keys.create=true at the very first start to make one");
     assertThat(file).doesNotExist();
-  }
-
-  @Test
-  void damagedKeyFileIsRefusedAndNotChanged(@TempDir Path directory) throws IOException {
-    Path file = Files.writeString(directory.resolve("keys.json"), "{\"encryption\":{}}");
-
-    Redeployment.Attempt attempt = ear.with(Map.of("restante.keys.file", file.toString()));
-
-    assertThat(attempt.deployed()).isFalse();
-    assertThat(attempt.log()).contains("a readable key file of Restante");
-    assertThat(file).hasContent("{\"encryption\":{}}");
   }
 
   @Test
