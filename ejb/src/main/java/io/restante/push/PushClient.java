@@ -21,6 +21,7 @@ import java.net.InetAddress;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -69,10 +70,13 @@ class PushClient {
         new ScheduledThreadPoolExecutor(1, threadFactory, new ThreadPoolExecutor.DiscardPolicy());
     alarms.setRemoveOnCancelPolicy(true);
     http =
-        new CheckedClient(
-            (task, delay) -> alarms.schedule(task, delay.toMillis(), TimeUnit.MILLISECONDS),
-            Duration.ofSeconds(PushRequest.LONGEST_TIMEOUT_SECONDS));
+        new CheckedClient(this::setAlarm, Duration.ofSeconds(PushRequest.LONGEST_TIMEOUT_SECONDS));
     Stream.of(CallResult.Outcome.values()).forEach(this::calls);
+  }
+
+  /** Ends a call at its time limit. Tests replace this method, so that they need not wait. */
+  Future<?> setAlarm(Runnable abort, Duration limit) {
+    return alarms.schedule(abort, limit.toMillis(), TimeUnit.MILLISECONDS);
   }
 
   void open(DeliveryJson format) {

@@ -48,8 +48,7 @@ public class Pushers {
   public synchronized void start(DeliveryJson json) {
     int threads = (int) settings.number("restante.push.threads", 64, 2, 256);
     client.open(json);
-    meters.gauge(new Metric("restante_push_failing", "Pushes that back off"), failing::get);
-    node =
+    startOn(
         new Pusher.Node(
             store,
             client,
@@ -58,7 +57,12 @@ public class Pushers {
             SendThreads.upTo(threads, threadFactory),
             keys,
             clock,
-            ticker);
+            ticker));
+  }
+
+  synchronized void startOn(Pusher.Node started) {
+    meters.gauge(new Metric("restante_push_failing", "Pushes that back off"), failing::get);
+    node = started;
   }
 
   /**
@@ -105,7 +109,8 @@ public class Pushers {
     others.values().forEach(Pusher::end);
   }
 
-  private synchronized Pusher.Node endAll() {
+  /** Leases no more. Returns null if the node does not run. */
+  synchronized Pusher.Node endAll() {
     Pusher.Node running = node;
     node = null;
     pushers.values().forEach(Pusher::end);

@@ -1,6 +1,5 @@
 package io.restante.test.push;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -9,37 +8,26 @@ import io.restante.test.fixture.RestResource;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.group.RestGroup;
-import io.restante.test.harness.LiveSettings;
 import io.restante.test.harness.Metrics;
 import io.restante.test.harness.RestClient;
 import io.restante.test.harness.StoppedClock;
 import io.restante.test.harness.TestServer;
-import io.restante.test.queue.RestQueue;
 import io.restante.test.request.Refusals;
-import io.restante.test.webhook.WebhookReceiver;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
-import java.net.URI;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * What the answers of an endpoint do. The clock is stopped, so that each trial begins when the test
- * allows it.
+ * What the answers of an endpoint do to a real queue and group, with one answer of each kind.
+ * {@code PushAnswersTest} and {@code PusherBackOffTest} have the others. The clock is stopped, so
+ * that each probe begins when the test allows it.
  */
 @Tag("slow")
 class PushAnswersIT extends PushCase {
@@ -64,33 +52,18 @@ class PushAnswersIT extends PushCase {
   @EnumSource(Kind.class)
   void failureOfOneMessageParksOrNacksItAndThePushContinues(Kind kind) {
     endpoint.answering(
-        call -> {
-          switch (call.getRequestURI().getPath()) {
-            case "/TIMEOUT" -> hold(call);
-            case "/CONNECTION_FAILED" ->
-                throw new IOException("The endpoint breaks the connection.");
-            default ->
-                call.sendResponseHeaders(
-                    Integer.parseInt(call.getRequestURI().getPath().substring("/HTTP_".length())),
-                    -1);
-          }
+        call ->
+            call.sendResponseHeaders(
+                Integer.parseInt(call.getRequestURI().getPath().substring("/HTTP_".length())), -1));
+    Map<String, RestLeases<?, ?>> sources =
+        Map.of(
+            "HTTP_422", source(kind, Map.of("maxAttempts", 5)),
+            "HTTP_500", source(kind, ONE_ATTEMPT));
+    sources.forEach(
+        (reason, source) -> {
+          send(source, "m1", Map.of());
+          push(source, Map.of("url", endpoint.url("/" + reason))).expect(201);
         });
-    Map<String, RestLeases<?, ?>> sources = new HashMap<>();
-    for (String reason :
-        List.of("HTTP_422", "HTTP_500", "HTTP_404", "HTTP_302", "TIMEOUT", "CONNECTION_FAILED")) {
-      RestLeases<?, ?> source =
-          source(kind, Map.of("maxAttempts", reason.equals("HTTP_422") ? 5 : 1));
-      send(source, "m1", Map.of());
-      push(
-              source,
-              Map.of(
-                  "url",
-                  endpoint.url("/" + reason),
-                  "timeoutSeconds",
-                  reason.equals("TIMEOUT") ? 2 : 30))
-          .expect(201);
-      sources.put(reason, source);
-    }
 
     sources.forEach(
         (reason, source) -> {
@@ -102,113 +75,24 @@ class PushAnswersIT extends PushCase {
 
   @ParameterizedTest
   @EnumSource(Kind.class)
-  void failureOfTheEndpointCountsNoAttemptAndBeginsABackOff(Kind kind) throws IOException {
+  void failureOfTheEndpointCountsNoAttemptAndBeginsABackOff(Kind kind) {
     endpoint.answering(
         call -> {
-          String retryAfter = call.getRequestURI().getQuery();
-          if (retryAfter != null) {
-            call.getResponseHeaders().set("Retry-After", retryAfter);
-          }
-          call.sendResponseHeaders(retryAfter == null ? 503 : 429, -1);
+          call.getResponseHeaders().set("Retry-After", "120");
+          call.sendResponseHeaders(429, -1);
         });
-    try (ServerSocket withoutTls = answeringWithoutTls()) {
-      Map<String, String> urls =
-          Map.of(
-              "HTTP_429",
-              endpoint.url("/?120"),
-              "HTTP_503",
-              endpoint.url("/"),
-              "CONNECT_FAILED",
-              "http://127.0.0.1:9/",
-              "TLS_FAILED",
-              "https://127.0.0.1:" + withoutTls.getLocalPort() + "/");
-      Map<String, RestLeases<?, ?>> sources = new HashMap<>();
-      urls.forEach(
-          (code, url) -> {
-            sources.put(code, source(kind, ONE_ATTEMPT));
-            send(sources.get(code), "m1", Map.of());
-            push(sources.get(code), Map.of("url", url)).expect(201);
-          });
+    RestLeases<?, ?> source = source(kind, ONE_ATTEMPT);
+    send(source, "m1", Map.of());
+    push(source, Map.of()).expect(201);
 
-      sources.forEach(
-          (code, source) ->
-              assertThat(nextAt(awaitFailing(source, code)))
-                  .as(code)
-                  .isEqualTo(start.plusSeconds(code.equals("HTTP_429") ? 120 : 1)));
-      eventually(() -> assertThat(Metrics.of("restante_push_failing")).isEqualTo(4));
-      assertThat(
-              domain
-                  .admin()
-                  .get(inDomain("overview"))
-                  .json()
-                  .path("attention")
-                  .findValuesAsText("code"))
-          .containsAll(urls.keySet());
-
-      endpoint.answering(204);
-      sources.values().forEach(source -> push(source, Map.of()).expect(200));
-      sources.values().forEach(PushCase::awaitFinished);
-    }
-  }
-
-  @Test
-  void hostThatIsNoLongerAllowedIsNotCalled() {
-    RestQueue queue = RestQueue.in(domain, ONE_ATTEMPT);
-    push(queue, Map.of()).expect(201);
-    try (LiveSettings settings = TestServer.settings()) {
-      settings.set("restante.push.allowed-hosts", "127.0.0.2").apply();
-      queue.enqueue("m1").expect(201);
-
-      awaitFailing(queue, "HOST_NOT_ALLOWED");
-      assertThat(endpoint.calls()).isEmpty();
-    }
-    StoppedClock.at(start.plusSeconds(1));
-    awaitFinished(queue);
-  }
-
-  @Test
-  void tenNacksInARowBeginABackOffAndEachTrialCostsOneMessage() {
-    endpoint.answering(500);
-    RestQueue queue = RestQueue.in(domain, ONE_ATTEMPT);
-    queue.enqueueAll(ids("m", 30));
-    push(queue, Map.of("concurrency", 1)).expect(201);
-
-    awaitNextTrialAt(queue, 1);
-    assertThat(endpoint.calls()).hasSize(10);
-    StoppedClock.at(start.plusSeconds(1));
-    awaitNextTrialAt(queue, 3);
-    assertThat(endpoint.calls()).hasSize(11);
+    assertThat(nextAt(awaitFailing(source, "HTTP_429"))).isEqualTo(start.plusSeconds(120));
+    eventually(() -> assertThat(Metrics.of("restante_push_failing")).isEqualTo(1));
+    JsonNode overview = domain.admin().get(inDomain("overview")).json();
+    assertThat(overview.path("attention").findValuesAsText("code")).contains("HTTP_429");
 
     endpoint.answering(204);
-    StoppedClock.at(start.plusSeconds(3));
-    eventually(() -> assertThat(queue.counter("storedMessages")).isEqualTo(11));
-    assertThat(state(queue).has("failing")).isFalse();
-  }
-
-  @Test
-  void endpointThatIsAwayForTenMinutesParksNothing() {
-    int port = URI.create(endpoint.url(RUN)).getPort();
-    RestQueue queue = RestQueue.in(domain, ONE_ATTEMPT);
-    push(queue, Map.of()).expect(201);
-    endpoint.close();
-    queue.enqueueAll(ids("m", 100));
-
-    for (int second : List.of(1, 3, 7, 15, 31, 63, 127, 255, 511)) {
-      awaitNextTrialAt(queue, second);
-      eventually(() -> assertThat(queue.counter("inFlightMessages")).isZero());
-      StoppedClock.at(start.plusSeconds(second));
-    }
-    awaitNextTrialAt(queue, 811);
-    eventually(() -> assertThat(queue.counter("inFlightMessages")).isZero());
-
-    try (WebhookReceiver back = WebhookReceiver.start(port)) {
-      StoppedClock.at(start.plusSeconds(811));
-      awaitFinished(queue);
-      assertThat(back.calls())
-          .map(call -> json(call).path("attempt").asInt())
-          .hasSize(100)
-          .containsOnly(1);
-    }
+    push(source, Map.of()).expect(200);
+    awaitFinished(source);
   }
 
   @ParameterizedTest
@@ -259,33 +143,7 @@ class PushAnswersIT extends PushCase {
         .toArray(TestDomain.Grant[]::new);
   }
 
-  private void awaitNextTrialAt(RestQueue queue, int second) {
-    eventually(
-        () ->
-            assertThat(state(queue).findValuesAsText("nextAt"))
-                .map(Instant::parse)
-                .containsExactly(start.plusSeconds(second)));
-  }
-
   private static Instant nextAt(JsonNode failing) {
     return Instant.parse(failing.path("nextAt").asText());
-  }
-
-  private static ServerSocket answeringWithoutTls() throws IOException {
-    ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-    var unused =
-        CompletableFuture.runAsync(
-            () -> {
-              try (Socket connection = server.accept()) {
-                connection
-                    .getOutputStream()
-                    .write("HTTP/1.1 400 Bad Request\r\n\r\n".getBytes(UTF_8));
-                connection.getInputStream().readAllBytes();
-              } catch (IOException e) {
-                throw new UncheckedIOException(e);
-              }
-            },
-            task -> new Thread(task).start());
-    return server;
   }
 }

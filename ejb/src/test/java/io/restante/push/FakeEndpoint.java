@@ -1,0 +1,77 @@
+package io.restante.push;
+
+import io.restante.http.CheckedClient;
+import io.restante.http.HttpFailure;
+import io.restante.time.Deadline;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+/** All endpoints of a test, without a network. A call is in flight until the test answers it. */
+final class FakeEndpoint extends PushClient {
+  private final ManualThreads threads;
+  private final List<Call> calls = new ArrayList<>();
+  private Consumer<Call> handler = call -> {};
+
+  /** A call that has reached an endpoint. */
+  record Call(String url, String messageId, CompletableFuture<CheckedClient.Result> result) {
+    void answer(int status) {
+      answer(status, null);
+    }
+
+    void answer(int status, Duration retryAfter) {
+      result.complete(new CheckedClient.Result(status, retryAfter, null, true));
+    }
+
+    void fail(HttpFailure failure) {
+      result.complete(
+          new CheckedClient.Result(0, null, failure, failure != HttpFailure.CONNECT_FAILED));
+    }
+  }
+
+  FakeEndpoint(ManualThreads threads) {
+    this.threads = threads;
+  }
+
+  /** Passes each later call to a handler, which may answer it at once. */
+  void handling(Consumer<Call> next) {
+    handler = next;
+  }
+
+  /** Answers the calls in flight, and each later one. */
+  void answering(int status) {
+    handling(call -> call.answer(status));
+    inFlight().forEach(handler);
+  }
+
+  /** Keeps each later call in flight. */
+  void holding() {
+    handling(call -> {});
+  }
+
+  List<Call> calls() {
+    return calls;
+  }
+
+  List<Call> inFlight() {
+    return calls.stream().filter(call -> !call.result().isDone()).toList();
+  }
+
+  /** Returns the call in flight for a message. */
+  Call callOf(String messageId) {
+    return inFlight().stream()
+        .filter(call -> call.messageId().equals(messageId))
+        .findFirst()
+        .orElseThrow(() -> new AssertionError("No call is in flight for " + messageId + "."));
+  }
+
+  @Override
+  CallResult call(StoredPush push, PushTarget target, PushedMessage message, Deadline deadline) {
+    Call call = new Call(target.url().text(), message.id(), threads.future());
+    calls.add(call);
+    handler.accept(call);
+    return CallResult.of(call.result().join());
+  }
+}
