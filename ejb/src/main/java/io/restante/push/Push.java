@@ -17,6 +17,7 @@ import jakarta.persistence.GenerationType;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.Optional;
 
 /** The push of a queue or of a group. Each of its sends is one call. */
@@ -77,6 +78,13 @@ public class Push {
 
   long id() {
     return id;
+  }
+
+  /** Returns false if a row with the same id is another push. A restore lets ids be used again. */
+  boolean isSame(Push other) {
+    return Objects.equals(queueId, other.queueId)
+        && Objects.equals(groupId, other.groupId)
+        && createdAt.equals(other.createdAt);
   }
 
   PushBody body() {

@@ -98,8 +98,7 @@ public class PushStore {
    */
   public Optional<StoredPush> beginTrial(StoredPush read) {
     Optional<Push> unchanged =
-        lock(read.row().id())
-            .filter(push -> push.backOff().revision() == read.backOff().revision());
+        lockAgain(read).filter(push -> push.backOff().revision() == read.backOff().revision());
     unchanged.ifPresent(
         push -> push.changeBackOff(push.backOff().withTrialAt(clock.instant().plus(read.lease()))));
     return unchanged.map(read::with);
@@ -108,7 +107,7 @@ public class PushStore {
   /** Stores the result of a call. Returns the push after that, or nothing if it was deleted. */
   public Optional<StoredPush> apply(StoredPush begun, SendReport report) {
     String subject = "The push of " + begun.source().domain() + "/" + begun.source().resource();
-    Optional<Push> present = lock(begun.row().id());
+    Optional<Push> present = lockAgain(begun);
     present.ifPresent(
         push -> {
           BackOff before = push.backOff();
@@ -116,6 +115,11 @@ public class PushStore {
           push.backOff().logChange(before, LOG, subject);
         });
     return present.map(begun::with);
+  }
+
+  /** Locks a push that was read before. Returns nothing if it does not exist any more. */
+  private Optional<Push> lockAgain(StoredPush read) {
+    return lock(read.row().id()).filter(read.row()::isSame);
   }
 
   private List<StoredPush> where(String field, Object value) {

@@ -77,7 +77,7 @@ final class Pusher {
    * push.
    */
   synchronized boolean runs(StoredPush read) {
-    return !ended && read.source().equals(push.source());
+    return !ended && read.isSame(push);
   }
 
   /** Leases no more. Calls that run are completed. */
@@ -183,7 +183,7 @@ final class Pusher {
    */
   private Optional<StoredPush> confirm(StoredPush begun) {
     try {
-      Optional<StoredPush> present = node.store().read(begun.row().id());
+      Optional<StoredPush> present = node.store().read(begun.row().id()).filter(begun::isSame);
       follow(present);
       Optional<StoredPush> unchanged =
           present.filter(

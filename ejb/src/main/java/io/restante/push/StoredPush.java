@@ -25,6 +25,11 @@ public record StoredPush(Push row, Address source, int maxLeaseSeconds) {
     return row.backOff();
   }
 
+  /** As {@link Push#isSame}. */
+  boolean isSame(StoredPush other) {
+    return source.equals(other.source) && row.isSame(other.row);
+  }
+
   StoredPush with(Push changed) {
     return new StoredPush(changed, source, maxLeaseSeconds);
   }
