@@ -69,7 +69,7 @@ public final class PrimaryDriver implements Driver {
   }
 
   /** Returns the hosts in the order of the URL, but those that have just failed come last. */
-  private static List<Host> inOrderOfTrial(List<Host> all) {
+  static List<Host> inOrderOfTrial(List<Host> all) {
     List<Host> candidates = new ArrayList<>();
     List<Host> failed = new ArrayList<>();
     all.forEach(host -> (host.hasJustFailed() ? failed : candidates).add(host));
