@@ -79,7 +79,7 @@ class PrimaryDriverTest {
 
   /** Starts a host. Returns its address. */
   private String host(String name) throws IOException {
-    ServerSocket listener = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"));
+    ServerSocket listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
     listeners.add(listener);
     new Thread(() -> closeConnections(listener, name)).start();
     return "127.0.0.1:" + listener.getLocalPort();

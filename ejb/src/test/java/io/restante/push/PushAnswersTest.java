@@ -16,6 +16,7 @@ import io.restante.config.MapConfig;
 import io.restante.metrics.Meters;
 import jakarta.enterprise.concurrent.ManagedThreadFactory;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -39,7 +40,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What the answers of an endpoint do. The real client calls a real endpoint on loopback. */
 class PushAnswersTest {
   private static final String HOSTS = "restante.push.allowed-hosts";
-  private static final InetSocketAddress ANY_PORT = new InetSocketAddress("127.0.0.1", 0);
+  private static final InetSocketAddress ANY_PORT =
+      new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
 
   private final PushRig rig = new PushRig();
   private final MemoryQueue queue = rig.newQueue(1);
