@@ -83,7 +83,13 @@ final class Settlements {
       }
     }
     if (!repeated.isEmpty()) {
-      peer.later(AmqpLink.PAUSE, () -> repeated.forEach(this::queue));
+      peer.later(AmqpLink.PAUSE, () -> repeat(repeated));
     }
+  }
+
+  /** Does not wait for the next step of the link: a rollback can come after the link's last one. */
+  private void repeat(List<Wanted> failed) {
+    failed.forEach(this::queue);
+    submit();
   }
 }
