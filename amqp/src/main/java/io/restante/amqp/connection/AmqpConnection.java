@@ -357,10 +357,12 @@ public final class AmqpConnection implements Peer {
   }
 
   private void after(CompletableFuture<Void> commands, Runnable then) {
-    var unused =
-        commands
-            .completeOnTimeout(null, LAST_COMMANDS.toMillis(), TimeUnit.MILLISECONDS)
-            .thenRun(() -> strand.execute(then));
+    if (!commands.isDone()) {
+      // Unlike a task of later(), this one does not keep a closed connection in memory.
+      Runnable giveUp = () -> commands.complete(null);
+      var unused = host.timers().schedule(giveUp, LAST_COMMANDS.toNanos(), TimeUnit.NANOSECONDS);
+    }
+    var unused = commands.thenRun(() -> strand.execute(then));
   }
 
   /**
