@@ -378,6 +378,8 @@ public final class AmqpConnection implements Peer {
       shared().metrics().broken();
     }
     state = State.ENDING;
+    // The links need a step for their last commands, and the current one may be past them.
+    strand.wake();
     after(
         links.end(link -> true, ending),
         () -> {
