@@ -232,6 +232,14 @@
       <version>${version.mcp}</version>
       <scope>test</scope>
     </dependency>
+    <!-- The AMQP client that writes single frames. -->
+    <dependency>
+      <groupId>io.restante</groupId>
+      <artifactId>restante-amqp</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
     <!-- AMQP clients, as users have them. -->
     <dependency>
       <groupId>org.apache.qpid</groupId>

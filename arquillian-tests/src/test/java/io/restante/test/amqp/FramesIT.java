@@ -1,23 +1,22 @@
 package io.restante.test.amqp;
 
+import static io.restante.amqp.peer.Frames.id;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatObject;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.restante.amqp.peer.Frames;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.fixture.TestPrincipal;
-import io.restante.test.harness.LiveSettings;
 import io.restante.test.harness.TestServer;
 import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.queue.RestQueue;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.qpid.proton.amqp.Binary;
 import org.apache.qpid.proton.amqp.Symbol;
@@ -38,24 +37,21 @@ import org.apache.qpid.proton.amqp.security.SaslCode;
 import org.apache.qpid.proton.amqp.transport.AmqpError;
 import org.apache.qpid.proton.amqp.transport.Attach;
 import org.apache.qpid.proton.amqp.transport.Close;
-import org.apache.qpid.proton.amqp.transport.ConnectionError;
 import org.apache.qpid.proton.amqp.transport.DeliveryState;
 import org.apache.qpid.proton.amqp.transport.Detach;
 import org.apache.qpid.proton.amqp.transport.ErrorCondition;
 import org.apache.qpid.proton.amqp.transport.Flow;
-import org.apache.qpid.proton.amqp.transport.LinkError;
-import org.apache.qpid.proton.amqp.transport.Open;
 import org.apache.qpid.proton.amqp.transport.Role;
-import org.apache.qpid.proton.amqp.transport.SessionError;
 import org.apache.qpid.proton.amqp.transport.Transfer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
-/** The rules of AMQP and of the endpoint, frame by frame. */
+/**
+ * The endpoint with a real socket and the real services, frame by frame. The module amqp has the
+ * rules that need neither as unit tests.
+ */
 @Tag("slow")
 class FramesIT {
   private static final AmqpValue TEXT = new AmqpValue("text");
@@ -64,71 +60,31 @@ class FramesIT {
   private final RestQueue queue = RestQueue.in(domain, Map.of("retryBaseMillis", 60_000));
   private final TestPrincipal user =
       domain.principalWith("queue:enqueue", "queue:consume", "mailbox:submit", "mailbox:receive");
-  private RawPeer peer;
+  private SocketPeer peer;
 
   @BeforeEach
   void connect() throws IOException {
-    peer = RawPeer.open(user.token());
+    peer = SocketPeer.open(user.token());
   }
 
   @AfterEach
-  void disconnect() throws IOException {
+  void disconnect() {
     peer.close();
     TestServer.resetClock();
   }
 
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      value = {
-        "PLAIN | ~anyone~TOKEN | OK",
-        "XOAUTH2 | user=anyone^auth=Bearer TOKEN^^ | OK",
-        "OAUTHBEARER | n,,^auth=bearer TOKEN^^ | OK",
-        "PLAIN | ~anyone~wrong | AUTH",
-        "PLAIN | TOKEN | AUTH",
-        "ANONYMOUS | anyone | AUTH",
-        "EXTERNAL | ^auth=Bearer TOKEN^ | AUTH"
-      })
-  void loginNeedsAValidToken(String mechanism, String response, SaslCode outcome)
-      throws IOException {
-    try (RawPeer other = new RawPeer()) {
-      String sent = response.replace('~', '\0').replace('^', '\1').replace("TOKEN", user.token());
-      assertThat(other.logIn(mechanism, sent)).isEqualTo(outcome);
+  @Test
+  void loginNeedsAValidToken() throws IOException {
+    try (SocketPeer valid = new SocketPeer();
+        SocketPeer wrong = new SocketPeer()) {
+      assertThat(valid.logIn("PLAIN", "\0anyone\0" + user.token())).isEqualTo(SaslCode.OK);
+      assertThat(wrong.logIn("PLAIN", "\0anyone\0wrong")).isEqualTo(SaslCode.AUTH);
+      wrong.awaitEnd();
     }
   }
 
   @Test
-  void loginMayBeAsLongAsAJwt() throws IOException {
-    try (RawPeer other = new RawPeer()) {
-      assertThat(other.logIn("PLAIN", "\0" + "u".repeat(12_000) + "\0" + user.token()))
-          .isEqualTo(SaslCode.OK);
-    }
-  }
-
-  @Test
-  void framesAfterARefusedOrSkippedLoginHaveNoEffect() throws IOException {
-    byte[] send =
-        RawPeer.join(
-            RawPeer.frame(0, RawPeer.attach(0, Role.SENDER, queue.path())),
-            RawPeer.frame(0, RawPeer.transfer(0, 0), TEXT));
-    try (RawPeer refused = new RawPeer();
-        RawPeer skipped = new RawPeer()) {
-      refused.write(RawPeer.opening("wrong"), send);
-      skipped.write(
-          RawPeer.HEADER,
-          RawPeer.frame(0, RawPeer.open()),
-          RawPeer.frame(0, RawPeer.begin()),
-          send);
-
-      assertThat(skipped.next()).as("the demand for SASL").isEqualTo("header 3");
-      skipped.awaitEnd();
-      refused.awaitEnd();
-    }
-    assertThat(queue.counter("storedMessages")).isZero();
-  }
-
-  @Test
-  void eachOutcomeHasItsEffect() throws IOException {
+  void eachOutcomeHasItsEffect() {
     queue.enqueueAll(List.of("accepted", "released", "failed", "rejected", "undeliverable"));
     Modified failed = new Modified();
     failed.setDeliveryFailed(true);
@@ -156,7 +112,7 @@ class FramesIT {
   }
 
   @Test
-  void messageThatExpiresInThePrefetchIsNoDeadLetter() throws IOException {
+  void messageThatExpiresInThePrefetchIsNoDeadLetter() {
     queue.enqueue("m1", Map.of("expiresAt", TestServer.now().plusSeconds(20))).expect(201);
     Transfer prefetched = receive(1).get(0);
     Modified undeliverable = new Modified();
@@ -170,7 +126,7 @@ class FramesIT {
   }
 
   @Test
-  void brokenConnectionCountsOnlyForItsOldestMessage() throws IOException {
+  void brokenConnectionCountsOnlyForItsOldestMessage() {
     queue.enqueueAll(List.of("m1", "m2"));
     receive(2);
 
@@ -182,26 +138,10 @@ class FramesIT {
   }
 
   @Test
-  void linkHoldsAHundredMessagesAndADrainReturnsTheOtherCredit() throws IOException {
-    queue.enqueueAll(IntStream.range(0, 100).mapToObj(i -> "m" + i).toList());
-    queue.enqueue("last").expect(201);
-    receive(100);
-    Flow drain = RawPeer.flow(0, 1_000);
-    drain.setDrain(true);
-
-    peer.send(drain);
-
-    Flow drained = (Flow) peer.next();
-    assertThat(List.of(drained.getDeliveryCount().intValue(), drained.getLinkCredit().intValue()))
-        .containsExactly(1_000, 0);
-    assertThat(queue.state("last")).isEqualTo("READY");
-  }
-
-  @Test
-  void flowWithEchoGetsTheStateOfItsLinkOrItsSession() throws IOException {
+  void flowWithEchoGetsTheStateOfItsLinkOrItsSession() {
     queue.enqueue("m1").expect(201);
     receive(1);
-    Flow flow = RawPeer.flow(0, 5);
+    Flow flow = Frames.flow(0, 5);
     flow.setEcho(true);
 
     peer.send(flow);
@@ -218,7 +158,7 @@ class FramesIT {
   }
 
   @Test
-  void leaseIsRenewedUntilItsLinkHasSettledNothingForHalfAnHour() throws IOException {
+  void leaseIsRenewedAndAnOutcomeAfterItsEndIsAnsweredWithReleased() {
     queue.put(Map.of("maxLeaseSeconds", 2)).expect(200);
     queue.enqueue("m1").expect(201);
     Transfer held = receive(1).get(0);
@@ -227,24 +167,18 @@ class FramesIT {
     await().until(() -> !queue.inspect("m1").text("leaseUntil").equals(first));
     assertThat(queue.inspect("m1").json().path("attempts").asInt()).isEqualTo(1);
 
-    // Smaller steps than the idle time would take long, so the peer talks while the time passes.
-    await()
-        .until(
-            () -> {
-              peer.send(RawPeer.flow(0, 1));
-              TestServer.passTime(Duration.ofSeconds(50));
-              return !queue.state("m1").equals("LEASED");
-            });
+    TestServer.advanceClock(Duration.ofSeconds(10));
+    await().until(() -> !queue.state("m1").equals("LEASED"));
     assertThat(peer.answer(held, Accepted.getInstance())).isInstanceOf(Released.class);
   }
 
   @Test
-  void receiverWithTheTokenMayAcknowledgeOverRest() throws IOException {
+  void receiverWithTheTokenMayAcknowledgeOverRest() {
     queue.enqueue("m1", Map.of("expiresAt", TestServer.now().plusSeconds(600))).expect(201);
-    Attach attach = RawPeer.attach(0, Role.RECEIVER, queue.path());
+    Attach attach = Frames.attach(0, Role.RECEIVER, queue.path());
     attach.setDesiredCapabilities(Symbol.valueOf("restante:token"));
     peer.send(attach);
-    peer.send(RawPeer.flow(0, 1));
+    peer.send(Frames.flow(0, 1));
     Transfer transfer = peer.expect(Transfer.class);
     Map<Symbol, Object> annotations = peer.section(MessageAnnotations.class).getValue();
 
@@ -259,25 +193,18 @@ class FramesIT {
   }
 
   @Test
-  void refusedMessageLeavesItsLinkOpen() throws IOException {
+  void refusedMessageLeavesItsLinkOpen() {
     queue.put(Map.of("payloadLimitBytes", 50_000)).expect(200);
     peer.sendTo(0, queue.path());
 
-    Map<?, ?> info =
-        error(peer.transferAndWait(0, new Data(new Binary(new byte[50_001])))).getInfo();
+    Map<?, ?> info = peer.rejectionOf(0, new Data(new Binary(new byte[50_001]))).getInfo();
     assertThat(info.get(Symbol.valueOf("code"))).isEqualTo("VALIDATION_FAILED");
-    assertThat(error(peer.transferAndWait(0, RawPeer.nested(5_000))).getDescription())
-        .contains("32 levels");
-    assertThatObject(error(peer.transferAndWait(0, RawPeer.nested(33))).getCondition())
-        .isEqualTo(AmqpError.INVALID_FIELD);
-    assertThat(error(peer.transferAndWait(0, TEXT, new Properties())).getDescription())
-        .contains("in their order");
-    assertThat(peer.transferAndWait(0, RawPeer.nested(32))).isInstanceOf(Accepted.class);
+    assertThat(peer.transferAndWait(0, Frames.nested(32))).isInstanceOf(Accepted.class);
     assertThat(queue.counter("storedMessages")).isEqualTo(1);
   }
 
   @Test
-  void repeatedIdIsStoredOnceButANumberIsNoId() throws IOException {
+  void repeatedIdIsStoredOnceButANumberIsNoId() {
     peer.sendTo(0, queue.path());
     Header later = new Header();
     later.setTtl(UnsignedInteger.valueOf(60_000));
@@ -291,8 +218,7 @@ class FramesIT {
                 peer.transferAndWait(0, id(UnsignedLong.ZERO), TEXT)))
         .hasOnlyElementsOfType(Accepted.class);
 
-    assertThatObject(
-            error(peer.transferAndWait(0, id("m1"), new AmqpValue("other"))).getCondition())
+    assertThatObject(peer.rejectionOf(0, id("m1"), new AmqpValue("other")).getCondition())
         .isEqualTo(AmqpError.PRECONDITION_FAILED);
     queue
         .as(user)
@@ -302,43 +228,7 @@ class FramesIT {
   }
 
   @Test
-  void abortedMessageIsDroppedAndASettledOneIsStoredWithoutAnAnswer() throws IOException {
-    peer.sendTo(0, queue.path());
-    Transfer part = peer.nextTransfer(0);
-    part.setMore(true);
-    peer.send(part, id("aborted"));
-    part.setAborted(true);
-    peer.send(part);
-    Transfer settled = peer.nextTransfer(0);
-    settled.setSettled(true);
-    peer.send(settled, id("settled"), TEXT);
-
-    peer.send(new Close());
-
-    assertThat(peer.next()).isInstanceOf(Close.class);
-    assertThat(queue.drain()).containsExactly("settled");
-  }
-
-  @Test
-  void senderGetsNoCreditWhileItsRateIsUsedUpAndIsDisconnectedWithoutCredit() throws IOException {
-    peer.sendTo(0, queue.path());
-    try (LiveSettings settings = TestServer.settings()) {
-      settings
-          .set("restante.ratelimit.submit.per-minute", "1")
-          .set("restante.ratelimit.submit.burst", "1")
-          .apply();
-      for (int i = 0; i <= 100; i++) {
-        peer.send(peer.nextTransfer(0), TEXT);
-      }
-
-      assertThatObject(peer.expect(Close.class).getError().getCondition())
-          .isEqualTo(LinkError.TRANSFER_LIMIT_EXCEEDED);
-    }
-    assertThat(queue.counter("storedMessages")).isEqualTo(100);
-  }
-
-  @Test
-  void deletedQueueDetachesItsLinks() throws IOException {
+  void deletedQueueDetachesItsLinks() {
     peer.sendTo(0, queue.path());
     peer.receiveFrom(1, queue.path(), 1);
     peer.expect(Attach.class);
@@ -352,7 +242,7 @@ class FramesIT {
   }
 
   @Test
-  void lostGrantDetachesTheLinkAndARevokedTokenClosesTheConnection() throws IOException {
+  void lostGrantDetachesTheLinkAndARevokedTokenClosesTheConnection() {
     RestQueue other = RestQueue.in(domain, Map.of());
     peer.sendTo(0, queue.path());
     peer.sendTo(1, other.path());
@@ -370,10 +260,10 @@ class FramesIT {
   }
 
   @Test
-  void mailboxTakesBytesAndItsReceiverAcknowledgesOrDiscards() throws IOException {
+  void mailboxTakesBytesAndItsReceiverAcknowledgesOrDiscards() {
     RestMailbox mailbox = domain.mailbox();
     peer.sendTo(0, mailbox.path());
-    assertThat(error(peer.transferAndWait(0, TEXT)).getDescription()).contains("must be bytes");
+    assertThat(peer.rejectionOf(0, TEXT).getDescription()).contains("must be bytes");
     for (String id : List.of("accepted", "rejected", "released")) {
       assertThat(peer.transferAndWait(0, id(id), new Data(new Binary(id.getBytes(UTF_8)))))
           .isInstanceOf(Accepted.class);
@@ -398,9 +288,9 @@ class FramesIT {
 
   @Test
   void temporaryQueueIsOnlyForItsConnectionAndATimerDeletesAnAbandonedOne() throws IOException {
-    try (RawPeer owner = RawPeer.open(TestServer.adminToken());
-        RawPeer other = RawPeer.open(TestServer.adminToken())) {
-      Attach dynamic = RawPeer.attach(0, Role.RECEIVER, null);
+    try (SocketPeer owner = SocketPeer.open(TestServer.adminToken());
+        SocketPeer other = SocketPeer.open(TestServer.adminToken())) {
+      Attach dynamic = Frames.attach(0, Role.RECEIVER, null);
       ((Source) dynamic.getSource()).setDynamic(true);
       owner.send(dynamic);
       String name = owner.expect(Attach.class).getSource().getAddress();
@@ -418,72 +308,23 @@ class FramesIT {
     }
   }
 
+  /** The decoder must refuse the frame before the stack of the server's thread overflows. */
   @Test
-  void serverSendsHeartbeatsAndClosesASilentConnection() throws IOException {
-    Open open = RawPeer.open();
-    open.setIdleTimeOut(UnsignedInteger.valueOf(200));
-    try (RawPeer silent = new RawPeer()) {
-      silent.logIn("PLAIN", "\0test\0" + user.token());
-      silent.write(RawPeer.HEADER, RawPeer.frame(0, open));
-      assertThat(silent.expect(Open.class).getIdleTimeOut().intValue()).isEqualTo(30_000);
-      assertThat(List.of(silent.next(), silent.next())).containsOnly("heartbeat");
+  void frameThatBreaksTheProtocolClosesTheConnectionWithItsError() throws IOException {
+    peer.write(Frames.deepFrame());
 
-      TestServer.passTime(Duration.ofSeconds(61));
-
-      assertThatObject(silent.expect(Close.class).getError().getCondition())
-          .isEqualTo(AmqpError.RESOURCE_LIMIT_EXCEEDED);
-    }
+    assertThatObject(peer.expect(Close.class).getError().getCondition())
+        .isEqualTo(AmqpError.DECODE_ERROR);
+    peer.awaitEnd();
   }
 
-  @Test
-  void framesThatBreakTheProtocolCloseTheConnectionWithTheirError() throws IOException {
-    byte[] attach = RawPeer.frame(0, RawPeer.attach(0, Role.SENDER, queue.path()));
-    Flow acquiring = RawPeer.flow(0, 1);
-    acquiring.setProperties(Map.of(Symbol.valueOf("txn-id"), new Binary(new byte[1])));
-
-    assertThatObject(closedBy(RawPeer.frame(0, RawPeer.open()))).isEqualTo(AmqpError.ILLEGAL_STATE);
-    assertThatObject(closedBy(RawPeer.frame(256, RawPeer.begin())))
-        .isEqualTo(ConnectionError.FRAMING_ERROR);
-    assertThatObject(closedBy(RawPeer.frame(1, RawPeer.flow(0, 1))))
-        .isEqualTo(AmqpError.ILLEGAL_STATE);
-    assertThatObject(closedBy(attach, attach)).isEqualTo(SessionError.HANDLE_IN_USE);
-    assertThatObject(closedBy(RawPeer.frame(0, RawPeer.transfer(7, 0), TEXT)))
-        .isEqualTo(SessionError.UNATTACHED_HANDLE);
-    assertThatObject(closedBy(attach, RawPeer.frame(0, acquiring)))
-        .isEqualTo(AmqpError.NOT_IMPLEMENTED);
-    assertThatObject(closedBy(attach, RawPeer.frame(0, RawPeer.transfer(0, 0), new byte[66_000])))
-        .isEqualTo(ConnectionError.FRAMING_ERROR);
-  }
-
-  private Symbol closedBy(byte[]... frames) throws IOException {
-    try (RawPeer other = RawPeer.open(user.token())) {
-      other.write(frames);
-      return other.expect(Close.class).getError().getCondition();
-    }
-  }
-
-  private List<Transfer> receive(int messages) throws IOException {
+  private List<Transfer> receive(int messages) {
     peer.receiveFrom(0, queue.path(), messages);
-    List<Transfer> transfers = new ArrayList<>();
-    while (transfers.size() < messages) {
-      transfers.add(peer.expect(Transfer.class));
-    }
-    return transfers;
+    return peer.expectTransfers(messages);
   }
 
   private String stateAndReason(String messageId) {
     JsonNode message = queue.inspect(messageId).expect(200).json();
     return message.path("state").asText() + " " + message.path("reason").asText();
-  }
-
-  private static Properties id(Object id) {
-    Properties properties = new Properties();
-    properties.setMessageId(id);
-    return properties;
-  }
-
-  private static ErrorCondition error(DeliveryState outcome) {
-    assertThat(outcome).isInstanceOf(Rejected.class);
-    return ((Rejected) outcome).getError();
   }
 }
