@@ -18,16 +18,22 @@ import java.util.function.Supplier;
 public final class IdempotencyKey {
   private final List<byte[]> hashes;
   private final KeyedDigest fingerprint;
+  private final Supplier<KeyedDigest> formerFingerprint;
   private final Supplier<byte[]> format1Fingerprint;
 
   /**
    * @param hashes one for each hashing key, the primary key first
+   * @param formerFingerprint that of earlier builds. Is only called if a stored one differs
    * @param format1Fingerprint is only called if the key has an answer of format 1
    */
   public IdempotencyKey(
-      List<byte[]> hashes, KeyedDigest fingerprint, Supplier<byte[]> format1Fingerprint) {
+      List<byte[]> hashes,
+      KeyedDigest fingerprint,
+      Supplier<KeyedDigest> formerFingerprint,
+      Supplier<byte[]> format1Fingerprint) {
     this.hashes = hashes.stream().map(byte[]::clone).toList();
     this.fingerprint = fingerprint;
+    this.formerFingerprint = formerFingerprint;
     this.format1Fingerprint = format1Fingerprint;
   }
 
@@ -42,7 +48,8 @@ public final class IdempotencyKey {
   boolean isOf(byte[] otherFingerprint) {
     return Format1Answers.isOfFormat1(otherFingerprint)
         ? Format1Answers.matches(otherFingerprint, format1Fingerprint.get())
-        : fingerprint.matches(otherFingerprint);
+        : fingerprint.matches(otherFingerprint)
+            || formerFingerprint.get().recognizes(otherFingerprint);
   }
 
   @Override

@@ -29,6 +29,14 @@ public class IdempotencyKeys {
 
     /** Returns the hash with the entries of maps as they were sent. Format 1 stored this one. */
     byte[] asSent();
+
+    /**
+     * Returns the hash that builds before migration 023 had in the place of {@link #sorted}. It is
+     * only computed if a stored one differs from {@link #sorted}.
+     */
+    default byte[] beforeSubqueues() {
+      return sorted();
+    }
   }
 
   /**
@@ -49,9 +57,11 @@ public class IdempotencyKeys {
     }
     // No part can contain a line feed, so different requests have different inputs.
     String input = String.join("\n", domain, caller.principalId(), route, key);
+    String scope = "request " + input + "\n";
     return new IdempotencyKey(
         keys.hashes(input.getBytes(StandardCharsets.UTF_8)),
-        keys.digest("request " + input + "\n", request.sorted()),
+        keys.digest(scope, request.sorted()),
+        () -> keys.digest(scope, request.beforeSubqueues()),
         request::asSent);
   }
 }

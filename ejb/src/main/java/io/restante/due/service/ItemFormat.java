@@ -25,8 +25,7 @@ public final class ItemFormat {
   public static byte[] write(SendItem item) {
     if (item instanceof SendItem.ToQueue message) {
       return bytes(
-          new MessageBody(message.payload(), message.headers(), message.contentType(), null)
-              .bytes(),
+          body(message),
           "queue",
           message.queue(),
           message.orderingKey(),
@@ -53,6 +52,21 @@ public final class ItemFormat {
         event.details().schemaVersion(),
         event.details().correlationId(),
         event.details().causationId());
+  }
+
+  /**
+   * Returns the bytes that builds before migration 023 wrote for the same item. They differ for a
+   * plain message, which lacked the two empty lines of its subqueue.
+   */
+  public static byte[] beforeSubqueues(byte[] bytes) {
+    return read(bytes) instanceof SendItem.ToQueue message && message.subqueue().isPlain()
+        ? bytes(body(message), "queue", message.queue(), message.orderingKey())
+        : bytes;
+  }
+
+  private static byte[] body(SendItem.ToQueue message) {
+    return new MessageBody(message.payload(), message.headers(), message.contentType(), null)
+        .bytes();
   }
 
   public static SendItem read(byte[] bytes) {

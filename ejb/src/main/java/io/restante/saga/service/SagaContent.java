@@ -49,7 +49,7 @@ record SagaContent(
       SagaPart earlier = known.get(step.step());
       if (earlier == null) {
         parts.add(step.at(saga.id(), known.size() + parts.size() + 1, now));
-      } else if (!step.digest().recognizes(earlier.digest())) {
+      } else if (!step.repeats(earlier)) {
         throw new RestanteException(
             ErrorCode.CONFLICT,
             step.digest()

@@ -2,6 +2,7 @@ package io.restante.saga.service;
 
 import io.restante.access.Caller;
 import io.restante.body.EncryptedBody;
+import io.restante.due.service.ItemFormat;
 import io.restante.encryption.EncryptedTable;
 import io.restante.encryption.RowKey;
 import io.restante.error.ErrorCode;
@@ -42,6 +43,7 @@ class SagaEncryption implements EncryptedTable {
         caller,
         content.length,
         keys.shortDigest(scope, content),
+        () -> keys.shortDigest(scope, ItemFormat.beforeSubqueues(content)),
         EncryptedBody.encrypt(keys, content, scope + caller.principalId()));
   }
 

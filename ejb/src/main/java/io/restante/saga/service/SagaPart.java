@@ -6,6 +6,7 @@ import io.restante.database.Row;
 import io.restante.keys.KeyedDigest;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.function.Supplier;
 
 /**
  * The data of a saga, one of its steps, or the item of its deadline.
@@ -30,8 +31,24 @@ record SagaPart(
   /** The primary key of a part. */
   record Key(long sagaId, int number) {}
 
-  /** A part of a request. A step gets its number under the lock. */
-  record Draft(String step, Caller runsAs, int bytes, KeyedDigest digest, EncryptedBody content) {
+  /**
+   * A part of a request. A step gets its number under the lock.
+   *
+   * @param formerDigest the digest that earlier builds stored for the undo item of a step
+   */
+  record Draft(
+      String step,
+      Caller runsAs,
+      int bytes,
+      KeyedDigest digest,
+      Supplier<KeyedDigest> formerDigest,
+      EncryptedBody content) {
+    /** Returns true if a stored step has the same undo item as this one. */
+    boolean repeats(SagaPart stored) {
+      return digest.recognizes(stored.digest())
+          || (bytes > 0 && formerDigest.get().recognizes(stored.digest()));
+    }
+
     SagaPart at(long sagaId, int number, Instant now) {
       return new SagaPart(
           new Key(sagaId, number), now, step, runsAs, bytes, digest.toBytes(), content);

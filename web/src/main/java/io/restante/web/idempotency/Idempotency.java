@@ -2,6 +2,7 @@ package io.restante.web.idempotency;
 
 import io.restante.idempotency.IdempotencyKey;
 import io.restante.idempotency.IdempotencyKeys;
+import io.restante.web.json.FormerFingerprint;
 import io.restante.web.json.Json;
 import io.restante.web.request.RequestFacts;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -45,6 +46,11 @@ public class Idempotency {
     @Override
     public byte[] asSent() {
       return Json.fingerprintAsSent(this);
+    }
+
+    @Override
+    public byte[] beforeSubqueues() {
+      return FormerFingerprint.of(this);
     }
   }
 }

@@ -214,7 +214,12 @@ public final class Json {
     return sha256(MAPPER.writer(), request);
   }
 
-  private static byte[] sha256(ObjectWriter writer, Object request) {
+  /** Returns a mapper with this format, which the caller may change. */
+  static ObjectMapper copyOfMapper() {
+    return MAPPER.copy();
+  }
+
+  static byte[] sha256(ObjectWriter writer, Object request) {
     try {
       return MessageDigest.getInstance("SHA-256").digest(writer.writeValueAsBytes(request));
     } catch (JsonProcessingException e) {

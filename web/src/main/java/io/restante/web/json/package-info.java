@@ -1,2 +1,2 @@
-/** The JSON format of the API. Uses the error package of the api module. */
+/** The JSON format of the API. Uses the api module. */
 package io.restante.web.json;
