@@ -11,8 +11,11 @@ public record Baseline(String commit) {
   public static final Path ROOT = Path.of("..", "compatibility");
   public static final Baseline FORMAT_1 = new Baseline("453e5d3");
 
-  /** The release whose nodes must run beside those of this build. */
-  public static final Baseline PREVIOUS = new Baseline("4842a87");
+  /** The earliest release whose nodes must run beside those of this build. */
+  public static final Baseline FORMAT_2 = new Baseline("4842a87");
+
+  /** The latest release. */
+  public static final Baseline PREVIOUS = new Baseline("448516b9");
 
   public static List<Baseline> all() throws IOException {
     try (Stream<Path> entries = Files.list(ROOT)) {
@@ -25,8 +28,12 @@ public record Baseline(String commit) {
     }
   }
 
+  public Path directory() {
+    return ROOT.resolve(commit);
+  }
+
   public Path file(String name) {
-    return ROOT.resolve(commit).resolve(name);
+    return directory().resolve(name);
   }
 
   /** Returns the accepted differences of a kind from this release. */

@@ -79,8 +79,8 @@ class Format1UpgradeIT {
     dataSource = new MariaDbDataSource(database.jdbcUrl());
     dataSource.setUser(database.user());
     dataSource.setPassword(database.password());
-    keys = Keys.at(Fixture.keyFile(Baseline.FORMAT_1));
-    Fixture.restore(Baseline.FORMAT_1, database);
+    keys = Keys.at(Fixture.keyFile(Baseline.FORMAT_1.directory()));
+    Fixture.restore(Baseline.FORMAT_1.directory(), database);
     migrate();
     upgradedSchema = schema();
     upgradedRows = rows();
@@ -93,7 +93,7 @@ class Format1UpgradeIT {
 
   @BeforeEach
   void restore() throws IOException {
-    Fixture.restore(Baseline.FORMAT_1, database);
+    Fixture.restore(Baseline.FORMAT_1.directory(), database);
   }
 
   @Test

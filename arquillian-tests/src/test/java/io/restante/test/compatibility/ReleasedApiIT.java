@@ -53,7 +53,7 @@ class ReleasedApiIT {
       })
   void plantedBreakIsFound(String pointer, String field, String value, String expected)
       throws IOException {
-    JsonNode changed = document(Baseline.PREVIOUS);
+    JsonNode changed = document(Baseline.FORMAT_2);
     ObjectNode parent = (ObjectNode) changed.at(pointer);
     if (value == null) {
       parent.remove(field);
@@ -61,7 +61,7 @@ class ReleasedApiIT {
       parent.set(field, JSON.readTree(value));
     }
 
-    assertThat(ApiFacts.breaks(document(Baseline.PREVIOUS), changed))
+    assertThat(ApiFacts.breaks(document(Baseline.FORMAT_2), changed))
         .anyMatch(found -> found.matches(expected));
   }
 

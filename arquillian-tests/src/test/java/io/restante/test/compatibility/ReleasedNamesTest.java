@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class ReleasedNamesTest {
   private static final Path SCRIPTS = Path.of("../jms-config/src/main/cli");
+  private static final Path ZIP = Path.of("../release/src/main/zip");
 
   private static final Pattern COMMENT = Pattern.compile("(?m)^\\s*(#|//|/?\\*).*$");
 
@@ -43,12 +44,16 @@ class ReleasedNamesTest {
 
   @BeforeAll
   static void readSources() throws IOException {
-    for (Path file : files(SCRIPTS)) {
-      SCRIPT_WORD.matcher(code(file)).results().forEach(word -> TEXTS.add(word.group()));
+    for (Path directory : List.of(SCRIPTS, ZIP.resolve("bin"), ZIP.resolve("lib"))) {
+      for (Path file : files(directory)) {
+        SCRIPT_WORD.matcher(code(file)).results().forEach(word -> TEXTS.add(word.group()));
+      }
     }
-    for (String module : List.of("api", "ejb", "amqp", "web", "client", "jms-config", "server")) {
+    for (String module :
+        List.of("api", "ejb", "amqp", "web", "client", "jms-config", "server", "ctl")) {
       for (Path file : files(Path.of("..", module))) {
-        if (file.toString().matches(".*/src/main/.*\\.java")) {
+        if (file.toString()
+            .matches(".*/src/main/.*(\\.java|/spring-configuration-metadata\\.json)")) {
           JAVA_TEXT.matcher(code(file)).results().map(ReleasedNamesTest::text).forEach(TEXTS::add);
         }
       }
@@ -92,7 +97,11 @@ class ReleasedNamesTest {
       return implementsInterface(bean.group(2) + ".service." + bean.group(1), bean.group(3));
     }
     if (line.startsWith("script ")) {
-      return Files.exists(SCRIPTS.resolve(name));
+      return Files.exists(SCRIPTS.resolve(name)) || Files.exists(ZIP.resolve(name));
+    }
+    if (line.startsWith("variable RESTANTE_TEST_")) {
+      // The JUnit extension derives these variables from the names of its settings.
+      return isJoined(name.toLowerCase(Locale.ROOT).replace('_', '.'), 2);
     }
     if (line.startsWith("metric ") && TEXTS.contains(name.replaceFirst("_total$", ""))) {
       // The exporter adds this end to the name of a counter.

@@ -8,6 +8,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.restante.client.RestanteClient;
 import io.restante.database.Migrations;
 import io.restante.driver.PrimaryDriver;
+import io.restante.test.compatibility.Baseline;
+import io.restante.test.compatibility.ReleasedBuild;
 import io.restante.test.durability.Retries;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Metrics;
@@ -24,7 +26,9 @@ import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.security.GeneralSecurityException;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -80,6 +84,11 @@ class HighAvailabilityIT {
     installation = new Installation(directory);
     own = installation.own();
     galera = installation.galera();
+    Path earliest =
+        ReleasedBuild.ear(Baseline.FORMAT_2, Files.createDirectory(directory.resolve("format-2")));
+    for (int node = 0; node < own.size(); node++) {
+      installForNextStart(node, earliest);
+    }
     installation.start();
   }
 
@@ -93,7 +102,7 @@ class HighAvailabilityIT {
   @Test
   @Order(1)
   void rollingUpgradeAndFailoverLoseNoAnsweredWriteAndFailNoCall()
-      throws IOException, SQLException, GeneralSecurityException {
+      throws IOException, InterruptedException, SQLException, GeneralSecurityException {
     List<RestClient> entrances = List.of(installation.admin(), installation.admin());
     try (JavaClientBook java = new JavaClientBook(javaClient());
         Books all = new Books(own, entrances, java)) {
@@ -115,7 +124,11 @@ class HighAvailabilityIT {
     assertThat(own.admin(0).get("/admin/dispatch").text("state")).isEqualTo("RUNNING");
   }
 
-  private void upgradeOneNodeAfterTheOther() throws IOException {
+  /**
+   * Both nodes begin with the earliest release that allows a rolling upgrade. The second node
+   * passes through the previous release, so that each of the two runs beside this build.
+   */
+  private void upgradeOneNodeAfterTheOther() throws IOException, InterruptedException {
     String oldSchema = check(1, "schema");
     upgrade(0);
     patiently().until(() -> check(0, "nodes").equals("1 with an earlier build"));
@@ -128,6 +141,13 @@ class HighAvailabilityIT {
       awaitWritesAt(node);
     }
 
+    installation.stopForUpgrade(1);
+    // The installation has built this release, so the directory stays unused.
+    installForNextStart(1, ReleasedBuild.ear(Baseline.PREVIOUS, directory));
+    books.slowlyDuring(() -> installation.startAgain(1));
+    awaitProgressAfter("a start of the previous release beside this build");
+    awaitWritesAt(1);
+
     upgrade(1);
     awaitProgressAfter("the upgrade of the second node");
     awaitWritesAt(1);
@@ -136,6 +156,12 @@ class HighAvailabilityIT {
   private void upgrade(int node) throws IOException {
     installation.stopForUpgrade(node);
     books.slowlyDuring(() -> installation.startAgain(node));
+  }
+
+  private static void installForNextStart(int node, Path ear) throws IOException {
+    Path installed = directory.resolve("node%d.ear".formatted(node + 1));
+    assertThat(installed).as("the file that the node deploys").exists();
+    Files.copy(ear, installed, StandardCopyOption.REPLACE_EXISTING);
   }
 
   private void killTheWriterAndBringItBack() throws IOException, SQLException {

@@ -20,7 +20,7 @@ public final class QueueCalls {
   private static final String SEEN =
       "{\"expectedStateVersion\":{version},\"expectedGeneration\":1}";
 
-  static final String PUSH = "{\"url\":\"http://127.0.0.1:9/\"}";
+  public static final String PUSH = "{\"url\":\"http://127.0.0.1:9/\"}";
 
   static final List<Sample> SAMPLES =
       List.of(
