@@ -8,8 +8,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.restante.client.RestanteClient;
 import io.restante.database.Migrations;
 import io.restante.driver.PrimaryDriver;
-import io.restante.test.compatibility.Baseline;
-import io.restante.test.compatibility.ReleasedBuild;
 import io.restante.test.durability.Retries;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Metrics;
@@ -26,9 +24,7 @@ import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.security.GeneralSecurityException;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -49,12 +45,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * The installation of docs/operations/high-availability.md. The first test upgrades it under load,
  * and makes its database fail. It prints how long each event has stopped the Java client.
  */
 @OnOwnServer
+@Isolated
 @Tag("system")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class HighAvailabilityIT {
@@ -84,11 +82,6 @@ class HighAvailabilityIT {
     installation = new Installation(directory);
     own = installation.own();
     galera = installation.galera();
-    Path earliest =
-        ReleasedBuild.ear(Baseline.FORMAT_2, Files.createDirectory(directory.resolve("format-2")));
-    for (int node = 0; node < own.size(); node++) {
-      installForNextStart(node, earliest);
-    }
     installation.start();
   }
 
@@ -102,7 +95,7 @@ class HighAvailabilityIT {
   @Test
   @Order(1)
   void rollingUpgradeAndFailoverLoseNoAnsweredWriteAndFailNoCall()
-      throws IOException, InterruptedException, SQLException, GeneralSecurityException {
+      throws IOException, SQLException, GeneralSecurityException {
     List<RestClient> entrances = List.of(installation.admin(), installation.admin());
     try (JavaClientBook java = new JavaClientBook(javaClient());
         Books all = new Books(own, entrances, java)) {
@@ -128,9 +121,9 @@ class HighAvailabilityIT {
    * Both nodes begin with the earliest release that allows a rolling upgrade. The second node
    * passes through the previous release, so that each of the two runs beside this build.
    */
-  private void upgradeOneNodeAfterTheOther() throws IOException, InterruptedException {
+  private void upgradeOneNodeAfterTheOther() throws IOException {
     String oldSchema = check(1, "schema");
-    upgrade(0);
+    upgrade(0, Installation.THIS_BUILD);
     patiently().until(() -> check(0, "nodes").equals("1 with an earlier build"));
     awaitProgressAfter("the upgrade of the first node");
 
@@ -141,27 +134,18 @@ class HighAvailabilityIT {
       awaitWritesAt(node);
     }
 
-    installation.stopForUpgrade(1);
-    // The installation has built this release, so the directory stays unused.
-    installForNextStart(1, ReleasedBuild.ear(Baseline.PREVIOUS, directory));
-    books.slowlyDuring(() -> installation.startAgain(1));
+    upgrade(1, installation.previousRelease());
     awaitProgressAfter("a start of the previous release beside this build");
     awaitWritesAt(1);
 
-    upgrade(1);
+    upgrade(1, Installation.THIS_BUILD);
     awaitProgressAfter("the upgrade of the second node");
     awaitWritesAt(1);
   }
 
-  private void upgrade(int node) throws IOException {
-    installation.stopForUpgrade(node);
+  private void upgrade(int node, Path ear) throws IOException {
+    installation.stopForUpgrade(node, ear);
     books.slowlyDuring(() -> installation.startAgain(node));
-  }
-
-  private static void installForNextStart(int node, Path ear) throws IOException {
-    Path installed = directory.resolve("node%d.ear".formatted(node + 1));
-    assertThat(installed).as("the file that the node deploys").exists();
-    Files.copy(ear, installed, StandardCopyOption.REPLACE_EXISTING);
   }
 
   private void killTheWriterAndBringItBack() throws IOException, SQLException {

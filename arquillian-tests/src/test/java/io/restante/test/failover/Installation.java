@@ -17,12 +17,15 @@ import java.util.List;
 import java.util.Properties;
 import org.jboss.dmr.ModelNode;
 
-/** All that the page sets up: HAProxy, two nodes of the previous release, and Galera. */
+/** All that the page sets up: HAProxy, two nodes of the first release of format 2, and Galera. */
 final class Installation implements AutoCloseable {
+
+  static final Path THIS_BUILD = Path.of(System.getProperty("restante.ear"));
 
   private static final int NODES = 2;
 
   private final Path directory;
+  private final Path previousRelease;
   private final Page page = new Page();
   private final GaleraCluster galera;
   private final OwnServer own;
@@ -30,8 +33,8 @@ final class Installation implements AutoCloseable {
 
   Installation(Path directory) throws IOException, InterruptedException {
     this.directory = directory;
-    Path released =
-        ReleasedBuild.ear(Baseline.PREVIOUS, Files.createDirectory(directory.resolve("release")));
+    Path released = build(Baseline.FORMAT_2);
+    previousRelease = build(Baseline.PREVIOUS);
     galera = new GaleraCluster(page, directory);
     // The second node has the form of a URL that lists the Galera servers.
     String sequential = galera.url().replace("//", "sequential://") + "?galeraAllowedState=4";
@@ -48,12 +51,16 @@ final class Installation implements AutoCloseable {
     balancer = new Balancer(page, directory, own);
   }
 
-  /** The previous release creates its schema before Galera is on, because it cannot do so later. */
+  private Path build(Baseline release) throws IOException, InterruptedException {
+    return ReleasedBuild.ear(release, Files.createDirectory(directory.resolve(release.commit())));
+  }
+
+  /** The release creates its schema before Galera is on, because it cannot do so later. */
   void start() throws IOException, SQLException {
     galera.startSingleServer(own.database().password());
     // With a key file, both nodes can start at the same time.
     Files.createDirectories(own.keyFile().getParent());
-    Files.copy(Baseline.PREVIOUS.file("keys.json"), own.keyFile());
+    Files.copy(Baseline.FORMAT_2.file("keys.json"), own.keyFile());
     Files.setPosixFilePermissions(own.keyFile(), PosixFilePermissions.fromString("rw-------"));
     List<WildFlyServer> nodes = List.of(own.node(0).start(), own.node(1).start());
     // The URL of the second node accepts only a server with Galera.
@@ -62,6 +69,10 @@ final class Installation implements AutoCloseable {
     galera.addServers();
     nodes.forEach(WildFlyServer::awaitReady);
     awaitNodes();
+  }
+
+  Path previousRelease() {
+    return previousRelease;
   }
 
   OwnServer own() {
@@ -81,17 +92,14 @@ final class Installation implements AutoCloseable {
     return RestClient.at(balancer.baseUri()).withToken(own.adminToken());
   }
 
-  /** Drains and stops a node, and replaces its EAR by that of this build. */
-  void stopForUpgrade(int index) throws IOException {
+  /** Drains and stops a node, and replaces its EAR. */
+  void stopForUpgrade(int index, Path next) throws IOException {
     awaitNodes();
     balancer.drain(own.node(index));
     manage(index, Management.operation("suspend"));
     own.node(index).stop();
     // A node takes this file at its start.
-    Files.copy(
-        Path.of(System.getProperty("restante.ear")),
-        ear(index),
-        StandardCopyOption.REPLACE_EXISTING);
+    Files.copy(next, ear(index), StandardCopyOption.REPLACE_EXISTING);
   }
 
   void startAgain(int index) {
