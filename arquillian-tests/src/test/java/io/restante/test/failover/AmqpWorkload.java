@@ -210,7 +210,7 @@ public final class AmqpWorkload implements Workload {
           inDoubt.add(both);
         }
         // Without a connection, each commit fails at once.
-        Pace.pause();
+        Pace.idle();
       }
     };
   }
@@ -249,7 +249,7 @@ public final class AmqpWorkload implements Workload {
   private boolean maySend() {
     boolean hasRoom = sent.size() - shipments.size() < BACKLOG;
     if (System.nanoTime() - hurryUntil > 0 || !hasRoom) {
-      Pace.pause();
+      Pace.idle();
     }
     return hasRoom;
   }

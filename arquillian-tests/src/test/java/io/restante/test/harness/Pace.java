@@ -19,4 +19,9 @@ public final class Pace {
       LockSupport.parkNanos(PAUSE_NANOS);
     }
   }
+
+  /** Pauses a client that cannot work now. With {@code -Psoak}, it would otherwise spin. */
+  public static void idle() {
+    LockSupport.parkNanos(Soak.ON ? PAUSE_NANOS / 10 : PAUSE_NANOS);
+  }
 }
