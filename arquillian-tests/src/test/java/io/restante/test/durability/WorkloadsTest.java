@@ -11,15 +11,20 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 
 class WorkloadsTest {
-  private static final Runnable PASSES = () -> {};
-  private static final Runnable TIMES_OUT =
-      () -> {
+  private enum Step {
+    PASSES,
+    TIMES_OUT,
+    LOSES;
+
+    void run() {
+      if (this == TIMES_OUT) {
         throw new ConditionTimeoutException("waited");
-      };
-  private static final Runnable LOSES =
-      () -> {
+      }
+      if (this == LOSES) {
         throw new AssertionError("lost");
-      };
+      }
+    }
+  }
 
   private final List<String> log = new ArrayList<>();
   private int runs;
@@ -27,7 +32,9 @@ class WorkloadsTest {
 
   @Test
   void stalledWorkloadThatKeptItsGuaranteesIsRepeatedVisibly() throws Throwable {
-    run(new Scripted(TIMES_OUT, PASSES), new Scripted(PASSES, PASSES)).getExecutable().execute();
+    run(new Scripted(Step.TIMES_OUT, Step.PASSES), new Scripted(Step.PASSES, Step.PASSES))
+        .getExecutable()
+        .execute();
 
     assertThat(kills).isEqualTo(2);
     assertThat(log).singleElement().asString().startsWith(Workloads.REPEATED + "Scripted");
@@ -35,33 +42,34 @@ class WorkloadsTest {
 
   @Test
   void secondStallFails() {
-    DynamicTest result = run(new Scripted(TIMES_OUT, PASSES), new Scripted(TIMES_OUT, PASSES));
+    DynamicTest result =
+        run(new Scripted(Step.TIMES_OUT, Step.PASSES), new Scripted(Step.TIMES_OUT, Step.PASSES));
 
     assertThatThrownBy(result.getExecutable()::execute).hasMessageContaining("no progress twice");
   }
 
   @Test
   void brokenGuaranteeIsNeverRepeated() {
-    requireFinalFailure(new Scripted(PASSES, LOSES), "lost");
+    requireFinalFailure(new Scripted(Step.PASSES, Step.LOSES), "lost");
   }
 
   @Test
   void failureDuringTheLoadIsNeverRepeated() {
-    requireFinalFailure(new Scripted(LOSES, PASSES), "lost");
+    requireFinalFailure(new Scripted(Step.LOSES, Step.PASSES), "lost");
   }
 
   @Test
   void stallThatComesFromALostMessageIsNeverRepeated() {
-    requireFinalFailure(new Scripted(TIMES_OUT, LOSES), "lost");
+    requireFinalFailure(new Scripted(Step.TIMES_OUT, Step.LOSES), "lost");
   }
 
   @Test
   void verificationThatWaitsInVainIsNeverRepeated() {
-    requireFinalFailure(new Scripted(TIMES_OUT, TIMES_OUT), "waited");
+    requireFinalFailure(new Scripted(Step.TIMES_OUT, Step.TIMES_OUT), "waited");
   }
 
   private void requireFinalFailure(Workload first, String cause) {
-    DynamicTest result = run(first, new Scripted(PASSES, PASSES));
+    DynamicTest result = run(first, new Scripted(Step.PASSES, Step.PASSES));
 
     assertThatThrownBy(result.getExecutable()::execute)
         .hasMessageContainingAll("Scripted failed", cause);
@@ -77,7 +85,7 @@ class WorkloadsTest {
     return results.get(0);
   }
 
-  private record Scripted(Runnable progress, Runnable verification) implements Workload {
+  private record Scripted(Step progress, Step verification) implements Workload {
     @Override
     public void start() {}
 
