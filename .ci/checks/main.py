@@ -1,6 +1,7 @@
 """Usage: .ci/run [all | core | soak | SUITE | SLICE]...
 
 Without an argument, runs the core and then the suites that fit into the budget.
+"core" is ./mvnw verify with the checks, the linters, and the suite "guarantees".
 "all" runs the core and all suites. "soak" runs all slices of the soak, which takes hours.
 """
 
@@ -39,14 +40,13 @@ class Run:
                     f"{max(0, budget.minutes - elapsed):.1f} were left. Run it with .ci/run {suite.name}"
                 )
 
-    def named(self, suites: Sequence[Suite]) -> None:
-        if suites[0] != self._catalog.core:
+    def named(self, with_core: bool, suites: Sequence[Suite]) -> None:
+        if with_core:
+            self._core()
+        else:
             self._steps.install_packages()
         for suite in suites:
-            if suite == self._catalog.core:
-                self._core()
-            else:
-                self._suite(suite)
+            self._suite(suite)
 
     def print_summary(self) -> None:
         self._steps.report_tests()
@@ -57,7 +57,7 @@ class Run:
         """Returns the time of the first step, divided by its recorded time."""
         minutes = self._timed("verify", self._steps.verify)
         self._timed("linters", self._steps.lint)
-        self._suite(self._catalog.core)
+        self._suite(self._catalog.guarantees)
         return minutes / self._catalog.verify_minutes
 
     def _suite(self, suite: Suite) -> None:
@@ -82,9 +82,9 @@ class Run:
 
 def main(arguments: Sequence[str]) -> int:
     catalog = Catalog.read()
-    suites = [catalog.core, *catalog.suites, *catalog.slices]
+    suites = [catalog.guarantees, *catalog.suites, *catalog.slices]
     choices: dict[str, Sequence[Suite]] = {suite.name: [suite] for suite in suites}
-    choices.update(all=[catalog.core, *catalog.suites], soak=catalog.slices)
+    choices.update(core=[], all=catalog.suites, soak=catalog.slices)
     unknown = [argument for argument in arguments if argument not in choices]
     if unknown:
         print(__doc__, *(f"{suite.name:17}{suite.minutes:5.1f} min  {suite.about}" for suite in suites), sep="\n")
@@ -96,7 +96,8 @@ def main(arguments: Sequence[str]) -> int:
     run = Run(catalog)
     try:
         if arguments:
-            run.named([suite for argument in arguments for suite in choices[argument]])
+            with_core = "core" in arguments or "all" in arguments
+            run.named(with_core, [suite for argument in arguments for suite in choices[argument]])
         else:
             run.within_budget()
     except StepFailed as failure:

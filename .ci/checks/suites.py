@@ -78,7 +78,7 @@ class Suite:
 class Catalog:
     budget_minutes: float
     verify_minutes: float
-    core: Suite
+    guarantees: Suite
     suites: Sequence[Suite]
     slices: Sequence[Suite]
 
@@ -88,14 +88,14 @@ class Catalog:
         return Catalog(
             file["budget_minutes"],
             file["verify_minutes"],
-            Suite("core", **file["core"]),
+            Suite("guarantees", **file["guarantees"]),
             [Suite(name, **fields) for name, fields in file["suites"].items()],
             [each for name, fields in file["soak"].items() for each in _slices(name, fields)],
         )
 
     def suites_of(self, test: TestClass) -> list[Suite]:
         """Returns the suites that name the class, or else those that name its package. It must be one."""
-        suites = [self.core, *self.suites]
+        suites = [self.guarantees, *self.suites]
         named = [suite for suite in suites if suite.names(test)]
         return named or [suite for suite in suites if test.subject in suite.packages]
 

@@ -27,7 +27,7 @@ class SuitesTest(unittest.TestCase):
         self.assertEqual({}, {path: names for path, names in slices.items() if len(names) != 1})
 
     def test_each_name_in_a_suite_matches_a_class(self):
-        for suite in [CATALOG.core, *CATALOG.suites, *CATALOG.slices]:
+        for suite in [CATALOG.guarantees, *CATALOG.suites, *CATALOG.slices]:
             for pattern in suite.classes:
                 self.assertTrue(any(map(replace(suite, classes=[pattern]).names, TESTS)), pattern)
             for package in suite.packages:
@@ -38,7 +38,7 @@ class SuitesTest(unittest.TestCase):
 
     def test_a_named_class_leaves_the_suite_of_its_package(self):
         self.assertEqual(["storage"], [suite.name for suite in CATALOG.suites_of(in_package("queue", "NewIT"))])
-        self.assertEqual([CATALOG.core], CATALOG.suites_of(in_package("queue", "QueueModelIT")))
+        self.assertEqual([CATALOG.guarantees], CATALOG.suites_of(in_package("queue", "QueueModelIT")))
 
     def test_a_new_package_and_a_second_claim_are_noticed(self):
         twice = replace(CATALOG, suites=[*CATALOG.suites, Suite("more", "", 1, packages=["queue"])])
