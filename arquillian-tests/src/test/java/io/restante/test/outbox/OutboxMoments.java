@@ -4,21 +4,17 @@ import static io.restante.test.harness.Management.operation;
 import static java.util.stream.Collectors.joining;
 import static org.awaitility.Awaitility.await;
 
+import io.restante.server.Directories;
 import io.restante.test.harness.FaultServer;
 import io.restante.test.harness.HeldMoment;
 import io.restante.test.harness.Hold;
 import io.restante.test.harness.Management;
 import io.restante.test.harness.OwnServer;
 import io.restante.test.start.Timers;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** Outbox events between their commit and their effect. Each must take effect once. */
 public final class OutboxMoments implements HeldMoment {
@@ -75,7 +71,7 @@ public final class OutboxMoments implements HeldMoment {
   @Override
   public void whileDown() {
     if (losesJournal) {
-      delete(own.node(0).dataDirectory().resolve("activemq"));
+      Directories.delete(own.node(0).dataDirectory().resolve("activemq"));
     }
   }
 
@@ -104,17 +100,6 @@ public final class OutboxMoments implements HeldMoment {
       await()
           .atMost(LIMIT)
           .until(() -> management.execute(operation("count-messages", ACK_QUEUE)).asLong() == 0);
-    }
-  }
-
-  private static void delete(Path directory) {
-    try (Stream<Path> paths = Files.walk(directory)) {
-      List<Path> deepestFirst = paths.sorted(Comparator.reverseOrder()).toList();
-      for (Path path : deepestFirst) {
-        Files.delete(path);
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
   }
 }
