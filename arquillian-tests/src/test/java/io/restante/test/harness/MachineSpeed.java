@@ -1,8 +1,6 @@
 package io.restante.test.harness;
 
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.stream.LongStream;
 
 /**
@@ -11,7 +9,7 @@ import java.util.stream.LongStream;
  */
 public final class MachineSpeed {
   /** The time of the work on two idle cores of an AMD EPYC, where the limits hold as they are. */
-  private static final Duration REFERENCE = Duration.ofMillis(170);
+  private static final Duration REFERENCE = Duration.ofMillis(200);
 
   private static final int CORES = 2;
   private static final int ROUNDS = 5;
@@ -39,14 +37,14 @@ public final class MachineSpeed {
     return System.nanoTime() - begun;
   }
 
-  /** Uses a small map, so that the time does not depend on the heap of the tests. */
+  /** Calls no method, because the speed of shared code depends on the tests that ran before. */
   private static int work() {
-    Map<Integer, Integer> values = new HashMap<>();
+    int[] counts = new int[1 << 12];
     int next = 1;
-    for (int i = 0; i < 15_000_000; i++) {
+    for (int i = 0; i < 100_000_000; i++) {
       next = next * 1_103_515_245 + 12_345;
-      values.put(next >>> 25, i & 127);
+      counts[next >>> 20] += counts[i & 4_095] ^ i;
     }
-    return values.size();
+    return counts[0];
   }
 }
