@@ -24,8 +24,8 @@ class Budget:
     slowness: float
 
     def estimate(self, suite: Suite) -> float:
-        # A faster processor does not shorten the waits of a test.
-        return suite.minutes * max(1.0, self.slowness) * MARGIN
+        # A faster processor does not shorten the waits of a test, so only half of its gain counts.
+        return suite.minutes * max(self.slowness, (1 + self.slowness) / 2) * MARGIN
 
     def allows(self, suite: Suite, elapsed_minutes: float) -> bool:
         return elapsed_minutes + self.estimate(suite) <= self.minutes

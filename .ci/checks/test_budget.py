@@ -27,5 +27,6 @@ class BudgetTest(unittest.TestCase):
         self.assertFalse(Budget(45, slowness=2).allows(RELEASE, 35))
         self.assertTrue(Budget(45, slowness=2).allows(PUSH, 35))
 
-    def test_a_quick_first_step_does_not_shorten_the_estimate(self):
-        self.assertFalse(Budget(45, slowness=0.5).allows(RELEASE, 40))
+    def test_a_fast_machine_shortens_the_estimate_but_not_the_waits(self):
+        self.assertTrue(Budget(45, slowness=0.5).allows(RELEASE, 39))
+        self.assertFalse(Budget(45, slowness=0.5).allows(RELEASE, 41))
