@@ -23,6 +23,7 @@ public final class ManualThreads implements Executor {
   private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
   private static final int MOST_TASKS = 100_000;
 
+  private final Thread ofTest = Thread.currentThread();
   private final Deque<Runnable> ready = new ArrayDeque<>();
   private final PriorityQueue<Alarm> alarms =
       new PriorityQueue<>(Comparator.comparingLong(Alarm::due).thenComparingLong(Alarm::number));
@@ -96,9 +97,12 @@ public final class ManualThreads implements Executor {
     return event == null;
   }
 
-  /** Marks a place at which a task calls the test: it reads the ticker, or writes to a socket. */
+  /**
+   * Marks a place at which a task calls the test: it reads the ticker, or writes to a socket. Calls
+   * of other threads do not count: the cache of the rate limits reads the ticker when it cleans up.
+   */
   public void point() {
-    if (running && event != null && pointsToEvent-- == 0) {
+    if (Thread.currentThread().equals(ofTest) && running && event != null && pointsToEvent-- == 0) {
       Runnable now = event;
       event = null;
       now.run();
