@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 
 /** All endpoints of a test, without a network. A call is in flight until the test answers it. */
 final class FakeEndpoint extends PushClient {
-  private final ManualThreads threads;
+  private final BlockingTasks threads;
   private final List<Call> calls = new ArrayList<>();
   private Consumer<Call> handler = call -> {};
 
@@ -31,7 +31,7 @@ final class FakeEndpoint extends PushClient {
     }
   }
 
-  FakeEndpoint(ManualThreads threads) {
+  FakeEndpoint(BlockingTasks threads) {
     this.threads = threads;
   }
 

@@ -47,7 +47,7 @@ final class PushRig {
 
   final Machine machine =
       new Machine(
-          new ManualClock(), new ManualExecutor(), new ManualExecutor(), new ManualThreads());
+          new ManualClock(), new ManualExecutor(), new ManualExecutor(), new BlockingTasks());
   final MemoryPushStore store = inject(new MemoryPushStore(), machine.clock());
   final FakeEndpoint endpoint = new FakeEndpoint(machine.threads());
 
@@ -56,7 +56,7 @@ final class PushRig {
 
   /** The time and the tasks of all nodes and of their database. */
   record Machine(
-      ManualClock clock, ManualExecutor steps, ManualExecutor database, ManualThreads threads) {}
+      ManualClock clock, ManualExecutor steps, ManualExecutor database, BlockingTasks threads) {}
 
   /** A node that runs each push. */
   record Node(Pushers pushers, CallSlots slots, int size, MeterRegistry meters) {

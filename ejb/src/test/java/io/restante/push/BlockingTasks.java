@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
  * time as the test or another task. If a task joins a {@link #future}, the test continues. When
  * that future is complete, the rest of the task waits as a new task.
  */
-final class ManualThreads extends ManualExecutor {
+final class BlockingTasks extends ManualExecutor {
   private static final int LIMIT_SECONDS = 60;
 
   private final Semaphore paused = new Semaphore(0);
