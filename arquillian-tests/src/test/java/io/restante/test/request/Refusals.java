@@ -41,12 +41,22 @@ public final class Refusals {
     assertThat(problem.path("detail").asText()).isNotBlank();
     assertThat(problem.path("status").intValue()).isEqualTo(status);
     assertThat(problem.path("retryable").isBoolean()).isTrue();
-    assertThat(problem.path("requestId").asText())
-        .isNotBlank()
-        .isEqualTo(reply.header("X-Request-Id").orElse("no header X-Request-Id"));
+    requireRequestId(reply);
     assertThat(reply.header("Retry-After").orElse(""))
         .isEqualTo(problem.path("retryAfterSeconds").asText());
     return requireAsciiHeaders(reply);
+  }
+
+  /** A replayed refusal has the id of the first request, and its header has that of the retry. */
+  private static void requireRequestId(Reply reply) {
+    String inProblem = reply.json().path("requestId").asText();
+    String inHeader = reply.header("X-Request-Id").orElse("");
+    assertThat(List.of(inProblem, inHeader)).as(reply.toString()).noneMatch(String::isBlank);
+    if (reply.header("Idempotency-Replayed").isPresent()) {
+      assertThat(inProblem).as(reply.toString()).isNotEqualTo(inHeader);
+    } else {
+      assertThat(inProblem).as(reply.toString()).isEqualTo(inHeader);
+    }
   }
 
   /** Requires a 400 whose detail begins with the name of the field. Returns the answer. */
