@@ -18,14 +18,17 @@ def in_order(suites: Sequence[Suite], commits: int, changed_files: Sequence[str]
 
 @dataclass(frozen=True)
 class Budget:
-    """The minutes of a run. `slowness` is the time of its first step, divided by the recorded time."""
+    """The minutes of a run. Each slowness is the time of a step of the core, divided by its recorded time."""
 
     minutes: float
-    slowness: float
+    verify_slowness: float
+    guarantees_slowness: float
 
     def estimate(self, suite: Suite) -> float:
         # A faster processor does not shorten the waits of a test, so only half of its gain counts.
-        return suite.minutes * max(self.slowness, (1 + self.slowness) / 2) * MARGIN
+        by_verify = max(self.verify_slowness, (1 + self.verify_slowness) / 2)
+        # The compiler hardly notices a busy core, but servers under load do.
+        return suite.minutes * max(by_verify, self.guarantees_slowness) * MARGIN
 
     def allows(self, suite: Suite, elapsed_minutes: float) -> bool:
         return elapsed_minutes + self.estimate(suite) <= self.minutes

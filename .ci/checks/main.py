@@ -26,8 +26,11 @@ class Run:
         self._summary: list[str] = []
 
     def within_budget(self) -> None:
-        budget = Budget(self._catalog.budget_minutes, self._core())
-        self._note(f"The first step took {budget.slowness:.2f} times its recorded time.")
+        budget = self._core()
+        self._note(
+            f"verify took {budget.verify_slowness:.2f} times its recorded time, "
+            f"and guarantees {budget.guarantees_slowness:.2f} times."
+        )
         commits = int(git("rev-list", "--count", "HEAD"))
         changed = git("log", f"--max-count={RECENT_COMMITS}", "--format=", "--name-only").splitlines()
         for suite in in_order(self._catalog.suites, commits, changed):
@@ -53,15 +56,16 @@ class Run:
         print("[ci] Summary:", *self._summary, sep="\n[ci]   ")
         print(f"[ci] {self._steps.elapsed_minutes():.1f} min in all.")
 
-    def _core(self) -> float:
-        """Returns the time of the first step, divided by its recorded time."""
-        minutes = self._timed("verify", self._steps.verify)
+    def _core(self) -> Budget:
+        """Runs the core. Returns the budget, which knows the speed of this machine."""
+        catalog = self._catalog
+        verify = self._timed("verify", self._steps.verify)
         self._timed("linters", self._steps.lint)
-        self._suite(self._catalog.guarantees)
-        return minutes / self._catalog.verify_minutes
+        guarantees = self._suite(catalog.guarantees)
+        return Budget(catalog.budget_minutes, verify / catalog.verify_minutes, guarantees / catalog.guarantees.minutes)
 
-    def _suite(self, suite: Suite) -> None:
-        self._timed(suite.name, partial(self._steps.suite, suite))
+    def _suite(self, suite: Suite) -> float:
+        return self._timed(suite.name, partial(self._steps.suite, suite))
 
     def _timed(self, name: str, step: Callable[[], None]) -> float:
         print(f"[ci] Running {name}.")

@@ -23,10 +23,20 @@ class BudgetTest(unittest.TestCase):
         self.assertEqual([QUEUES, PUSH, RELEASE], in_order(SUITES, 0, changed + named))
 
     def test_a_suite_starts_only_if_its_scaled_time_fits(self):
-        self.assertTrue(Budget(45, slowness=1).allows(RELEASE, 35))
-        self.assertFalse(Budget(45, slowness=2).allows(RELEASE, 35))
-        self.assertTrue(Budget(45, slowness=2).allows(PUSH, 35))
+        slow = Budget(45, verify_slowness=2, guarantees_slowness=1)
+
+        self.assertTrue(Budget(45, verify_slowness=1, guarantees_slowness=1).allows(RELEASE, 35))
+        self.assertFalse(slow.allows(RELEASE, 35))
+        self.assertTrue(slow.allows(PUSH, 35))
 
     def test_a_fast_machine_shortens_the_estimate_but_not_the_waits(self):
-        self.assertTrue(Budget(45, slowness=0.5).allows(RELEASE, 39))
-        self.assertFalse(Budget(45, slowness=0.5).allows(RELEASE, 41))
+        fast = Budget(45, verify_slowness=0.5, guarantees_slowness=0.6)
+
+        self.assertTrue(fast.allows(RELEASE, 39))
+        self.assertFalse(fast.allows(RELEASE, 41))
+
+    def test_a_busy_core_counts_as_much_as_it_has_slowed_down_the_guarantees(self):
+        busy = Budget(45, verify_slowness=1.4, guarantees_slowness=2.1)
+
+        self.assertFalse(busy.allows(RELEASE, 35))
+        self.assertTrue(busy.allows(PUSH, 35))
