@@ -2,6 +2,8 @@ package io.restante.server;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
 
 /**
  * The options of {@link RunRestante}.
@@ -15,6 +17,14 @@ import java.nio.file.Path;
 record RunOptions(Distribution distribution, Path ear, Path data, int httpPort, boolean demo) {
 
   private static final int USUAL_PORT = 8080;
+  private static final Set<String> PROPERTIES =
+      Set.of(
+          Distribution.PROPERTY,
+          "restante.ear",
+          "restante.root.dir",
+          "restante.data.dir",
+          "restante.http.port",
+          "restante.demo");
 
   /**
    * Reads the system properties {@code restante.distribution}, {@code restante.ear}, {@code
@@ -30,6 +40,21 @@ record RunOptions(Distribution distribution, Path ear, Path data, int httpPort, 
     Path root = Path.of(System.getProperty("restante.root.dir", "")).toAbsolutePath();
     Path data = root.resolve(System.getProperty("restante.data.dir", ".restante")).normalize();
     return new RunOptions(Distribution.current(), ear, data, wantedPort(), isDemo());
+  }
+
+  /**
+   * Returns a warning for each system property that looks like a setting of the server. The server
+   * is another process, and does not get it. A warning has no value, which may be a secret.
+   */
+  static List<String> warnings(Set<String> properties) {
+    return properties.stream()
+        .filter(name -> name.startsWith("restante.") && !PROPERTIES.contains(name))
+        .sorted()
+        .map(
+            name ->
+                "-D%s does not reach the server. To set it, use RESTANTE_JAVA_OPTS=-D%s=VALUE"
+                    .formatted(name, name))
+        .toList();
   }
 
   /** Maven gives a property without a value the value {@code true}, and Java an empty one. */

@@ -42,6 +42,7 @@ public final class RunRestante {
    * options are system properties: see {@link RunOptions}.
    */
   public static void main(String... arguments) {
+    RunOptions.warnings(System.getProperties().stringPropertyNames()).forEach(RunRestante::say);
     run(RunOptions.fromSystemProperties());
   }
 
