@@ -138,7 +138,19 @@ final class Traffic implements AutoCloseable {
         .atMost(PATIENCE)
         .pollInterval(Duration.ofSeconds(1))
         .untilAsserted(
-            () -> assertThat(acknowledgements()).containsExactlyInAnyOrderElementsOf(expected));
+            () ->
+                assertThat(difference(acknowledgements(), expected))
+                    .as("acknowledgements that are too many (+) or missing (-)")
+                    .isEmpty());
+  }
+
+  /** AssertJ compares each element with each, which takes too long after hundreds of kills. */
+  private static <T> Map<T, Integer> difference(List<T> actual, List<T> expected) {
+    Map<T, Integer> counts = new HashMap<>();
+    actual.forEach(element -> counts.merge(element, 1, Integer::sum));
+    expected.forEach(element -> counts.merge(element, -1, Integer::sum));
+    counts.values().removeIf(count -> count == 0);
+    return counts;
   }
 
   private static StoredMailbox.Identity acknowledgementOf(
