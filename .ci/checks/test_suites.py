@@ -47,7 +47,7 @@ class SuitesTest(unittest.TestCase):
         self.assertEqual(2, len(twice.suites_of(in_package("queue/inner", "NewIT"))))
 
     def test_the_parts_of_a_slice_share_its_kills(self):
-        parts = {each.name: each.maven for each in CATALOG.slices if each.name.startswith("soak-traffic")}
+        parts = {each.name: each.maven for each in CATALOG.slices if each.name.startswith("soak-workloads")}
 
         share = ["-Drestante.test.soak.percent=50"]
-        self.assertEqual({"soak-traffic-1": share, "soak-traffic-2": share}, parts)
+        self.assertEqual({"soak-workloads-1": share, "soak-workloads-2": share}, parts)
