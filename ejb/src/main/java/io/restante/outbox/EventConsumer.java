@@ -24,6 +24,10 @@ import java.util.concurrent.CompletionException;
  * message is acknowledged. If that fails too, the attempt is recorded later: see {@link
  * UnwrittenFailures}. Only a message without the id of an event is not acknowledged. The broker
  * delivers it again, and then moves it to {@code restante.dlq}.
+ *
+ * <p>Each of Restante's message-driven beans has a pool with a thread for each session, and one for
+ * its connections. By default, the beans of all deployments share eight threads for each core. Then
+ * a backlog of one bean stops the others, because a session keeps its thread while it has messages.
  */
 public abstract class EventConsumer implements MessageListener {
   @Inject private OutboxService events;

@@ -19,7 +19,9 @@ import jakarta.jms.MessageListener;
       @ActivationConfigProperty(
           propertyName = "destinationLookup",
           propertyValue = "java:/jms/queue/restante.redrive"),
-      @ActivationConfigProperty(propertyName = "maxSession", propertyValue = "1")
+      @ActivationConfigProperty(propertyName = "maxSession", propertyValue = "1"),
+      @ActivationConfigProperty(propertyName = "useGlobalPools", propertyValue = "false"),
+      @ActivationConfigProperty(propertyName = "threadPoolMaxSize", propertyValue = "2")
     })
 public class RedriveConsumer implements MessageListener {
   @Inject private RedriveService service;

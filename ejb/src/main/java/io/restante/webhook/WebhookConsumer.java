@@ -15,7 +15,9 @@ import jakarta.inject.Inject;
     activationConfig = {
       @ActivationConfigProperty(
           propertyName = "destinationLookup",
-          propertyValue = "java:/jms/queue/restante.webhook")
+          propertyValue = "java:/jms/queue/restante.webhook"),
+      @ActivationConfigProperty(propertyName = "useGlobalPools", propertyValue = "false"),
+      @ActivationConfigProperty(propertyName = "threadPoolMaxSize", propertyValue = "16")
     })
 public class WebhookConsumer extends EventConsumer {
   @Inject private WebhookSender sender;

@@ -28,6 +28,7 @@ import io.restante.ratelimit.RateLimit;
 import io.restante.time.ServerClock;
 import io.restante.web.access.WhoAmIResource;
 import io.restante.web.request.Limited;
+import jakarta.ejb.ActivationConfigProperty;
 import jakarta.ejb.DependsOn;
 import jakarta.ejb.MessageDriven;
 import jakarta.ejb.Schedule;
@@ -373,6 +374,26 @@ class ArchitectureTest {
                         .isEqualTo(feature(entity)));
       }
     }
+  }
+
+  /** The reason is at {@link EventConsumer}. */
+  @ArchTest
+  static void messageDrivenBeansHaveThreadsOfTheirOwn(JavaClasses all) {
+    assertThat(all.stream().filter(type -> type.isAnnotatedWith(MessageDriven.class)))
+        .isNotEmpty()
+        .allSatisfy(
+            bean -> {
+              Map<String, String> properties =
+                  Stream.of(bean.getAnnotationOfType(MessageDriven.class).activationConfig())
+                      .collect(
+                          Collectors.toMap(
+                              ActivationConfigProperty::propertyName,
+                              ActivationConfigProperty::propertyValue));
+              int sessions = Integer.parseInt(properties.getOrDefault("maxSession", "15"));
+              assertThat(properties)
+                  .containsEntry("useGlobalPools", "false")
+                  .containsEntry("threadPoolMaxSize", Integer.toString(sessions + 1));
+            });
   }
 
   /** Returns {@code mailbox} for {@code io.restante.mailbox.store.Envelope}. */

@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/** The action of Byteman rules that hold threads of {@link FaultServer} until it is killed. */
+/** The action of Byteman rules that hold threads of {@link FaultServer}, and report them. */
 public final class Hold {
   /** Holds the thread, and does not report it. No rule sends this signal. */
   public static final String UNTIL_KILLED = "waitFor(\"never\")";
@@ -20,10 +20,15 @@ public final class Hold {
     file = directory.resolve("held-" + FaultServer.rules().nextNumber() + ".txt");
   }
 
-  /** Returns the text for the clause {@code DO} of a rule. */
+  /** Returns the text for the clause {@code DO} of a rule that holds until the server is killed. */
   public String action() {
-    return "traceOpen(\"%1$s\", \"%1$s\"); traceln(\"%1$s\", \"held\"); %2$s"
-        .formatted(file, UNTIL_KILLED);
+    return until("never");
+  }
+
+  /** Returns the text for a rule that holds until another rule calls {@code signalWake}. */
+  public String until(String signal) {
+    return "traceOpen(\"%1$s\", \"%1$s\"); traceln(\"%1$s\", \"held\"); waitFor(\"%2$s\")"
+        .formatted(file, signal);
   }
 
   public void awaitThreads(int number) {

@@ -15,9 +15,9 @@ import java.time.Duration;
 import org.awaitility.Awaitility;
 
 /** The shop on a server that a test kills. The deployment survives restarts. */
-record DeployedShop(OwnServer own) {
+public record DeployedShop(OwnServer own) {
 
-  static DeployedShop on(OwnServer own) {
+  public static DeployedShop on(OwnServer own) {
     try (Management management = own.management(0)) {
       ShopArchive.prepare(management);
       management.deploy(ShopArchive.alone());
@@ -25,28 +25,28 @@ record DeployedShop(OwnServer own) {
     return new DeployedShop(own);
   }
 
-  void undeploy() {
+  public void undeploy() {
     try (Management management = own.management(0)) {
       management.execute(Management.operation("remove", "deployment", "shop.war"));
     }
   }
 
   /** Waits for the shop, which starts after Restante. */
-  void awaitReady() {
+  public void awaitReady() {
     Retries.until(() -> client().get("/orders?order=none"), reply -> reply.status() == 200);
   }
 
-  RestClient client() {
+  public RestClient client() {
     return RestClient.at(own.rootUri(0).resolve("/shop"));
   }
 
   /** Sends orders to the broker. The query is that of {@code OrderServlet}. */
-  Reply order(String query) {
+  public Reply order(String query) {
     return client().post("/orders?" + query, null);
   }
 
   /** Waits until the queue is empty. Messages in prepared transactions count, too. */
-  void awaitEmpty() {
+  public void awaitEmpty() {
     try (Management management = own.management(0)) {
       Awaitility.await()
           .during(Trouble.REDELIVERY)

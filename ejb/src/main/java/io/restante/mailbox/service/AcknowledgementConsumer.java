@@ -15,7 +15,9 @@ import jakarta.inject.Inject;
     activationConfig = {
       @ActivationConfigProperty(
           propertyName = "destinationLookup",
-          propertyValue = "java:/jms/queue/restante.ack")
+          propertyValue = "java:/jms/queue/restante.ack"),
+      @ActivationConfigProperty(propertyName = "useGlobalPools", propertyValue = "false"),
+      @ActivationConfigProperty(propertyName = "threadPoolMaxSize", propertyValue = "16")
     })
 public class AcknowledgementConsumer extends EventConsumer {
   @Inject private CommandBus commands;
