@@ -17,14 +17,13 @@ import java.util.Set;
 record RunOptions(Distribution distribution, Path ear, Path data, int httpPort, boolean demo) {
 
   private static final int USUAL_PORT = 8080;
+  private static final String EAR = "restante.ear";
+  private static final String ROOT_DIR = "restante.root.dir";
+  private static final String DATA_DIR = "restante.data.dir";
+  private static final String HTTP_PORT = "restante.http.port";
+  private static final String DEMO = "restante.demo";
   private static final Set<String> PROPERTIES =
-      Set.of(
-          Distribution.PROPERTY,
-          "restante.ear",
-          "restante.root.dir",
-          "restante.data.dir",
-          "restante.http.port",
-          "restante.demo");
+      Set.of(Distribution.PROPERTY, EAR, ROOT_DIR, DATA_DIR, HTTP_PORT, DEMO);
 
   /**
    * Reads the system properties {@code restante.distribution}, {@code restante.ear}, {@code
@@ -32,13 +31,13 @@ record RunOptions(Distribution distribution, Path ear, Path data, int httpPort, 
    * {@code restante.demo}.
    */
   static RunOptions fromSystemProperties() {
-    Path ear = Path.of(System.getProperty("restante.ear", ""));
+    Path ear = Path.of(System.getProperty(EAR, ""));
     if (!Files.isRegularFile(ear)) {
       throw new IllegalStateException(
           "There is no EAR at '" + ear + "'. Build the whole project: ./mvnw -Prun");
     }
-    Path root = Path.of(System.getProperty("restante.root.dir", "")).toAbsolutePath();
-    Path data = root.resolve(System.getProperty("restante.data.dir", ".restante")).normalize();
+    Path root = Path.of(System.getProperty(ROOT_DIR, "")).toAbsolutePath();
+    Path data = root.resolve(System.getProperty(DATA_DIR, ".restante")).normalize();
     return new RunOptions(Distribution.current(), ear, data, wantedPort(), isDemo());
   }
 
@@ -59,14 +58,14 @@ record RunOptions(Distribution distribution, Path ear, Path data, int httpPort, 
 
   /** Maven gives a property without a value the value {@code true}, and Java an empty one. */
   private static boolean isDemo() {
-    String demo = System.getProperty("restante.demo", "false");
+    String demo = System.getProperty(DEMO, "false");
     return demo.isEmpty() || Boolean.parseBoolean(demo);
   }
 
   /** Returns the port that the user chose, or 0. */
   private static int wantedPort() {
-    String port = System.getProperty("restante.http.port", "").strip();
-    return port.isEmpty() || port.equals("0") ? 0 : ServerPorts.parse("restante.http.port", port);
+    String port = System.getProperty(HTTP_PORT, "").strip();
+    return port.isEmpty() || port.equals("0") ? 0 : ServerPorts.parse(HTTP_PORT, port);
   }
 
   /**

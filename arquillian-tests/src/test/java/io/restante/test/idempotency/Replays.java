@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 /** Checks of first answers and their replays. */
 public final class Replays {
 
-  private static final String REPLAYED = "Idempotency-Replayed";
+  public static final String REPLAYED = "Idempotency-Replayed";
 
   private Replays() {}
 

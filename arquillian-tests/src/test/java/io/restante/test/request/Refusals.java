@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.restante.test.harness.Reply;
+import io.restante.test.idempotency.Replays;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -52,7 +53,7 @@ public final class Refusals {
     String inProblem = reply.json().path("requestId").asText();
     String inHeader = reply.header("X-Request-Id").orElse("");
     assertThat(List.of(inProblem, inHeader)).as(reply.toString()).noneMatch(String::isBlank);
-    if (reply.header("Idempotency-Replayed").isPresent()) {
+    if (reply.header(Replays.REPLAYED).isPresent()) {
       assertThat(inProblem).as(reply.toString()).isNotEqualTo(inHeader);
     } else {
       assertThat(inProblem).as(reply.toString()).isEqualTo(inHeader);
