@@ -14,6 +14,7 @@ import io.restante.test.harness.ServerLog;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -56,7 +57,9 @@ class DatabaseFaultsIT {
         books.awaitProgress();
         for (DatabaseFault fault : DatabaseFault.plan()) {
           amqp.awaitProgress();
+          System.out.printf("%s %s begins%n", Instant.now(), fault);
           fault.inject(setup);
+          System.out.printf("%s %s has ended%n", Instant.now(), fault);
           recoveries.computeIfAbsent(fault, key -> new ArrayList<>()).add(books.awaitProgress());
           DatabaseFault.awaitReadiness(own, 200);
         }

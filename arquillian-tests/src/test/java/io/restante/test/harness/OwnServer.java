@@ -188,13 +188,17 @@ public final class OwnServer implements AutoCloseable {
     }
   }
 
-  /** Kills all processes, and deletes their data and logs unless a test failed. */
+  /** Kills all processes. Their data and logs stay until this JVM ends. */
   @Override
   public void close() {
-    if (Failures.any()) {
-      nodes.forEach(WildFlyServer::kill);
-      databases.forEach(EmbeddedMariaDb::kill);
-    } else {
+    nodes.forEach(WildFlyServer::kill);
+    databases.forEach(EmbeddedMariaDb::kill);
+  }
+
+  /** A test may close its server before its failure is known, so only the exit deletes the logs. */
+  private void atExit() {
+    close();
+    if (!Failures.any()) {
       nodes.forEach(WildFlyServer::delete);
       databases.forEach(EmbeddedMariaDb::delete);
     }
@@ -288,7 +292,7 @@ public final class OwnServer implements AutoCloseable {
     /** Returns the servers without starting them. */
     public OwnServer build() {
       OwnServer server = new OwnServer(this);
-      StopAtExit.register(server::close);
+      StopAtExit.register(server::atExit);
       return server;
     }
 
