@@ -38,6 +38,11 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- For the application of the form step, which runs on the servers. -->
+    <dependency>
+      <groupId>jakarta.platform</groupId>
+      <artifactId>jakarta.jakartaee-api</artifactId>
+    </dependency>
     <dependency>
       <groupId>org.mariadb.jdbc</groupId>
       <artifactId>mariadb-java-client</artifactId>
@@ -105,7 +110,7 @@
         <bench.snapshot />
         <!-- The cases of the forms topics, topic-growth and commands that run. By default, all of them run. -->
         <bench.cases />
-        <!-- The systems of the form amqp that run. By default, all of them run. -->
+        <!-- The systems of the forms amqp and step that run. By default, all of them run. -->
         <bench.systems />
       </properties>
       <!-- Servers that run in their own processes. Only this profile downloads them. -->

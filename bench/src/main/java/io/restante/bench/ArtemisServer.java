@@ -5,9 +5,13 @@ import io.restante.server.Ports;
 import io.restante.server.WildFlyHome;
 import io.restante.server.WildFlyServer;
 import jakarta.jms.ConnectionFactory;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.function.UnaryOperator;
 import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
 
 /** An Artemis broker in another WildFly process. */
@@ -21,16 +25,49 @@ public final class ArtemisServer implements AutoCloseable {
 
   /** Starts the process. The first connection waits until the broker accepts it. */
   public ArtemisServer(Path directory) {
+    this(
+        directory,
+        builder -> builder.environment("JAVA_TOOL_OPTIONS", Compilers.THREADS).heap("1g"));
+  }
+
+  private ArtemisServer(Path directory, UnaryOperator<WildFlyServer.Builder> options) {
     server =
-        WildFlyServer.in(WildFlyHome.of(Distribution.current()), directory)
-            .fresh()
-            .node("artemis-peer")
-            .configuredBy("artemis-peer")
-            .property("bench.artemis.port", Integer.toString(port))
-            .environment("JAVA_TOOL_OPTIONS", Compilers.THREADS)
-            .heap("1g")
+        options
+            .apply(
+                WildFlyServer.in(WildFlyHome.of(Distribution.current()), directory)
+                    .fresh()
+                    .node("artemis-peer")
+                    .configuredBy("artemis-peer")
+                    .property("bench.artemis.port", Integer.toString(port)))
             .build();
     server.start();
+  }
+
+  /** Starts a server for applications, with Restante's JVM options and an XA datasource. */
+  public static ArtemisServer withXa(Path directory, Servers servers) {
+    return new ArtemisServer(
+        directory,
+        builder ->
+            builder
+                .alsoConfiguredBy("10-driver")
+                .alsoConfiguredBy("step-pools")
+                .alsoConfiguredBy("step-xa")
+                .database(servers.database())
+                .heap("2g")
+                .longLived());
+  }
+
+  public WildFlyServer wildFly() {
+    return server;
+  }
+
+  /** Returns true if the broker has found libaio. */
+  public boolean hasAio() {
+    try {
+      return Files.readString(server.serverLog()).contains("Using AIO Journal");
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** Waits until the server has started. */

@@ -10,6 +10,7 @@ import io.restante.bench.queue.QueuePeers;
 import io.restante.bench.queue.SubqueueBench;
 import io.restante.bench.queue.TurnLayouts;
 import io.restante.bench.schedule.ScheduleBench;
+import io.restante.bench.step.StepBench;
 import io.restante.bench.topic.TopicBench;
 import io.restante.bench.topic.TopicGrowth;
 import io.restante.bench.transfer.PushBench;
@@ -55,6 +56,8 @@ public final class Bench {
       new StartBench(form, figures).run(directory.resolve("servers"));
     } else if (form.isForAmqp()) {
       runWithAmqp(form, directory, figures);
+    } else if (form.isForSteps()) {
+      runSteps(form, directory, figures);
     } else if (form.isForGrowth()) {
       new QueueGrowth(form, figures).run(directory.resolve("servers"));
     } else {
@@ -74,6 +77,19 @@ public final class Bench {
         AmqpSystems systems = new AmqpSystems(servers, port)) {
       systems.start(form, directory, figures);
       new AmqpBench(form, systems, new Costs(servers, figures)).run();
+    }
+  }
+
+  private static void runSteps(BenchForm form, Path directory, Figures figures) {
+    int port = Ports.free();
+    try (Servers servers =
+        new Servers(
+            directory.resolve("servers"),
+            node ->
+                node.environment("RESTANTE_AMQP_PORT", Integer.toString(port))
+                    .alsoConfiguredBy("93-default-jms")
+                    .alsoConfiguredBy("step-pools"))) {
+      new StepBench(form, servers, figures).run(directory, port);
     }
   }
 

@@ -62,6 +62,11 @@ public record BenchForm(
     return name.equals("amqp");
   }
 
+  /** Returns true if the transactions of a message-driven bean are measured. */
+  boolean isForSteps() {
+    return name.equals("step");
+  }
+
   /** Returns true if the speed after a start is measured. */
   boolean isForStart() {
     return name.equals("start");
@@ -253,6 +258,8 @@ public record BenchForm(
           new BenchForm("one-client", 7, Duration.ofSeconds(3), Duration.ofSeconds(120), 1, 0, 0);
       case "amqp" ->
           new BenchForm("amqp", 3, Duration.ofSeconds(2), Duration.ofSeconds(60), 64, 0, 0);
+      case "step" ->
+          new BenchForm("step", 5, Duration.ofSeconds(2), Duration.ofSeconds(60), 16, 0, 0);
       case "start" ->
           new BenchForm("start", 3, Duration.ofSeconds(10), Duration.ofSeconds(150), 64, 0, 0);
       case "commands" ->
@@ -316,7 +323,7 @@ public record BenchForm(
       default ->
           throw new IllegalArgumentException(
               "bench.form is quick, full, builds, growth, webhooks, queues, one-client, start,"
-                  + " amqp, subqueues, turns, push, topics, topic-growth,"
+                  + " amqp, step, subqueues, turns, push, topics, topic-growth,"
                   + " commands, schedules, transfers, client, console, metrics, profile,"
                   + " profile-batch, profile-queues-enqueue or profile-queues-receive");
     };

@@ -46,6 +46,15 @@ public final class Figures {
     return ratio;
   }
 
+  /** Notes whether a ratio meets its goal. A goal of 0 gets no note. */
+  public void noteGoal(String name, double ratio, double goal) {
+    if (goal > 0) {
+      note(
+          name,
+          "%.2f %s the goal of %.2f.".formatted(ratio, ratio >= goal ? "meets" : "misses", goal));
+    }
+  }
+
   public double median(String name) {
     return median(samples.get(name).stream());
   }

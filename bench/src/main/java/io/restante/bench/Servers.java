@@ -121,6 +121,14 @@ public final class Servers implements AutoCloseable {
     }
   }
 
+  public WildFlyServer wildFly() {
+    return server;
+  }
+
+  EmbeddedMariaDb database() {
+    return database;
+  }
+
   ManagementPort management() {
     return new ManagementPort(server);
   }

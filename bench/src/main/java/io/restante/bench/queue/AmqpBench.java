@@ -150,12 +150,7 @@ public final class AmqpBench {
       }
       String name = scenario.figure() + "." + QueueBench.versus(side.broker().name());
       double ratio = figures.ratio(name, scenario.figure() + ".restante", side.rate());
-      Double goal = scenario.goals().get(side.broker().name());
-      if (goal != null) {
-        figures.note(
-            name,
-            "%.2f %s the goal of %.2f.".formatted(ratio, ratio >= goal ? "meets" : "misses", goal));
-      }
+      figures.noteGoal(name, ratio, scenario.goals().getOrDefault(side.broker().name(), 0.0));
     }
   }
 }

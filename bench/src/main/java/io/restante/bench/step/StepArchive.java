@@ -1,0 +1,52 @@
+package io.restante.bench.step;
+
+import io.restante.server.WildFlyServer;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+
+/** The archive of the application. */
+final class StepArchive {
+  private static final String PACKAGE = "io/restante/bench/step/application/";
+  private static final List<String> CLASSES =
+      List.of(
+          "BetweenTopics", "OneSlot", "Round", "RoundServlet", "SixteenSlots", "Step", "StepRow");
+
+  private StepArchive() {}
+
+  /**
+   * Gives the archive to a running server, and returns the application's address when it serves.
+   */
+  static URI deployOn(WildFlyServer server) {
+    Path deployments = server.dataDirectory().resolveSibling("deployments");
+    try {
+      Path draft = Files.createTempFile(deployments.getParent(), "step", ".part");
+      try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(draft))) {
+        for (String name : CLASSES) {
+          add(zip, PACKAGE + name + ".class", PACKAGE + name + ".class");
+        }
+        add(zip, "step/persistence.xml", "META-INF/persistence.xml");
+        zip.putNextEntry(new ZipEntry("WEB-INF/beans.xml"));
+      }
+      Files.move(draft, deployments.resolve("step.war"));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    URI root = URI.create("http://localhost:" + server.httpPort() + "/step/");
+    server.awaitReady(root.resolve("rows?after=0"));
+    return root;
+  }
+
+  private static void add(ZipOutputStream zip, String resource, String name) throws IOException {
+    zip.putNextEntry(new ZipEntry("WEB-INF/classes/" + name));
+    try (InputStream content = StepArchive.class.getResourceAsStream("/" + resource)) {
+      content.transferTo(zip);
+    }
+  }
+}

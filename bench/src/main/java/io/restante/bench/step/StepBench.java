@@ -1,0 +1,122 @@
+package io.restante.bench.step;
+
+import io.restante.bench.ArtemisServer;
+import io.restante.bench.BenchForm;
+import io.restante.bench.Costs;
+import io.restante.bench.Figures;
+import io.restante.bench.Load;
+import io.restante.bench.Servers;
+import io.restante.bench.WarmUp;
+import io.restante.bench.step.StepSystem.Case;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.apache.qpid.jms.JmsConnectionFactory;
+
+/** Measures the steps of a message-driven bean on Restante, and on Artemis with XA. */
+public final class StepBench {
+  private static final List<Case> CASES =
+      List.of(
+          new Case("slots16", "sixteen", 0, 2),
+          new Case("slots16Work10", "sixteen", 10, 1.5),
+          new Case("slots1", "one", 0, 3),
+          new Case("topics", "events", 0, 0));
+
+  /** The steps of a second, until a round has shown the rate. */
+  private static final double FIRST_RATE = 100;
+
+  private static final int PREFETCH = 500;
+
+  private final BenchForm form;
+  private final Servers servers;
+  private final Figures figures;
+  private final Map<String, Double> lastRates = new HashMap<>();
+  private Supplier<Duration> cpuOfArtemis;
+
+  public StepBench(BenchForm form, Servers servers, Figures figures) {
+    this.form = form;
+    this.servers = servers;
+    this.figures = figures;
+  }
+
+  /**
+   * @param port the AMQP port of Restante
+   */
+  public void run(Path directory, int port) {
+    List<String> names = form.select(CASES.stream().map(Case::name).toList());
+    List<Case> cases = CASES.stream().filter(load -> names.contains(load.name())).toList();
+    if (!form.systems(List.of("restante", "artemis")).contains("artemis")) {
+      measure(cases, List.of(restante(port)));
+      return;
+    }
+    try (ArtemisServer artemis = ArtemisServer.withXa(directory.resolve("artemis"), servers)) {
+      artemis.awaitReady();
+      cpuOfArtemis = () -> artemis.cpu().plus(servers.cpu().database());
+      StepSystem peer =
+          new StepSystem(artemis.wildFly(), artemis.connections(PREFETCH << 10, false), true);
+      figures.note(
+          "journal of Artemis",
+          artemis.hasAio() ? "AIO" : "NIO, which is slower. Install libaio1.");
+      measure(cases, List.of(restante(port), peer));
+    }
+    cases.forEach(this::compare);
+  }
+
+  private StepSystem restante(int port) {
+    JmsConnectionFactory clients =
+        new JmsConnectionFactory(
+            "bench",
+            servers.token(),
+            "amqp://127.0.0.1:%d?jms.prefetchPolicy.all=%d".formatted(port, PREFETCH));
+    return new StepSystem(servers.wildFly(), clients, false);
+  }
+
+  private void measure(List<Case> cases, List<StepSystem> systems) {
+    for (StepSystem system : systems) {
+      system.subscribe();
+      new WarmUp(figures, form.warmUp())
+          .rounds(
+              form.warmUp(),
+              dropped -> cases.forEach(load -> round("warm-up", system, load, dropped)));
+    }
+    for (Case load : cases) {
+      form.alternate(
+          systems.stream()
+              .<Runnable>map(system -> () -> round("round", system, load, figures))
+              .toArray(Runnable[]::new));
+    }
+  }
+
+  /** A round has as many steps as the last one has done in the time of a round. */
+  private void round(String phase, StepSystem system, Case load, Figures into) {
+    String rate = "step." + load.name() + (system.isArtemis() ? ".artemis" : ".restante");
+    int steps =
+        (int) Math.ceil(lastRates.getOrDefault(rate, FIRST_RATE) * form.round().toSeconds());
+    long lastRow = system.prepare(load, steps);
+    Supplier<Load> run =
+        () -> {
+          Load done = system.run(steps);
+          lastRates.put(rate, done.perSecond());
+          return done;
+        };
+    Costs costs = new Costs(servers, into);
+    if (system.isArtemis()) {
+      costs.measureOther(rate, cpuOfArtemis, run);
+    } else {
+      costs.measure("step." + load.name(), run);
+    }
+    system.verify(load, steps, lastRow);
+    System.out.printf("[bench] %s of %s: %,.0f/s%n", phase, rate, lastRates.get(rate));
+  }
+
+  private void compare(Case load) {
+    String figure = "step." + load.name();
+    figures.noteGoal(
+        figure + ".vsArtemis",
+        figures.ratio(figure + ".vsArtemis", figure + ".restante", figure + ".artemis"),
+        load.goal());
+  }
+}

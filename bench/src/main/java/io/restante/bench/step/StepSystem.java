@@ -1,0 +1,113 @@
+package io.restante.bench.step;
+
+import io.restante.bench.Load;
+import io.restante.server.WildFlyServer;
+import jakarta.jms.ConnectionFactory;
+import jakarta.jms.JMSConsumer;
+import jakarta.jms.JMSContext;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+
+/** A server with the application, and a client that takes the replies. */
+final class StepSystem {
+  private static final int BODY_BYTES = 1_024;
+  private static final Duration PATIENCE = Duration.ofMinutes(2);
+
+  /** How long the client waits for a reply that must not come. */
+  private static final long LAST_LOOK_MILLIS = 20;
+
+  private final HttpClient http =
+      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+  private final URI application;
+  private final ConnectionFactory clients;
+  private final boolean isArtemis;
+
+  /**
+   * A load.
+   *
+   * @param source the destination of its bean
+   * @param workMillis how long a step waits after its send
+   * @param goal the least ratio to Artemis, or 0 if it has none
+   */
+  record Case(String name, String source, int workMillis, double goal) {
+    boolean usesTopics() {
+      return source.equals("events");
+    }
+  }
+
+  StepSystem(WildFlyServer server, ConnectionFactory clients, boolean isArtemis) {
+    this.application = StepArchive.deployOn(server);
+    this.clients = clients;
+    this.isArtemis = isArtemis;
+  }
+
+  boolean isArtemis() {
+    return isArtemis;
+  }
+
+  /** Creates the topic of the replies, and its subscription. */
+  void subscribe() {
+    call("create");
+    try (JMSContext jms = clients.createContext()) {
+      replies(jms, true).close();
+    }
+  }
+
+  /** Sends the messages of a round. Returns the id of the last row so far. */
+  long prepare(Case load, int steps) {
+    return call(
+        "prepare?source=%s&steps=%d&work=%d&bytes=%d"
+            .formatted(load.source(), steps, load.workMillis(), BODY_BYTES));
+  }
+
+  /** Runs the prepared round. */
+  Load run(int steps) {
+    return new Load(steps * 1e9 / call("run"), steps, null);
+  }
+
+  /** Takes the replies of a round. Fails unless each step has left one reply and one row. */
+  void verify(Case load, int steps, long lastRow) {
+    int replies = 0;
+    try (JMSContext jms = clients.createContext(JMSContext.DUPS_OK_ACKNOWLEDGE);
+        JMSConsumer consumer = replies(jms, load.usesTopics())) {
+      while (consumer.receive(replies < steps ? PATIENCE.toMillis() : LAST_LOOK_MILLIS) != null) {
+        replies++;
+      }
+    }
+    long rows = call("rows?after=" + lastRow);
+    if (replies != steps || rows != steps) {
+      throw new IllegalStateException(
+          "%d steps have left %d rows and %d replies.".formatted(steps, rows, replies));
+    }
+  }
+
+  private JMSConsumer replies(JMSContext jms, boolean ofTopic) {
+    return ofTopic
+        ? jms.createSharedDurableConsumer(
+            jms.createTopic((isArtemis ? "jms.topic." : "") + "bench.results"), "bench")
+        : jms.createConsumer(jms.createQueue((isArtemis ? "jms.queue." : "") + "bench.replies"));
+  }
+
+  private long call(String path) {
+    try {
+      HttpResponse<String> answer =
+          http.send(
+              HttpRequest.newBuilder(application.resolve(path)).timeout(PATIENCE).build(),
+              HttpResponse.BodyHandlers.ofString());
+      if (answer.statusCode() != 200) {
+        throw new IllegalStateException(path + " has failed: " + answer.body());
+      }
+      return Long.parseLong(answer.body());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException(e);
+    }
+  }
+}

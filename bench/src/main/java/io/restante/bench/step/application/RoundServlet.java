@@ -1,0 +1,133 @@
+package io.restante.bench.step.application;
+
+import jakarta.annotation.Resource;
+import jakarta.inject.Inject;
+import jakarta.jms.Destination;
+import jakarta.jms.JMSContext;
+import jakarta.jms.JMSDestinationDefinition;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.PersistenceContext;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.annotation.WebServlet;
+import jakarta.servlet.http.HttpServlet;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import jakarta.transaction.HeuristicMixedException;
+import jakarta.transaction.HeuristicRollbackException;
+import jakarta.transaction.NotSupportedException;
+import jakarta.transaction.RollbackException;
+import jakarta.transaction.SystemException;
+import jakarta.transaction.UserTransaction;
+import java.io.IOException;
+import java.util.Map;
+import java.util.concurrent.ThreadLocalRandom;
+
+/** Prepares a round, runs it, and counts its rows. */
+@WebServlet("/*")
+@JMSDestinationDefinition(
+    name = "java:global/step/sixteen",
+    interfaceName = "jakarta.jms.Queue",
+    destinationName = "bench.sixteen")
+@JMSDestinationDefinition(
+    name = "java:global/step/one",
+    interfaceName = "jakarta.jms.Queue",
+    destinationName = "bench.one")
+@JMSDestinationDefinition(
+    name = "java:global/step/replies",
+    interfaceName = "jakarta.jms.Queue",
+    destinationName = "bench.replies")
+@JMSDestinationDefinition(
+    name = "java:global/step/events",
+    interfaceName = "jakarta.jms.Topic",
+    destinationName = "bench.news")
+@JMSDestinationDefinition(
+    name = "java:global/step/results",
+    interfaceName = "jakarta.jms.Topic",
+    destinationName = "bench.results")
+public class RoundServlet extends HttpServlet {
+  private static final long serialVersionUID = 1L;
+  private static final int IN_A_TRANSACTION = 100;
+
+  @PersistenceContext private transient EntityManager entities;
+  @Inject private transient JMSContext jms;
+  @Resource private transient UserTransaction transaction;
+
+  @Resource(lookup = "java:global/step/sixteen")
+  private transient Destination sixteen;
+
+  @Resource(lookup = "java:global/step/one")
+  private transient Destination one;
+
+  @Resource(lookup = "java:global/step/events")
+  private transient Destination events;
+
+  @Resource(lookup = "java:global/step/results")
+  private transient Destination results;
+
+  @Override
+  protected void doGet(HttpServletRequest request, HttpServletResponse response)
+      throws IOException, ServletException {
+    long answer =
+        switch (request.getPathInfo()) {
+          case "/prepare" -> prepare(request);
+          case "/run" -> run();
+          case "/create" -> createTopic();
+          case "/rows" -> rowsAfter(Long.parseLong(request.getParameter("after")));
+          default -> throw new ServletException("The path is unknown.");
+        };
+    response.getWriter().print(answer);
+  }
+
+  /** Restante creates a topic with its first event. */
+  private long createTopic() {
+    jms.createProducer().send(results, "first");
+    return 1;
+  }
+
+  /** Sends the messages of a round. Returns the id of the last row so far. */
+  private long prepare(HttpServletRequest request) throws ServletException {
+    int steps = Integer.parseInt(request.getParameter("steps"));
+    Round.prepare(steps, Integer.parseInt(request.getParameter("work")));
+    Destination source =
+        Map.of("sixteen", sixteen, "one", one, "events", events)
+            .get(request.getParameter("source"));
+    byte[] body = new byte[Integer.parseInt(request.getParameter("bytes"))];
+    ThreadLocalRandom.current().nextBytes(body);
+    for (int left = steps; left > 0; left -= IN_A_TRANSACTION) {
+      send(source, body, Math.min(left, IN_A_TRANSACTION));
+    }
+    return entities
+        .createQuery("select coalesce(max(r.id), 0L) from StepRow r", Long.class)
+        .getSingleResult();
+  }
+
+  private void send(Destination source, byte[] body, int messages) throws ServletException {
+    try {
+      transaction.begin();
+      for (int i = 0; i < messages; i++) {
+        jms.createProducer().send(source, body);
+      }
+      transaction.commit();
+    } catch (NotSupportedException
+        | SystemException
+        | RollbackException
+        | HeuristicMixedException
+        | HeuristicRollbackException e) {
+      throw new ServletException(e);
+    }
+  }
+
+  /** Returns the nanoseconds of the round. */
+  private static long run() {
+    long start = System.nanoTime();
+    Round.current().run();
+    return System.nanoTime() - start;
+  }
+
+  private long rowsAfter(long id) {
+    return entities
+        .createQuery("select count(r) from StepRow r where r.id > :id", Long.class)
+        .setParameter("id", id)
+        .getSingleResult();
+  }
+}
