@@ -2,8 +2,11 @@ package io.restante.queue;
 
 import io.restante.access.Caller;
 import io.restante.error.RestanteException;
+import jakarta.ejb.EJBTransactionRequiredException;
 import jakarta.ejb.Local;
 import java.util.List;
+import java.util.UUID;
+import java.util.function.Function;
 
 /**
  * The work queues of Restante, for applications on the same server. Bound at {@code
@@ -14,8 +17,8 @@ import java.util.List;
  * <ol>
  *   <li>It leases messages with {@link #receive}, in a transaction of its own.
  *   <li>It processes each message before its lease expires, or renews the lease.
- *   <li>It acknowledges the message with {@link #settle}, in the transaction that stores the
- *       results.
+ *   <li>It acknowledges the message with {@link #acknowledgeAtCommit} or {@link #settle}, in the
+ *       transaction that stores the results.
  * </ol>
  *
  * <p>If the last transaction is rolled back, the message stays leased. When its lease expires, it
@@ -24,9 +27,10 @@ import java.util.List;
  * <ul>
  *   <li><b>Transactions.</b> Each call joins the JTA transaction of the caller, and takes effect
  *       when this transaction commits. Without a transaction, the call has one of its own.
- *   <li><b>Locks.</b> Each call locks the queue until the transaction ends, and other producers and
- *       consumers wait for that. Keep such transactions short. If a transaction uses several
- *       queues, begin with the one that was created first.
+ *   <li><b>Locks.</b> The methods {@code …AtCommit} usually take no lock of the queue, and never
+ *       before the commit. Each other write locks the queue until the transaction ends, and other
+ *       producers and consumers wait for that. Keep such transactions short. If a transaction locks
+ *       several queues, begin with the one that was created first.
  *   <li><b>Blocking.</b> All calls block. None waits for new messages.
  *   <li><b>Grants.</b> The caller needs the same capabilities as over REST: {@code queue:enqueue}
  *       to send, and {@code queue:consume} to receive and settle.
@@ -58,6 +62,60 @@ public interface Queues {
    *     {@code RESOURCE_EXHAUSTED} if the queue is full
    */
   EnqueueReceipt enqueue(Caller caller, OutgoingMessage message);
+
+  /**
+   * Sends a JSON payload with a generated id, when the caller's transaction commits. If the queue
+   * refuses the message, the transaction is rolled back, and its commit fails.
+   *
+   * <p>The commit takes no lock of the queue, so that many transactions can commit at once. The
+   * exceptions are a queue with strict order, and one that is nearly full. The counters of the
+   * queue follow within a second.
+   *
+   * @return the id of the message
+   * @throws RestanteException {@code RESOURCE_EXHAUSTED} if the transaction sends more than 64 MiB
+   * @throws EJBTransactionRequiredException if the caller has no transaction
+   */
+  default String enqueueAtCommit(Caller caller, QueueAddress queue, String payload) {
+    return enqueueAtCommit(caller, id -> OutgoingMessage.of(queue, id, payload));
+  }
+
+  /**
+   * Sends any message with a generated id, as {@link #enqueueAtCommit(Caller, QueueAddress,
+   * String)} does.
+   *
+   * @param withId returns the message for the generated id, such as {@code id ->
+   *     OutgoingMessage.of(queue, id, json).withPriority(9)}
+   */
+  default String enqueueAtCommit(Caller caller, Function<String, OutgoingMessage> withId) {
+    return enqueueAtCommit(caller, withId.apply(UUID.randomUUID().toString()));
+  }
+
+  /**
+   * Sends a message with the caller's id, when the caller's transaction commits. The commit locks
+   * the queue to check the id. It ignores a duplicate, and fails with {@code CONFLICT} if the queue
+   * has another message with this id.
+   *
+   * @return the id of the message
+   * @throws EJBTransactionRequiredException if the caller has no transaction
+   */
+  default String enqueueAtCommit(Caller caller, OutgoingMessage message) {
+    return enqueue(caller, message).messageId();
+  }
+
+  /**
+   * Acknowledges a delivery when the caller's transaction commits, usually without a lock of the
+   * queue. If the lease is no longer valid then, the transaction is rolled back, and its commit
+   * fails with {@code STALE_LEASE} or {@code LEASE_EXPIRED}. The counters of the queue follow
+   * within a second.
+   *
+   * @param token the token of the delivery
+   * @throws RestanteException {@code TOKEN_INVALID} if the token does not belong to this queue and
+   *     caller
+   * @throws EJBTransactionRequiredException if the caller has no transaction
+   */
+  default void acknowledgeAtCommit(Caller caller, QueueAddress queue, String token) {
+    settle(caller, queue, Settlement.ACK, DeliverySettlement.of(token));
+  }
 
   /**
    * Leases the next messages. If the transaction is rolled back, they were never leased.

@@ -66,6 +66,14 @@ public class CommandBus {
     return submitted.thenCompose(Function.identity()).thenApply(answer -> (Answer<T>) answer);
   }
 
+  /**
+   * Calls a task with the next command of a resource, or after 5 ms. The commands that the task
+   * runs share the transaction of that command. The task must not wait.
+   */
+  public void soon(ResourceId resource, Runnable task) {
+    companions.delay(resource, task);
+  }
+
   private CompletionStage<Answer<?>> submit(ResourceKind kind, Command<?> command) {
     Optional<RestanteException> refusal = command.refusalIn(gate.state());
     return refusal.isPresent()

@@ -23,6 +23,7 @@ import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
@@ -92,13 +93,22 @@ public class CommandTransaction {
   /**
    * Runs commands one after another in the caller's transaction. It first locks the resources of
    * all of them, in the order of locks. So their order causes no deadlock.
+   *
+   * @param bypass null if the transaction has none
    */
   @TransactionAttribute(TransactionAttributeType.MANDATORY)
-  public void runAllWithCaller(List<Command<?>> commands) {
+  public void runAllWithCaller(List<Command<?>> deferred, Bypass bypass) {
+    List<Command<?>> commands = new ArrayList<>(deferred);
+    if (bypass != null) {
+      bypass.beforeLocks().forEach(command -> JoinedCommands.join(commands, command));
+    }
     if (commands.size() > 1) {
       new UnitOfWork(factories, UnitOfWork.Run.WITH_CALLER).lock(resources(commands), true);
     }
     commands.forEach(this::runWithCaller);
+    if (bypass != null) {
+      bypass.afterLocks();
+    }
   }
 
   private static List<ResourceId> resources(List<? extends Command<?>> commands) {

@@ -62,7 +62,12 @@ final class Companions {
       lead(resource, phase, noted);
       return;
     }
-    List<Runnable> first = new ArrayList<>(List.of(noted));
+    delay(resource, noted);
+  }
+
+  /** Runs a submission with the next command of a resource, or when its time is over. */
+  void delay(ResourceId resource, Runnable submission) {
+    List<Runnable> first = new ArrayList<>(List.of(submission));
     waiting.compute(
         resource,
         (same, earlier) -> {
@@ -70,7 +75,7 @@ final class Companions {
             later.execute(() -> submit(resource, first));
             return first;
           }
-          earlier.add(noted);
+          earlier.add(submission);
           return earlier;
         });
   }

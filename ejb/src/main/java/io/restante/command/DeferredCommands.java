@@ -7,10 +7,12 @@ import io.restante.error.RestanteException;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * The commands that run when the caller's transaction commits. They run together, so that {@link
@@ -35,16 +37,16 @@ public class DeferredCommands {
 
   /** Adds a command that may share its statements with the commands before it. */
   public void join(Command<?> command) {
-    List<Command<?>> commands = batch().commands;
-    if (!commands.isEmpty()
-        && commands.get(commands.size() - 1) instanceof JoinedCommands last
-        && !last.isFull()) {
-      last.add(command);
-    } else {
-      JoinedCommands next = new JoinedCommands();
-      next.add(command);
-      commands.add(next);
+    JoinedCommands.join(batch().commands, command);
+  }
+
+  /** Returns the bypass of the current transaction. It has only one, which the first call makes. */
+  public <B extends Bypass> B bypass(Class<B> type, Supplier<B> first) {
+    Batch batch = batch();
+    if (batch.bypass == null) {
+      batch.bypass = first.get();
     }
+    return type.cast(batch.bypass);
   }
 
   private Batch batch() {
@@ -58,9 +60,9 @@ public class DeferredCommands {
     return batch;
   }
 
-  private void run(List<Command<?>> commands) {
+  private void run(List<Command<?>> commands, Bypass bypass) {
     try {
-      transaction.runAllWithCaller(commands);
+      transaction.runAllWithCaller(commands, bypass);
     } catch (RuntimeException failure) {
       if (DatabaseErrors.isOfSecondDatasource(failure)) {
         throw new RestanteException(
@@ -73,8 +75,10 @@ public class DeferredCommands {
 
   private final class Batch implements Synchronization {
     private final List<Command<?>> commands = new ArrayList<>();
+    private volatile Bypass bypass;
     private boolean isLast;
     private boolean begun;
+    private boolean ended;
 
     /**
      * Registers itself again at first. So the commands run after the flush of each entity manager,
@@ -84,14 +88,20 @@ public class DeferredCommands {
     public void beforeCompletion() {
       if (isLast) {
         begun = true;
-        run(commands);
+        run(commands, bypass);
       } else {
         isLast = true;
         registry.registerInterposedSynchronization(this);
       }
     }
 
+    /** This object is registered twice, and so it is called twice. */
     @Override
-    public void afterCompletion(int status) {}
+    public void afterCompletion(int status) {
+      if (bypass != null && !ended) {
+        ended = true;
+        bypass.afterCompletion(status == Status.STATUS_COMMITTED);
+      }
+    }
   }
 }

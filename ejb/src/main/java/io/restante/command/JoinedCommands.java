@@ -18,11 +18,21 @@ final class JoinedCommands implements Command<Void> {
   private final List<Command<?>> commands = new ArrayList<>();
   private RequestSize size = RequestSize.NONE;
 
-  boolean isFull() {
+  /** Adds a command to a list. It joins the last one if that has room. */
+  static void join(List<Command<?>> commands, Command<?> command) {
+    if (commands.isEmpty()
+        || !(commands.get(commands.size() - 1) instanceof JoinedCommands last)
+        || last.isFull()) {
+      commands.add(new JoinedCommands());
+    }
+    ((JoinedCommands) commands.get(commands.size() - 1)).add(command);
+  }
+
+  private boolean isFull() {
     return size.units() >= MOST_UNITS || size.bytes() >= MOST_BYTES;
   }
 
-  void add(Command<?> command) {
+  private void add(Command<?> command) {
     commands.add(command);
     size = size.plus(command.size());
   }

@@ -52,6 +52,11 @@ public final class UnitOfWork {
     this.run = run;
   }
 
+  /** Returns true in the transaction of a caller, and false in a batch. */
+  public boolean isOfCaller() {
+    return run == Run.WITH_CALLER;
+  }
+
   /** Returns true if participants may use and store {@link RememberedStates}. */
   public boolean isRemembering() {
     return run != Run.WITH_CALLER;

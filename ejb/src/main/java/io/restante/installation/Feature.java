@@ -6,7 +6,10 @@ package io.restante.installation;
  */
 public enum Feature {
   /** A group has one row for the events of a receive. */
-  EVENT_RANGES("event-ranges", 21);
+  EVENT_RANGES("event-ranges", 21),
+
+  /** Transactions of applications mark messages and send to an intake, and lock no queue. */
+  QUEUE_INTAKE("queue-intake", 27);
 
   private final String label;
   private final int migration;

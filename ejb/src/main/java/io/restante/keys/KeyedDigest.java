@@ -33,6 +33,11 @@ public final class KeyedDigest {
     this.digests = digests;
   }
 
+  /** Returns a digest that a row has. It recognizes only digests with the same hashing key. */
+  public static KeyedDigest stored(byte[] digest) {
+    return new KeyedDigest(List.of(digest));
+  }
+
   /** Returns the digest that is stored. It is made with the primary key. */
   public byte[] toBytes() {
     return digests.get(0).clone();

@@ -95,6 +95,12 @@ public class Arrivals {
     waiting(resource.kind()).getOrDefault(resource, Set.of()).forEach(Waiter::complete);
   }
 
+  /** Returns true if a consumer on this node has found nothing in the resource, and waits. */
+  public boolean isAwaited(ResourceId resource) {
+    return waiting(resource.kind()).getOrDefault(resource, Set.of()).stream()
+        .anyMatch(waiter -> waiter.seen != Long.MAX_VALUE);
+  }
+
   private void compareIn(Duration delay) {
     CompletableFuture.delayedExecutor(delay.toMillis(), TimeUnit.MILLISECONDS, thread)
         .execute(this::compare);

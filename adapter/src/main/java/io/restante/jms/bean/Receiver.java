@@ -10,6 +10,7 @@ import io.restante.jms.spi.Registry;
 import jakarta.resource.ResourceException;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import javax.naming.NamingException;
@@ -17,8 +18,8 @@ import org.jboss.logging.Logger;
 
 /**
  * One active message-driven bean. Its thread leases as many messages as the bean has free slots,
- * and gives them to the {@link Workers}. The leases are committed before the delivery, so an
- * attempt counts whatever happens later.
+ * and a {@link Reserve} for a fast one, and gives them to the {@link Workers}. The leases are
+ * committed before the delivery, so an attempt counts whatever happens later.
  */
 public final class Receiver implements Registry.Bean {
 
@@ -62,7 +63,7 @@ public final class Receiver implements Registry.Bean {
     this.activation = activation;
     this.workers = workers;
     this.bean = endpoints.getEndpointClass().getName();
-    this.slots = new Slots(activation.slots());
+    this.slots = new Slots(activation.slots(), new Reserve(System::nanoTime));
     this.error = new LastError(bean + " of " + application);
     try {
       this.lookup = new Lookup(activation);
@@ -126,8 +127,10 @@ public final class Receiver implements Registry.Bean {
 
   private void run() {
     try {
-      for (int free = slots.awaitFree(); free > 0; free = slots.awaitFree()) {
-        step(free);
+      for (Optional<Slots.Demand> next = slots.awaitDemand();
+          next.isPresent();
+          next = slots.awaitDemand()) {
+        step(next.get());
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -136,7 +139,7 @@ public final class Receiver implements Registry.Bean {
     }
   }
 
-  private void step(int free) {
+  private void step(Slots.Demand demand) {
     try {
       if (found == null) {
         Place place = lookup.find();
@@ -150,7 +153,10 @@ public final class Receiver implements Registry.Bean {
         found.reader().open();
         firstAttempt.countDown();
       } else {
-        found.reader().receive(Math.min(free, PAGE), WAIT).forEach(this::dispatch);
+        found
+            .reader()
+            .receive(Math.min(demand.messages(), PAGE), demand.patience().orElse(WAIT))
+            .forEach(delivery -> dispatch(delivery, demand));
       }
     } catch (Refusal refusal) {
       onRefusal(refusal);
@@ -172,11 +178,9 @@ public final class Receiver implements Registry.Bean {
     firstAttempt.countDown();
   }
 
-  private void dispatch(Delivery delivery) {
-    if (slots.take()) {
+  private void dispatch(Delivery delivery, Slots.Demand demand) {
+    if (slots.take(delivery, demand)) {
       workers.submit(new Call(delivery), found.reader().slots());
-    } else {
-      delivery.release();
     }
   }
 
@@ -202,7 +206,7 @@ public final class Receiver implements Registry.Bean {
       } finally {
         // This has an effect only after an unexpected error.
         delivery.release();
-        slots.free();
+        slots.next().map(Call::new).ifPresent(workers::follow);
       }
     }
 
@@ -210,7 +214,7 @@ public final class Receiver implements Registry.Bean {
     public void giveUp() {
       delivery.release();
       slots.backOff(LONGEST_BACK_OFF);
-      slots.free();
+      slots.next().map(Call::new).ifPresent(Call::giveUp);
     }
 
     @Override
@@ -220,6 +224,7 @@ public final class Receiver implements Registry.Bean {
 
     private void failed(Delivery.Failure failure) {
       error.set(failure.text());
+      slots.failed();
       if (failure.isReleased()) {
         slots.backOff(LONGEST_BACK_OFF);
       }

@@ -1,47 +1,91 @@
 package io.restante.jms.bean;
 
+import io.restante.jms.spi.Delivery;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** The free slots of one bean, and its back-off. The receiver waits here. */
+/**
+ * The free slots of one bean, its {@link Reserve} and its back-off. The receiver waits here. The
+ * reserve has messages only while no slot is free.
+ */
 final class Slots {
-
   private static final Duration SHORTEST = Duration.ofSeconds(1);
 
   private final int all;
+  private final Reserve reserve;
   private int inUse;
+  private long failures;
   private boolean stopped;
   private Duration backOff = Duration.ZERO;
   private long pausedUntil = System.nanoTime();
 
-  Slots(int all) {
+  /**
+   * What the next receive should ask for.
+   *
+   * @param patience how long the receive may wait, if the reserve limits that
+   * @param failures the failed deliveries so far that its messages must not overtake
+   */
+  record Demand(int messages, Optional<Duration> patience, long failures) {}
+
+  Slots(int all, Reserve reserve) {
     this.all = all;
+    this.reserve = reserve;
   }
 
-  /** Waits until the bean may receive. Returns the number of free slots, or 0 after the stop. */
-  synchronized int awaitFree() throws InterruptedException {
-    while (!stopped && (inUse == all || isPaused())) {
+  /** Waits until the bean may receive. Returns nothing after the stop. */
+  synchronized Optional<Demand> awaitDemand() throws InterruptedException {
+    while (!stopped) {
+      Optional<Duration> hold = reserve.releaseIfLate();
+      int wanted = all - inUse + reserve.wanted();
       if (isPaused()) {
         TimeUnit.NANOSECONDS.timedWait(this, pausedUntil - System.nanoTime());
+      } else if (wanted > 0) {
+        return Optional.of(new Demand(wanted, hold, failures));
+      } else if (hold.isPresent()) {
+        TimeUnit.NANOSECONDS.timedWait(this, hold.get().toNanos());
       } else {
         wait();
       }
     }
-    return stopped ? 0 : all - inUse;
+    return Optional.empty();
   }
 
-  /** Takes a slot. Returns false after the stop, and during a back-off. */
-  synchronized boolean take() {
-    if (stopped || isPaused()) {
-      return false;
+  /**
+   * Takes a slot for a message, and returns true. Otherwise adds it to the reserve, or releases it:
+   * after the stop, during a back-off, and if it would overtake a failed message.
+   */
+  synchronized boolean take(Delivery delivery, Demand demand) {
+    if (stopped || isPaused() || demand.failures() != failures) {
+      delivery.release();
+    } else if (inUse == all) {
+      reserve.add(delivery);
+    } else {
+      inUse++;
+      return true;
     }
-    inUse++;
-    return true;
+    return false;
   }
 
-  synchronized void free() {
-    inUse--;
-    notifyAll();
+  /** Ends a delivery. Returns the next message for its slot, or frees the slot. */
+  synchronized Optional<Delivery> next() {
+    reserve.countDelivery();
+    Optional<Delivery> next = reserve.take();
+    if (next.isEmpty()) {
+      inUse--;
+    }
+    if (next.isEmpty() || reserve.wanted() > 0) {
+      notifyAll();
+    }
+    return next;
+  }
+
+  /** Notes a failed delivery. With one slot, its message comes again before the later ones. */
+  synchronized void failed() {
+    if (all == 1) {
+      failures++;
+      reserve.releaseAll();
+    }
   }
 
   synchronized int inUse() {
@@ -59,6 +103,8 @@ final class Slots {
 
   synchronized void pause(Duration time) {
     pausedUntil = System.nanoTime() + time.toNanos();
+    failed();
+    reserve.releaseAll();
   }
 
   /** Lets the next back-off begin with the shortest pause. */
@@ -74,6 +120,7 @@ final class Slots {
 
   synchronized void stop() {
     stopped = true;
+    reserve.releaseAll();
     notifyAll();
   }
 

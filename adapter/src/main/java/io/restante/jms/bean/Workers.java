@@ -51,6 +51,11 @@ public final class Workers {
     }
   }
 
+  /** Adds a task at the end of another one. It needs no new thread, because that one continues. */
+  synchronized void follow(Task task) {
+    waiting.add(task);
+  }
+
   /** Gives up the tasks of a bean that have not begun. */
   void cancel(Object owner) {
     remove(task -> task.owner().equals(owner)).forEach(Task::giveUp);

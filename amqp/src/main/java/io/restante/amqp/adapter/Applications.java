@@ -24,11 +24,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jboss.logging.Logger;
 
 /** The principals of applications on the server, and the rules for each of their calls. */
 @ApplicationScoped
 class Applications {
 
+  private static final Logger LOG = Logger.getLogger(Applications.class);
   private static final String USUAL = "applications";
 
   private static final List<Grant> USUAL_GRANTS =
@@ -67,6 +69,7 @@ class Applications {
     try {
       outcome = foreignThreads.call(() -> decide(() -> work.apply(caller(user))));
     } catch (RuntimeException stopped) {
+      LOG.debug("The container has refused the call of an application.", stopped);
       throw stopping();
     }
     return outcome.require();

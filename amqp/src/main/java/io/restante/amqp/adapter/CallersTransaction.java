@@ -4,6 +4,7 @@ import io.restante.amqp.Budget;
 import io.restante.command.DeferredCommands;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
+import io.restante.queue.commit.QueuesAtCommit;
 import io.restante.time.Deadline;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -19,15 +20,12 @@ import java.util.concurrent.CompletableFuture;
 /**
  * The sends and acknowledgements in the transaction of an application. All of them pass this class.
  *
- * <p>They are only in memory until the commit. After the flush of JPA, {@link DeferredCommands}
- * locks their resources in the order of all commands, and writes them on the application's
- * connection. So a crash leaves the application's rows, the sends and the acknowledgements, or
- * nothing of them.
+ * <p>They are only in memory until the commit. After the flush of JPA, {@link QueuesAtCommit} and
+ * {@link DeferredCommands} write them on the application's connection. So a crash leaves the
+ * application's rows, the sends and the acknowledgements, or nothing of them.
  */
 @ApplicationScoped
 class CallersTransaction {
-
-  private static final long MOST_BYTES = 64L << 20;
 
   /** How long the end of a transaction waits for its nacks, so that the next receive finds them. */
   static final Duration NACKS = Duration.ofSeconds(5);
@@ -49,16 +47,17 @@ class CallersTransaction {
   }
 
   @Inject private DeferredCommands deferred;
+  @Inject private QueuesAtCommit queues;
 
   @Resource(lookup = "java:comp/TransactionSynchronizationRegistry")
   private TransactionSynchronizationRegistry registry;
 
   private final Budget memory =
-      new Budget(Math.max(MOST_BYTES, Runtime.getRuntime().maxMemory() / 4));
+      new Budget(Math.max(QueuesAtCommit.MOST_BYTES, Runtime.getRuntime().maxMemory() / 4));
 
-  /** Creates this bean, and the one that it calls. */
+  /** Creates this bean, and those that it calls. */
   void prepare() {
-    deferred.prepare();
+    queues.prepare();
   }
 
   State state() {
@@ -80,7 +79,12 @@ class CallersTransaction {
   boolean add(OneItem command, Completion then) {
     try {
       Work work = work();
-      deferred.join(work.count(command));
+      work.count(command);
+      if (command.atCommit() == null) {
+        deferred.join(command);
+      } else {
+        queues.add(command.atCommit(), command);
+      }
       // WildFly drops a synchronization without a word if the transaction was marked before.
       if (state() != State.ACTIVE) {
         work.freeMemory();
@@ -108,14 +112,13 @@ class CallersTransaction {
     private long bytes;
     private boolean ended;
 
-    synchronized OneItem count(OneItem command) {
+    synchronized void count(OneItem command) {
       long more = command.size().bytes();
       if (ended) {
         throw new IllegalStateException("The transaction has ended.");
       }
-      if (bytes + more > MOST_BYTES) {
-        throw new RestanteException(
-            ErrorCode.RESOURCE_EXHAUSTED, "A transaction may send at most 64 MiB. Commit earlier.");
+      if (bytes + more > QueuesAtCommit.MOST_BYTES) {
+        throw QueuesAtCommit.tooLarge();
       }
       if (!memory.take(more)) {
         throw new RestanteException(
@@ -123,7 +126,6 @@ class CallersTransaction {
             "The open transactions on this node have too many bytes. Try again.");
       }
       bytes += more;
-      return command;
     }
 
     synchronized boolean add(Completion completion) {

@@ -1,7 +1,7 @@
 package io.restante.amqp.adapter;
 
 import io.restante.amqp.resource.Addresses;
-import io.restante.command.Command;
+import io.restante.command.Delegating;
 import io.restante.command.ItemsCommand;
 import io.restante.command.UnitOfWork;
 import io.restante.error.NotFoundException;
@@ -9,39 +9,27 @@ import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Address;
 import io.restante.pipeline.Decision;
-import io.restante.pipeline.RequestSize;
-import io.restante.resource.ResourceId;
+import io.restante.queue.intake.AtCommit;
 import java.time.Instant;
-import java.util.Collection;
 
 /**
  * A command for one send or acknowledgement of an application. It throws the refusal of its item,
  * unless the item no longer matters.
  *
  * @param expiresAt null if the item does not expire
+ * @param atCommit the same for a queue, which may need no lock; or null for other resources
  */
-record OneItem(ItemsCommand<?> command, Address resource, Instant expiresAt)
-    implements Command<Void> {
+record OneItem(ItemsCommand<?> command, Address resource, Instant expiresAt, AtCommit atCommit)
+    implements Delegating<Void> {
+  static OneItem ofQueue(AtCommit write, Instant expiresAt) {
+    return new OneItem(write.command(), write.queue().address(), expiresAt, write);
+  }
 
   /** Throws a refusal that is clear before the transaction. */
-  OneItem requireNotRefused() {
-    command.refusals().forEach(Decision::require);
-    return this;
-  }
-
-  @Override
-  public Collection<ResourceId> resources() {
-    return command.resources();
-  }
-
-  @Override
-  public RequestSize size() {
-    return command.size();
-  }
-
-  @Override
-  public void announce(UnitOfWork work) {
-    command.announce(work);
+  static OneItem of(ItemsCommand<?> command, Address resource) {
+    OneItem item = new OneItem(command, resource, null, null);
+    item.requireNotRefused();
+    return item;
   }
 
   @Override

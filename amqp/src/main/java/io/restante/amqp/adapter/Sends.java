@@ -56,8 +56,7 @@ class Sends {
     try {
       resources.ensure(caller, target, isTemporary);
       requireSize(target, message.length + FRAME);
-      Item item = Item.of(target, AmqpMessage.read(message), clock.instant(), true);
-      return command(caller, item).requireNotRefused();
+      return command(caller, target, AmqpMessage.read(message));
     } catch (NotFoundException missing) {
       throw Addresses.named(missing, List.of(Addresses.of(target)));
     }
@@ -82,19 +81,18 @@ class Sends {
     }
   }
 
-  private OneItem command(Caller caller, Item item) {
+  private OneItem command(Caller caller, Address target, AmqpMessage sent) {
+    Item item = Item.of(target, sent, clock.instant(), true);
     if (item.message() != null) {
-      return new OneItem(
-          queues.enqueue(caller, List.of(Decision.of(item.message()))),
-          item.target(),
+      return OneItem.ofQueue(
+          queues.sendAtCommit(caller, item.message(), Item.hasDuplicateId(sent)),
           item.message().expiresAt());
     }
-    return new OneItem(
+    return OneItem.of(
         item.event() != null
             ? topics.publish(caller, List.of(Decision.of(item.event())), Optional.empty())
             : envelopes.submit(caller, null, List.of(Decision.of(item.envelope()))),
-        item.target(),
-        null);
+        target);
   }
 
   private void requireSize(Address target, int bytes) {

@@ -108,13 +108,9 @@ class Sources {
 
   OneItem acknowledgement(Caller caller, Address source, String token) {
     DeliverySettlement delivery = DeliverySettlement.of(token);
-    return new OneItem(
-            source instanceof QueueAddress queue
-                ? queues.acknowledge(caller, queue, delivery)
-                : groups.acknowledge(caller, (GroupAddress) source, delivery),
-            source,
-            null)
-        .requireNotRefused();
+    return source instanceof QueueAddress queue
+        ? OneItem.ofQueue(queues.acknowledgeAtCommit(caller, queue, delivery), null)
+        : OneItem.of(groups.acknowledge(caller, (GroupAddress) source, delivery), source);
   }
 
   QueueAddress createTemporaryQueue(Caller caller) {

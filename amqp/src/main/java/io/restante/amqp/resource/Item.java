@@ -67,6 +67,11 @@ public record Item(OutgoingMessage message, OutgoingEvent event, Submission enve
     throw Targets.noTarget();
   }
 
+  /** Returns true if the sender has chosen the id, by {@code _AMQ_DUPL_ID}. */
+  public static boolean hasDuplicateId(AmqpMessage sent) {
+    return ArtemisProperties.of(sent, true).id() != null;
+  }
+
   public Address target() {
     if (message != null) {
       return message.queue();

@@ -23,6 +23,7 @@ import io.restante.queue.QueueAddress;
 import io.restante.queue.QueueOrdering;
 import io.restante.queue.QueuePolicy;
 import io.restante.queue.QueueState;
+import io.restante.queue.intake.IntakeStore;
 import io.restante.queue.message.LeaseObstacle;
 import io.restante.queue.message.LeaseRate;
 import io.restante.queue.message.MessageDetails;
@@ -47,7 +48,9 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
 /**
@@ -62,6 +65,7 @@ public class MessageAdministration {
   @Inject private QueueStore store;
   @Inject private MessageStore messages;
   @Inject private MessageListStore lists;
+  @Inject private IntakeStore intake;
   @Inject private PlaceStore places;
   @Inject private AllSubqueues subqueues;
   @Inject private FailureDetails.OfQueues failures;
@@ -77,7 +81,7 @@ public class MessageAdministration {
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
   public MessageDetails inspect(Caller caller, QueueAddress queue, String messageId) {
     QueueEntry entry = require(caller, Capability.QUEUE_INSPECT, queue);
-    QueueMessage message = find(entry, messageId);
+    QueueMessage message = find(entry, messageId).message();
     QueueState state = store.read(entry).orElseThrow(NotFoundException::new);
     return message.details(
         obstacle(entry, state, message),
@@ -160,10 +164,15 @@ public class MessageAdministration {
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
   public Content read(Caller caller, QueueAddress queue, String messageId) {
     QueueEntry entry = require(caller, Capability.QUEUE_READ, queue);
-    QueueMessage message = find(entry, messageId);
-    EncryptedBody stored = messages.bodies(List.of(message.key())).get(message.key());
+    Found found = find(entry, messageId);
+    QueueMessage message = found.message();
+    EncryptedBody stored =
+        found.inIntake() != null
+            ? found.inIntake()
+            : messages.bodies(List.of(message.key())).get(message.key());
     // The message may have finished between the two reads.
-    if (stored == null && find(entry, messageId).state().isTerminal()) {
+    if (message.isMarked()
+        || (stored == null && find(entry, messageId).message().state().isTerminal())) {
       throw new RestanteException(
           ErrorCode.NOT_FOUND, "The message is finished, so its content is deleted.");
     }
@@ -211,7 +220,7 @@ public class MessageAdministration {
             locked -> {
               List<QueueMessage> found = lists.unfinished(entry.id(), last.after(), BATCH);
               long purged = found.stream().filter(message -> locked.purge(message, before)).count();
-              return last.next(found, before, purged);
+              return last.next(found, before, purged + locked.purgeIntake(before));
             }));
   }
 
@@ -227,9 +236,22 @@ public class MessageAdministration {
     return store.find(queue).orElseThrow(NotFoundException::new);
   }
 
-  private QueueMessage find(QueueEntry queue, String messageId) {
-    return messages
-        .message(new SentId(queue.id(), Ids.require("message", messageId)))
+  /**
+   * A message.
+   *
+   * @param inIntake its body while it waits in the intake, and otherwise null
+   */
+  private record Found(QueueMessage message, EncryptedBody inIntake) {}
+
+  /** A batch may take the message in between the first two reads. */
+  private Found find(QueueEntry queue, String messageId) {
+    SentId id = new SentId(queue.id(), Ids.require("message", messageId));
+    Supplier<Optional<Found>> stored =
+        () -> messages.message(id).map(message -> new Found(message, null));
+    return stored
+        .get()
+        .or(() -> intake.find(id).map(row -> new Found(row.shown(), row.body())))
+        .or(stored)
         .orElseThrow(NotFoundException::new);
   }
 
@@ -246,6 +268,10 @@ public class MessageAdministration {
     if (queue.paused()) {
       return LeaseObstacle.of(LeaseObstacle.Obstacle.PAUSED);
     }
+    String quota = message.sequence() == 0 ? exceededQuota(queue, message) : null;
+    if (quota != null) {
+      return LeaseObstacle.overLimit(quota, null);
+    }
     if (queue.policy().ordering() == QueueOrdering.STRICT_PER_KEY) {
       String head =
           places
@@ -258,6 +284,16 @@ public class MessageAdministration {
     }
     LeaseObstacle found = LeaseObstacle.find(message, queue.policy(), queue.counters());
     return found == null ? limitOfKeyOrRate(entry.id(), queue.policy(), message) : found;
+  }
+
+  /** Returns the field of the policy that keeps a message in the intake, or null. */
+  private static String exceededQuota(QueueState queue, QueueMessage message) {
+    if (queue.counters().storedMessages() >= queue.policy().maxStoredMessages()) {
+      return "maxStoredMessages";
+    }
+    return message.bytes() > queue.policy().maxStoredBytes() - queue.counters().storedBytes()
+        ? "maxStoredBytes"
+        : null;
   }
 
   private LeaseObstacle limitOfKeyOrRate(long queueId, QueuePolicy policy, QueueMessage message) {

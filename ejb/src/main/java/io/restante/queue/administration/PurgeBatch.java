@@ -32,7 +32,7 @@ public record PurgeBatch(long after, boolean hasMore, long purged, long leased, 
     List<MessageState> staying =
         found.stream()
             .filter(message -> !message.enqueuedAt().isAfter(before))
-            .map(QueueMessage::state)
+            .map(message -> message.shown().state())
             .toList();
     return new PurgeBatch(
         last == null ? after : last.sequence(),

@@ -14,8 +14,12 @@ import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.identifier.Identifiers;
 import io.restante.queue.QueueAddress;
+import io.restante.queue.QueueBacklog;
+import io.restante.queue.QueueOrdering;
 import io.restante.queue.QueuePolicy;
 import io.restante.queue.QueueState;
+import io.restante.queue.intake.GateStore;
+import io.restante.queue.intake.IntakeStore;
 import io.restante.queue.message.QueueCounterRow;
 import io.restante.queue.service.LockedQueue;
 import io.restante.queue.service.QueueChange;
@@ -38,9 +42,9 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
- * The administration of queues. Each change locks the counters of the queue. If two requests create
- * the same queue at once, the second one violates the unique name. It is repeated, and finds the
- * queue.
+ * The administration of queues. Each change locks the counters of the queue. A deletion and a
+ * change of the policy lock its gate before. If two requests create the same queue at once, the
+ * second one violates the unique name. It is repeated, and finds the queue.
  */
 @Stateless
 public class QueueAdministration {
@@ -48,6 +52,8 @@ public class QueueAdministration {
   @Inject private MessageListStore messages;
   @Inject private CommandTransaction transaction;
   @Inject private QueueDirectory directory;
+  @Inject private GateStore gates;
+  @Inject private IntakeStore intake;
   @Inject private QueueBacklogs backlogs;
   @Inject private AllSubqueues subqueues;
   @Inject private WideInput wide;
@@ -77,7 +83,7 @@ public class QueueAdministration {
       Protection protection) {
     requireManager(caller, address);
     Optional<QueueEntry> entry = store.find(address);
-    Optional<Queue> present = entry.flatMap(found -> store.lockToChange(found.id()));
+    Optional<Queue> present = entry.flatMap(this::lockWithGate);
     Protection before = present.map(Queue::protection).orElse(Protection.NONE);
     Protection after = protectedContent.change(caller, address, before, protection);
     if (present.isPresent()) {
@@ -89,6 +95,7 @@ public class QueueAdministration {
       sweep(entry.get());
       QueueCounterRow counters = store.locked(queue.id());
       queue.change(wanted, counters, () -> messages.largest(queue.id()));
+      requireDeliverableIntake(counters, queue.policy());
       queue.protect(after);
       requireKnownLimits(queue.policy());
       // This call also stores the policy, which the review of the turns reads.
@@ -132,8 +139,28 @@ public class QueueAdministration {
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
   public QueueState get(Caller caller, QueueAddress address) {
     QueueEntry entry = requireReader(caller, address);
+    // A batch moves messages from the intake to the counters, so the other order could miss some.
+    Optional<QueueBacklog> withIntake = intake.backlog(entry.id(), clock.instant());
     QueueState state = store.read(entry).orElseThrow(NotFoundException::new);
-    return state.withOldestSeconds(backlogs.oldestSeconds(entry.id(), state));
+    Long oldest = backlogs.oldestSeconds(entry.id(), state);
+    return withIntake
+        .map(
+            all ->
+                withBacklog(state, all)
+                    .withOldestSeconds(oldest == null ? all.oldestSeconds() : oldest))
+        .orElseGet(() -> state.withOldestSeconds(oldest));
+  }
+
+  private static QueueState withBacklog(QueueState state, QueueBacklog backlog) {
+    return new QueueState(
+        state.address(),
+        state.policy(),
+        state.paused(),
+        state.inconsistent(),
+        state.counters(),
+        state.createdAt(),
+        backlog,
+        state.protection());
   }
 
   /** Requires that the caller may see a queue, and that it exists. */
@@ -162,15 +189,17 @@ public class QueueAdministration {
   public void delete(Caller caller, QueueAddress address, boolean force) {
     access.require(caller, force ? Capability.ADMIN : Capability.QUEUE_MANAGE, address);
     QueueEntry entry = store.find(address).orElseThrow(NotFoundException::new);
-    Queue queue = store.lockToChange(entry.id()).orElseThrow(NotFoundException::new);
+    Queue queue = lockWithGate(entry).orElseThrow(NotFoundException::new);
     if (!force) {
       store.locked(entry.id()).requireConsistent();
-      sweep(entry);
-      if (!store.locked(entry.id()).isEmpty()) {
+      if (sweep(entry) || !store.locked(entry.id()).isEmpty()) {
         throw new RestanteException(
             ErrorCode.CONFLICT,
             "The queue has messages. Purge them, or delete the queue with force=true.");
       }
+    }
+    if (store.counters(entry.id()).hasGate()) {
+      gates.delete(entry.id());
     }
     store.deleteWithContent(queue);
     directory.forget(address);
@@ -187,6 +216,35 @@ public class QueueAdministration {
     directory.forget(address);
     audit.record(entry(caller, action, address));
     return queue.state(address, store.locked(entry.id()));
+  }
+
+  /**
+   * Locks the gate and the counters of a queue. So no application is inserting into the intake, and
+   * the next one must look at the queue again.
+   */
+  private Optional<Queue> lockWithGate(QueueEntry entry) {
+    boolean hadGate = gates.renew(entry.id());
+    Optional<Queue> queue = store.lockToChange(entry.id());
+    if (!hadGate && queue.isPresent() && store.counters(entry.id()).hasGate()) {
+      // A batch has added the gate while this transaction waited for the counters.
+      gates.renew(entry.id());
+    }
+    return queue;
+  }
+
+  /** The messages that remain in the intake were accepted, so each must be delivered some time. */
+  private void requireDeliverableIntake(QueueCounterRow counters, QueuePolicy policy) {
+    int largest =
+        counters.hasGate()
+            ? intake.gate(counters.queueId()).map(IntakeStore.Gate::largest).orElse(0)
+            : 0;
+    if (largest > Math.min(policy.maxStoredBytes(), policy.maxInFlightBytes())
+        || (largest > 0 && policy.ordering() != QueueOrdering.COMPETING)) {
+      throw new RestanteException(
+          ErrorCode.CONFLICT,
+          "A message of %d bytes waits in the intake of the queue. maxStoredBytes and maxInFlightBytes must not be less, and the ordering must stay."
+              .formatted(largest));
+    }
   }
 
   /** A node of an earlier build would ignore these limits, or could not read them. */
@@ -206,9 +264,12 @@ public class QueueAdministration {
     }
   }
 
-  /** Applies all due transitions, so that expired messages do not count. */
-  private void sweep(QueueEntry entry) {
-    transaction.runWithCaller(
+  /**
+   * Takes in the intake, and applies all due transitions, so that expired messages do not count.
+   * Returns true if rows remain in the intake.
+   */
+  private boolean sweep(QueueEntry entry) {
+    return transaction.runWithCaller(
         new QueueChange<>(
             entry,
             locked -> {
@@ -216,7 +277,7 @@ public class QueueAdministration {
               do {
                 swept = locked.sweep(LockedQueue.SWEEP);
               } while (swept == LockedQueue.SWEEP);
-              return null;
+              return locked.hasRestInIntake();
             }));
   }
 

@@ -6,6 +6,7 @@ import io.restante.database.Row;
 import io.restante.database.Sql;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.QueueCounters;
+import io.restante.queue.intake.GateStore;
 import io.restante.queue.store.QueueEntry;
 import io.restante.queue.store.QueueStore;
 import io.restante.queue.subqueue.AllSubqueues;
@@ -77,7 +78,7 @@ class QueueCountStore extends CountStore<QueueTotals> {
             AND o.place = x.key_place AND o.sequence = x.sequence
         WHERE x.queue_id = ?1) p
       """
-          .formatted(BLOCKING, DUE, HEADS, AllSubqueues.FAULTS);
+          .formatted(BLOCKING, DUE, HEADS, AllSubqueues.FAULTS + " + " + GateStore.FAULTS);
 
   private static final Sql COUNT =
       Sql.numbered(
@@ -189,6 +190,7 @@ class QueueCountStore extends CountStore<QueueTotals> {
   @Inject private QueueStore store;
   @Inject private AllSubqueues subqueues;
   @Inject private BacklogStore backlogs;
+  @Inject private GateStore gates;
 
   QueueCountStore() {
     super("queue r", "r.id", "queue_counter", "queue_id");
@@ -237,12 +239,14 @@ class QueueCountStore extends CountStore<QueueTotals> {
         totals.nextSequence(),
         totals.nextFence());
     subqueues.rebuild(id);
+    gates.repair(id);
     store.notifyConsumers(id);
     backlogs.count(id);
   }
 
   @Override
   public int skipSequences(long skipped) {
+    gates.renewAll();
     int queues = SKIP.execute(entities, skipped);
     NEW_INCARNATIONS.execute(entities);
     return queues;

@@ -60,7 +60,7 @@ public record LeaseObstacle(Obstacle why, Instant until, String head, String lim
    */
   public static LeaseObstacle find(
       QueueMessage message, QueuePolicy policy, QueueCounters counters) {
-    return switch (message.state()) {
+    return switch (message.shown().state()) {
       case SCHEDULED -> until(Obstacle.NOT_BEFORE, message.status().time());
       case LEASED -> until(Obstacle.LEASED, message.status().time());
       case DEAD_LETTERED -> of(Obstacle.PARKED);

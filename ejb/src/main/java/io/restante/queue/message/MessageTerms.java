@@ -76,6 +76,16 @@ public record MessageTerms(
     }
   }
 
+  /** Returns true if {@link #require} accepts the message. */
+  public boolean isValid(QueuePolicy policy, Instant now) {
+    try {
+      require(policy, now);
+      return true;
+    } catch (ValidationFailedException invalid) {
+      return false;
+    }
+  }
+
   /**
    * Returns the terms with the ordering key for a queue. A forwarded message loses its key if the
    * queue has no order.
@@ -87,6 +97,11 @@ public record MessageTerms(
       return orderingKey == null ? withKey(defaultKey) : this;
     }
     return keyIfNeeded ? withKey(null) : this;
+  }
+
+  public MessageTerms withId(String id) {
+    return new MessageTerms(
+        id, digest, bytes, orderingKey, notBefore, expiresAt, origin, keyIfNeeded, subqueue);
   }
 
   private MessageTerms withKey(String key) {

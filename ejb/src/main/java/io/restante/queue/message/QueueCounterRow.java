@@ -54,7 +54,8 @@ public class QueueCounterRow {
           "sent_messages",
           "parked_messages",
           "turns",
-          "rate_until");
+          "rate_until",
+          "has_gate");
 
   @Id
   @Column(name = "queue_id")
@@ -107,6 +108,10 @@ public class QueueCounterRow {
   @Column(name = "rate_until", updatable = false)
   private Long rateUntil;
 
+  /** Whether applications may mark messages and send to the intake. Its store updates it. */
+  @Column(name = "has_gate", updatable = false)
+  private boolean hasGate;
+
   @Embedded private BacklogCounts backlog = new BacklogCounts();
 
   @Embedded private SearchStarts starts = new SearchStarts();
@@ -141,6 +146,7 @@ public class QueueCounterRow {
     parkedMessages = row.number();
     turns = row.text();
     rateUntil = row.numberOrNull();
+    hasGate = row.flag();
     if (waitingMessages() == 0) {
       backlog.clear(stamp);
     }
@@ -184,6 +190,10 @@ public class QueueCounterRow {
     parkedMessages = other.parkedMessages;
     starts.copy(other.starts);
     backlog.copy(other.backlog);
+  }
+
+  public boolean hasGate() {
+    return hasGate;
   }
 
   public boolean isInconsistent() {
@@ -328,18 +338,23 @@ public class QueueCounterRow {
         && bytes <= policy.maxStoredBytes() - storedBytes;
   }
 
-  /**
-   * Adds a new message.
-   *
-   * @throws RestanteException RESOURCE_EXHAUSTED if the queue has no room for it
-   */
-  public void store(long bytes, QueuePolicy policy) {
+  /** Throws RESOURCE_EXHAUSTED if the queue has no room for a new message. */
+  void requireRoom(long bytes, QueuePolicy policy) {
     if (!hasRoom(1, bytes, policy)) {
-      throw new RestanteException(
-          ErrorCode.RESOURCE_EXHAUSTED,
-          "The queue is full. Repeat the request later.",
-          Duration.ofSeconds(1));
+      throw full();
     }
+  }
+
+  /** Returns the refusal of a message for which the queue has no room. */
+  public static RestanteException full() {
+    return new RestanteException(
+        ErrorCode.RESOURCE_EXHAUSTED,
+        "The queue is full. Repeat the request later.",
+        Duration.ofSeconds(1));
+  }
+
+  /** Adds a new message. */
+  void store(long bytes) {
     sentMessages++;
     storedMessages++;
     storedBytes += bytes;

@@ -28,6 +28,7 @@ import java.util.random.RandomGenerator;
  * @param hops how often the message was forwarded on its way to this queue
  * @param finishedBy the digest of the atomic command that acknowledged the message. Otherwise empty
  *     or zeros
+ * @param markedAt when an application has acknowledged the lease, as the row has it; or null
  */
 public record QueueMessage(
     MessageKey key,
@@ -40,7 +41,8 @@ public record QueueMessage(
     int hops,
     MessageStatus status,
     byte[] finishedBy,
-    Subqueue subqueue) {
+    Subqueue subqueue,
+    Instant markedAt) {
   /**
    * Leases end at full tenths of a second, so that one timer is enough for those that begin at
    * about the same time.
@@ -56,12 +58,24 @@ public record QueueMessage(
   public static QueueMessage send(
       MessageTerms terms, QueuePolicy policy, QueueCounterRow counters, Instant now) {
     terms.require(policy, now);
-    counters.store(terms.bytes(), policy);
+    counters.requireRoom(terms.bytes(), policy);
+    return takeIn(terms, counters, now);
+  }
+
+  /** Returns a new message without a check, because the transaction of its sender has made them. */
+  public static QueueMessage takeIn(MessageTerms terms, QueueCounterRow counters, Instant sentAt) {
+    counters.store(terms.bytes());
     long sequence = counters.takeSequence();
-    counters.starts().retain(sequence, now);
+    counters.starts().retain(sequence, sentAt);
+    return of(new MessageKey(counters.queueId(), sequence), terms, sentAt);
+  }
+
+  /** Returns a message as it is sent, without counting it. */
+  public static QueueMessage of(MessageKey key, MessageTerms terms, Instant now) {
+    long sequence = key.sequence();
     boolean waits = terms.notBefore() != null && terms.notBefore().isAfter(now);
     return new QueueMessage(
-        new MessageKey(counters.queueId(), sequence),
+        key,
         terms.messageId(),
         terms.digest().toBytes(),
         terms.bytes(),
@@ -75,7 +89,8 @@ public record QueueMessage(
             sequence,
             terms.orderingKey() == null ? null : sequence),
         new byte[0],
-        terms.subqueue());
+        terms.subqueue(),
+        null);
   }
 
   /** Returns the place among all messages that were ever sent to the queue. It never changes. */
@@ -120,6 +135,28 @@ public record QueueMessage(
    */
   public String reason() {
     return status.reason();
+  }
+
+  /** Returns true if an application has acknowledged the message, and no batch has finished it. */
+  public boolean isMarked() {
+    return markedAt != null && state() == MessageState.LEASED;
+  }
+
+  /** Returns the leased message with a mark that is committed. */
+  public QueueMessage withMark(Instant time) {
+    return with(status, finishedBy, time);
+  }
+
+  /** Returns the message as readers see it: a marked one is acknowledged. */
+  public QueueMessage shown() {
+    return isMarked() ? with(status.become(MessageState.ACKED, markedAt)) : this;
+  }
+
+  /** Finishes a marked message, also after the end of its lease. */
+  public QueueMessage finishMarked(QueueCounterRow counters) {
+    require(isMarked(), "The message is not marked.");
+    counters.endLease(bytes);
+    return finish(MessageState.ACKED, counters, markedAt);
   }
 
   /** Returns when the message was finished. It must be finished. */
@@ -169,7 +206,7 @@ public record QueueMessage(
   /**
    * Applies the due transition: the message becomes ready, or it expires, or its lease expires. A
    * lease that expires counts as a failed attempt. If the policy has jitter, the delay is drawn
-   * here, once.
+   * here, once. A marked message is finished instead.
    */
   public QueueMessage applyDueTransition(
       QueuePolicy policy, QueueCounterRow counters, RandomGenerator random, Instant now) {
@@ -177,7 +214,7 @@ public record QueueMessage(
       return this;
     }
     if (state() == MessageState.LEASED) {
-      return expireLease(policy, counters, random, now);
+      return isMarked() ? finishMarked(counters) : expireLease(policy, counters, random, now);
     }
     return isExpired(now) ? finish(MessageState.EXPIRED, counters, now) : ready(counters, now);
   }
@@ -221,7 +258,7 @@ public record QueueMessage(
   }
 
   public QueueMessage withFinishedBy(byte[] digest) {
-    return with(status, digest);
+    return with(status, digest, markedAt);
   }
 
   /**
@@ -363,7 +400,7 @@ public record QueueMessage(
    *     if the lease is over
    */
   public void requireLeased(long fence, Instant now) {
-    if (state() != MessageState.LEASED || fence() != fence) {
+    if (state() != MessageState.LEASED || fence() != fence || isMarked()) {
       throw new RestanteException(
           ErrorCode.STALE_LEASE, "The lease is stale: the message has a new lease, or none.");
     }
@@ -378,7 +415,7 @@ public record QueueMessage(
   }
 
   public MessageDetails details(LeaseObstacle obstacle, String detail) {
-    return MessageDetails.of(this, obstacle, detail);
+    return MessageDetails.of(shown(), obstacle, detail);
   }
 
   private void requireVersion(MessageVersion expected) {
@@ -450,10 +487,10 @@ public record QueueMessage(
   }
 
   private QueueMessage with(MessageStatus next) {
-    return with(next, finishedBy);
+    return with(next, finishedBy, markedAt);
   }
 
-  private QueueMessage with(MessageStatus next, byte[] digest) {
+  private QueueMessage with(MessageStatus next, byte[] digest, Instant mark) {
     return new QueueMessage(
         key,
         messageId,
@@ -465,7 +502,8 @@ public record QueueMessage(
         hops,
         next,
         digest,
-        subqueue);
+        subqueue,
+        mark);
   }
 
   private static Instant endOfLease(Duration length, Instant now) {

@@ -13,6 +13,7 @@ import io.restante.pipeline.Decision;
 import io.restante.pipeline.RequestSize;
 import io.restante.queue.EnqueueReceipt;
 import io.restante.queue.QueueAddress;
+import io.restante.queue.QueuePolicy;
 import io.restante.queue.message.MessageTerms;
 import io.restante.queue.message.QueueMessage;
 import io.restante.queue.store.QueueEntry;
@@ -155,17 +156,23 @@ record EnqueueCommand(
           ErrorCode.CONFLICT,
           "An earlier message with this ordering key was refused. Send both again.");
     }
+    MessageTerms terms = termsFor(item, queue.policy());
+    terms.require(queue.policy(), queue.now());
+    QueueMessage message = queues.decide(() -> queue.enqueue(terms, item.body()));
+    queues.addSent(message);
+    return receipt(message, false);
+  }
+
+  /** Returns the terms of an item, with the ordering key that a policy needs. */
+  MessageTerms termsFor(Item item, QueuePolicy policy) {
     MessageTerms terms =
-        item.terms().forQueue(queue.policy(), item.amqpKey() == null ? defaultKey : item.amqpKey());
+        item.terms().forQueue(policy, item.amqpKey() == null ? defaultKey : item.amqpKey());
     if (terms.orderingKey() == null && item.hasGroupId()) {
       WarningOnce.log(
           "The queue %s of the domain %s ignores JMSXGroupID. To keep the order of each group, give it the ordering STRICT_PER_KEY."
               .formatted(item.queue().address().queue(), item.queue().address().domain()));
     }
-    terms.require(queue.policy(), queue.now());
-    QueueMessage message = queues.decide(() -> queue.enqueue(terms, item.body()));
-    queues.addSent(message);
-    return receipt(message, false);
+    return terms;
   }
 
   private static void requireSame(LockedQueues queues, QueueMessage earlier, Item item) {
@@ -195,6 +202,6 @@ record EnqueueCommand(
 
   private static EnqueueReceipt receipt(QueueMessage message, boolean duplicate) {
     return new EnqueueReceipt(
-        message.messageId(), message.state(), message.enqueuedAt(), duplicate);
+        message.messageId(), message.shown().state(), message.enqueuedAt(), duplicate);
   }
 }

@@ -10,12 +10,15 @@ import io.restante.queue.DeliverySettlement;
 import io.restante.queue.MessageState;
 import io.restante.queue.QueuePolicy;
 import io.restante.queue.Settlement;
+import io.restante.queue.intake.Intake;
+import io.restante.queue.intake.IntakeRow;
 import io.restante.queue.message.LeaseRate;
 import io.restante.queue.message.MessageTerms;
 import io.restante.queue.message.MessageVersion;
 import io.restante.queue.message.QueueCounterRow;
 import io.restante.queue.message.QueueMessage;
 import io.restante.queue.message.SearchStarts;
+import io.restante.queue.store.LeasedRows;
 import io.restante.queue.store.MessageChanges;
 import io.restante.queue.store.MessageIndex;
 import io.restante.queue.store.MessageRetention;
@@ -32,6 +35,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -47,6 +51,9 @@ public final class LockedQueue {
 
   private static final int MAX_SWEEPS = 20;
 
+  /** How long consumers wait before they look again at a due message that is busy. */
+  private static final Duration AFTER_BUSY = Duration.ofMillis(250);
+
   private final QueueEntry entry;
   private final Queue queue;
   private final QueueCounterRow counters;
@@ -54,6 +61,8 @@ public final class LockedQueue {
   private final QueueStores stores;
   private final MessageChanges changes;
   private final FailureChanges failures;
+  private final LeasedRows leased;
+  private final Intake intake;
   private final MessageIndex index;
   private final Subqueues subqueues;
   private final LeaseRate rate;
@@ -66,13 +75,21 @@ public final class LockedQueue {
   private boolean modified;
   private boolean hasNewMessages;
   private boolean receiving;
+  private boolean hasRestInIntake;
+  private boolean hasBusyDue;
 
   /**
    * The parts of a transaction that all its queues share.
    *
    * @param now when the queues were locked
    */
-  record Shared(QueueStores stores, MessageChanges changes, FailureChanges failures, Instant now) {}
+  record Shared(
+      QueueStores stores,
+      MessageChanges changes,
+      FailureChanges failures,
+      LeasedRows leased,
+      Intake intake,
+      Instant now) {}
 
   LockedQueue(
       QueueEntry entry, QueueStore.Locked locked, Optional<QueueMemory> remembered, Shared shared) {
@@ -83,6 +100,8 @@ public final class LockedQueue {
     this.stores = shared.stores();
     this.changes = shared.changes();
     this.failures = shared.failures();
+    this.leased = shared.leased();
+    this.intake = shared.intake();
     this.now = shared.now();
     this.memory =
         remembered.orElseGet(
@@ -214,9 +233,67 @@ public final class LockedQueue {
     }
   }
 
-  /** Stores a message whose id is new. */
+  /** Gives the queue a gate. Returns false if it had one. */
+  public boolean addGate() {
+    modified = true;
+    return stores.gates().add(entry.id());
+  }
+
+  /** Takes in the rows of the intake for which the queue has room. Refuses none of them. */
+  void takeIn() {
+    long room = Math.max(0, policy.maxStoredMessages() - counters.counters().storedMessages());
+    takeIn((int) Math.min(Intake.PAGE - 1, room) + 1, this::hasRoomFor).stream()
+        .map(changes::track)
+        .filter(message -> message.isDue(now))
+        .forEach(this::applyDueTransition);
+  }
+
+  private boolean hasRoomFor(IntakeRow row) {
+    makeRoom(row.amount());
+    return counters.hasRoom(1, row.terms().bytes(), policy);
+  }
+
+  private List<QueueMessage> takeIn(int firstPage, Predicate<IntakeRow> accepts) {
+    List<QueueMessage> taken = new ArrayList<>();
+    hasRestInIntake =
+        intake.takeIn(
+            entry.id(),
+            firstPage,
+            accepts,
+            row ->
+                taken.add(
+                    add(QueueMessage.takeIn(row.terms(), counters, row.sentAt()), row.body())));
+    return taken;
+  }
+
+  /** Returns true if rows remain in the intake, because the queue has no room for them. */
+  public boolean hasRestInIntake() {
+    return hasRestInIntake;
+  }
+
+  /**
+   * Cancels the messages that remain in the intake and were sent up to a time. They need no room.
+   * Returns their number.
+   */
+  public long purgeIntake(Instant before) {
+    long purged = 0;
+    if (hasRestInIntake) {
+      for (QueueMessage message : takeIn(Intake.PAGE, row -> !row.sentAt().isAfter(before))) {
+        purged += purge(message, before) ? 1 : 0;
+      }
+    }
+    return purged;
+  }
+
+  /** Stores a message whose id is new. It must not overtake the rows of the intake. */
   QueueMessage enqueue(MessageTerms terms, EncryptedBody body) {
-    QueueMessage message = QueueMessage.send(terms, policy, counters, now);
+    if (hasRestInIntake) {
+      throw QueueCounterRow.full();
+    }
+    return add(QueueMessage.send(terms, policy, counters, now), body);
+  }
+
+  private QueueMessage add(QueueMessage message, EncryptedBody body) {
     changes.add(message, body);
     counters.count(null, message.state());
     if (index.add(message)) {
@@ -267,13 +344,19 @@ public final class LockedQueue {
     return change(message, message.release(fence, counters, now).undelivered()).state();
   }
 
+  /** Finishes a message that an application has marked. */
+  void finishMarked(QueueMessage message) {
+    change(message, message.finishMarked(counters));
+  }
+
   /** Acknowledges a delivery, and stores the digest of its atomic command. */
   MessageState acknowledge(QueueMessage message, long fence, byte[] digest) {
     return change(message, message.ack(fence, counters, now).withFinishedBy(digest)).state();
   }
 
   /**
-   * Applies due transitions.
+   * Applies due transitions. A lease stays due while an application's transaction has locked its
+   * message.
    *
    * @param limit the greatest number of timers. There can be up to twice as many messages
    * @return how many timers or messages there were. If it is less than the limit, no more are due
@@ -287,15 +370,28 @@ public final class LockedQueue {
     modified = true;
     TimerStore.Due due = stores.timers().take(entry.id(), starts.firstTimer(), now, limit);
     starts.beginTimersAt(due.next());
+    if (counters.hasGate()) {
+      leased.lock(
+          due.messages().stream().filter(this::hasExpiredLease).map(QueueMessage::key).toList(),
+          false);
+    }
     for (QueueMessage read : due.messages()) {
       QueueMessage message = changes.track(read);
       if (message.state().isTerminal()) {
         retention.timerFired(message);
+      } else if (hasExpiredLease(message) && leased.isBusy(message.key())) {
+        index.keepDue(message);
+        hasBusyDue = true;
       } else {
         applyDueTransition(message);
       }
     }
-    return due.complete() ? Math.min(due.messages().size(), limit - 1) : limit;
+    // A caller that continued would meet the busy messages again and again.
+    return due.complete() || hasBusyDue ? Math.min(due.messages().size(), limit - 1) : limit;
+  }
+
+  private boolean hasExpiredLease(QueueMessage message) {
+    return message.state() == MessageState.LEASED && message.isDue(now);
   }
 
   /** Deletes messages that were finished long ago. Returns how many rows it has read. */
@@ -389,8 +485,9 @@ public final class LockedQueue {
   /** Returns when the next transition may be due, or the rate allows a lease again. */
   Optional<Instant> nextDue() {
     SearchStarts starts = counters.starts();
+    Instant soonest = hasBusyDue ? now.plus(AFTER_BUSY) : now;
     return Stream.concat(
-            Stream.ofNullable(starts.isDue(now) ? now : starts.firstTimer()),
+            Stream.ofNullable(starts.isDue(now) ? soonest : starts.firstTimer()),
             rate.blockedUntil(now).stream())
         .min(Comparator.naturalOrder());
   }

@@ -12,10 +12,14 @@ import io.restante.failure.FailureChanges;
 import io.restante.idempotency.StoredReceive;
 import io.restante.idempotency.StoredReceives;
 import io.restante.queue.ReceiveRequest;
+import io.restante.queue.intake.Intake;
 import io.restante.queue.message.ContradictionException;
+import io.restante.queue.message.MessageBusyException;
 import io.restante.queue.message.MessageKey;
+import io.restante.queue.message.MessageMark;
 import io.restante.queue.message.QueueCounterRow;
 import io.restante.queue.message.QueueMessage;
+import io.restante.queue.store.LeasedRows;
 import io.restante.queue.store.MessageBodies;
 import io.restante.queue.store.MessageChanges;
 import io.restante.queue.store.QueueEntry;
@@ -46,10 +50,13 @@ public final class LockedQueues implements Participant {
   private final MessageChanges changes;
   private final MessageBodies bodies;
   private final FailureChanges failures;
+  private final LeasedRows leased;
+  private final Intake intake;
   private final Map<Long, LockedQueue> queues = new TreeMap<>();
   private final Map<Long, QueueEntry> entries = new HashMap<>();
   private final Set<SentId> expectedIds = new HashSet<>();
   private final Set<MessageKey> expectedMessages = new HashSet<>();
+  private final List<MessageMark> expectedMarks = new ArrayList<>();
   private final Map<Long, Amount> neededRooms = new HashMap<>();
   private final List<ExpectedReceive> expectedReceives = new ArrayList<>();
   private final Map<LockedQueue, QueueReceives> receives = new HashMap<>();
@@ -70,6 +77,14 @@ public final class LockedQueues implements Participant {
     this.failures = new FailureChanges(stores.failures());
     this.storedReceives = new StoredReceives(stores.receives());
     this.bodies = new MessageBodies(stores.messages()::bodies);
+    this.leased = new LeasedRows(stores.messages(), changes);
+    this.intake =
+        new Intake(
+            stores.intake(),
+            stores.messages(),
+            stores.encryption(),
+            changes,
+            !work.mayInsertUnchecked());
   }
 
   /** Returns the queues of a unit of work. */
@@ -103,6 +118,11 @@ public final class LockedQueues implements Participant {
     expectedMessages.addAll(keys);
   }
 
+  /** Announces marks that are committed. Their messages are finished before the first command. */
+  public void expectMarks(Collection<MessageMark> marks) {
+    expectedMarks.addAll(marks);
+  }
+
   /** Announces a receive, so that the messages for all receives are read at once. */
   void expectReceive(QueueEntry queue, ReceiveRequest request, Optional<StoredReceive.Key> key) {
     expectedReceives.add(new ExpectedReceive(queue, request, key));
@@ -122,15 +142,17 @@ public final class LockedQueues implements Participant {
 
   @Override
   public void read() {
-    LockedQueue.Shared shared = new LockedQueue.Shared(stores, changes, failures, work.now());
+    LockedQueue.Shared shared =
+        new LockedQueue.Shared(stores, changes, failures, leased, intake, work.now());
     for (QueueStore.Locked queue : locked) {
       long id = queue.counters().queueId();
       queues.put(id, new LockedQueue(entries.get(id), queue, remembered(queue.counters()), shared));
     }
+    queues.keySet().forEach(id -> withGate(id).ifPresent(LockedQueue::takeIn));
     if (needsSent || !work.mayInsertUnchecked()) {
       findDuplicates();
     }
-    stores.messages().messages(notRemembered()).forEach(changes::track);
+    readMessages();
     storedReceives.read();
     for (ExpectedReceive receive : expectedReceives) {
       if (receive.key().flatMap(storedReceives::find).isEmpty()) {
@@ -148,15 +170,57 @@ public final class LockedQueues implements Participant {
     }
   }
 
-  /** Adds the expected messages that this node remembers. Returns the keys of the others. */
-  private List<MessageKey> notRemembered() {
-    List<MessageKey> others = new ArrayList<>();
+  /**
+   * Reads the announced messages, and finishes the marked ones. A mark changes no stamp, so in a
+   * queue with a gate only the locked row tells whether a lease is still open.
+   */
+  private void readMessages() {
+    Set<MessageKey> toLock = new HashSet<>();
+    List<MessageKey> toRead = new ArrayList<>();
     for (MessageKey key : expectedMessages) {
-      Optional.ofNullable(queues.get(key.queueId()))
-          .flatMap(queue -> queue.memory().leased(key))
-          .ifPresentOrElse(changes::track, () -> others.add(key));
+      if (withGate(key.queueId()).isPresent()) {
+        toLock.add(key);
+      } else {
+        rememberedLease(key).ifPresentOrElse(changes::track, () -> toRead.add(key));
+      }
     }
-    return others;
+    if (needsSent) {
+      sent.values().stream()
+          .filter(key -> withGate(key.queueId()).isPresent())
+          .forEach(toLock::add);
+    }
+    for (MessageMark mark : expectedMarks) {
+      rememberedLease(mark.message())
+          .filter(message -> message.fence() == mark.fence())
+          .ifPresentOrElse(
+              message -> changes.track(message.withMark(mark.time())),
+              () -> toRead.add(mark.message()));
+    }
+    stores.messages().messages(toRead).forEach(changes::track);
+    // A batch never waits for a row, because it holds other queues. It could be repeated, but the
+    // transaction of a caller cannot.
+    leased.lock(toLock, work.isOfCaller());
+    expectedMarks.forEach(mark -> finishIfMarked(mark.message()));
+    toLock.forEach(this::finishIfMarked);
+  }
+
+  private void finishIfMarked(MessageKey key) {
+    changes
+        .find(key)
+        .filter(message -> message.isMarked() && !leased.isBusy(key))
+        .ifPresent(
+            message -> withGate(key.queueId()).ifPresent(queue -> queue.finishMarked(message)));
+  }
+
+  private Optional<QueueMessage> rememberedLease(MessageKey key) {
+    return Optional.ofNullable(queues.get(key.queueId()))
+        .flatMap(queue -> queue.memory().leased(key));
+  }
+
+  /** Returns a locked queue if it has a gate, and may be changed. */
+  private Optional<LockedQueue> withGate(long queueId) {
+    return Optional.ofNullable(queues.get(queueId))
+        .filter(queue -> queue.counters().hasGate() && !queue.counters().isInconsistent());
   }
 
   /** Returns what this node remembers of a locked queue. */
@@ -218,11 +282,29 @@ public final class LockedQueues implements Participant {
   }
 
   /**
-   * Returns an announced message, without a statement. If another command of the transaction has
-   * sent it, it does not exist yet.
+   * Returns an announced message. If another command of the transaction has sent it, it does not
+   * exist yet.
    */
   QueueMessage requireStored(SentId id) {
-    return sent(id).filter(message -> !changes.isNew(message)).orElseThrow(NotFoundException::new);
+    QueueMessage stored =
+        sent(id).filter(message -> !changes.isNew(message)).orElseThrow(() -> notStored(id));
+    requireFree(stored.key());
+    return stored;
+  }
+
+  private RestanteException notStored(SentId id) {
+    return queues.get(id.queueId()).hasRestInIntake() && intake.has(id)
+        ? new RestanteException(
+            ErrorCode.CONFLICT,
+            "The message waits in the intake, because the queue is full. Make room, or purge the queue.")
+        : new NotFoundException();
+  }
+
+  /** Throws {@link MessageBusyException} if an application's transaction has locked a message. */
+  void requireFree(MessageKey key) {
+    if (leased.isBusy(key)) {
+      throw new MessageBusyException();
+    }
   }
 
   /** Returns the content of an unfinished message, or throws STORAGE_DAMAGED. */
@@ -249,6 +331,7 @@ public final class LockedQueues implements Participant {
 
   /** Returns the announced message of a delivery, or throws STALE_LEASE if it was deleted. */
   public QueueMessage requireDelivered(MessageKey key) {
+    requireFree(key);
     return message(key)
         .orElseThrow(
             () ->

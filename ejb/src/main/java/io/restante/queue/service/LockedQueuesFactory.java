@@ -5,6 +5,8 @@ import io.restante.command.RememberedStates;
 import io.restante.command.UnitOfWork;
 import io.restante.failure.FailureDetails;
 import io.restante.idempotency.StoredReceiveStore;
+import io.restante.queue.intake.GateStore;
+import io.restante.queue.intake.IntakeStore;
 import io.restante.queue.store.MessageEncryption;
 import io.restante.queue.store.MessageListStore;
 import io.restante.queue.store.MessageStore;
@@ -28,6 +30,8 @@ class LockedQueuesFactory implements ParticipantFactory {
   @Inject private PlaceStore places;
   @Inject private SubqueueStore subqueues;
   @Inject private TimerStore timers;
+  @Inject private GateStore gates;
+  @Inject private IntakeStore intake;
   @Inject private StoredReceiveStore.OfQueues receives;
   @Inject private MessageEncryption encryption;
   @Inject private FailureDetails.OfQueues failures;
@@ -46,6 +50,8 @@ class LockedQueuesFactory implements ParticipantFactory {
             places,
             subqueues,
             timers,
+            gates,
+            intake,
             receives,
             encryption,
             failures,

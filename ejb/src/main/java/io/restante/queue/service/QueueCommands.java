@@ -28,6 +28,7 @@ import io.restante.queue.QueueAddress;
 import io.restante.queue.QueuePolicy;
 import io.restante.queue.ReceiveRequest;
 import io.restante.queue.Settlement;
+import io.restante.queue.intake.AtCommit;
 import io.restante.queue.message.Leased;
 import io.restante.queue.message.MessageTerms;
 import io.restante.queue.message.QueueMessage;
@@ -91,6 +92,33 @@ public class QueueCommands {
     }
     QueuePolicy policy = store.read(item.queue()).orElseThrow(NotFoundException::new).policy();
     item.terms().forQueue(policy, defaultKey).require(policy, clock.instant());
+  }
+
+  /**
+   * Checks a message for the commit of the caller's transaction.
+   *
+   * @param hasChosenId false only if the id was generated for this send
+   */
+  public AtCommit sendAtCommit(Caller caller, OutgoingMessage message, boolean hasChosenId) {
+    EnqueueCommand command = enqueue(caller, List.of(Decision.of(message)), Optional.empty());
+    command.refusals().forEach(Decision::require);
+    EnqueueCommand.Item item = command.items().get(0);
+    return new AtCommit.Send(
+        item.queue(),
+        command,
+        policy -> command.termsFor(item, policy),
+        item.body(),
+        hasChosenId || message.origin() != null);
+  }
+
+  /** Checks an acknowledgement for the commit of the caller's transaction. */
+  public AtCommit acknowledgeAtCommit(
+      Caller caller, QueueAddress address, DeliverySettlement delivery) {
+    SettleCommand command =
+        settle(caller, address, Settlement.ACK, List.of(Decision.of(delivery)), Optional.empty());
+    command.refusals().forEach(Decision::require);
+    DeliveryTokens.Content token = command.items().get(0).token();
+    return new AtCommit.Ack(command.queue(), command, token.message(), token.fence());
   }
 
   /** Returns a command that acknowledges a delivery. */

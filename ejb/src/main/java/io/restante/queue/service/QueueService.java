@@ -21,6 +21,7 @@ import io.restante.queue.QueuePolicy;
 import io.restante.queue.ReceiveRequest;
 import io.restante.queue.Settlement;
 import io.restante.queue.message.Leased;
+import io.restante.queue.message.MessageBusyException;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.concurrent.ManagedExecutorService;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -32,6 +33,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The operations on messages for remote callers. Each write is a command of the {@link CommandBus},
@@ -39,6 +42,12 @@ import java.util.concurrent.CompletionStage;
  */
 @ApplicationScoped
 public class QueueService {
+  /** A settlement of a busy message is repeated for five seconds, as long as a wait for a lock. */
+  private static final int BUSY_REPETITIONS = 200;
+
+  private static final Executor AFTER_BUSY =
+      CompletableFuture.delayedExecutor(25, TimeUnit.MILLISECONDS, Runnable::run);
+
   @Inject private QueueCommands commands;
   @Inject private QueueDirectory directory;
   @Inject private QueueReader reader;
@@ -108,26 +117,47 @@ public class QueueService {
       Settlement settlement,
       List<Decision<DeliverySettlement>> deliveries,
       Optional<Replay<List<Decision<MessageState>>>> replay) {
-    return bus.run(
+    return settle(
         commands.settle(
-            caller, queue, settlement, deliveries, replay.map(r -> r.on(queue.resource(), false))));
+            caller, queue, settlement, deliveries, replay.map(r -> r.on(queue.resource(), false))),
+        null,
+        BUSY_REPETITIONS);
   }
 
   /** Ends a failed attempt that does not count. The next one follows after the given delay. */
   public CompletionStage<?> postpone(
       Caller caller, QueueAddress queue, DeliverySettlement delivery) {
-    return bus.run(
+    return settle(
         commands
             .settle(
                 caller, queue, Settlement.RELEASE, List.of(Decision.of(delivery)), Optional.empty())
-            .postponing());
+            .postponing(),
+        null,
+        BUSY_REPETITIONS);
   }
 
   /** Acknowledges deliveries whose consumer does not wait for the answer. */
   public CompletionStage<Answer<List<Decision<MessageState>>>> acknowledge(
       Caller caller, QueueAddress queue, List<Decision<DeliverySettlement>> deliveries, Lull lull) {
-    return bus.run(
-        commands.settle(caller, queue, Settlement.ACK, deliveries, Optional.empty()), lull);
+    return settle(
+        commands.settle(caller, queue, Settlement.ACK, deliveries, Optional.empty()),
+        lull,
+        BUSY_REPETITIONS);
+  }
+
+  /**
+   * Runs a settlement. While an application's transaction has locked one of its messages, it waits
+   * outside the pipeline. So it delays no other request of the queue.
+   */
+  private CompletionStage<Answer<List<Decision<MessageState>>>> settle(
+      SettleCommand command, Lull lull, int repetitions) {
+    return bus.run(command, lull)
+        .exceptionallyCompose(
+            failure ->
+                repetitions > 0 && failure.getCause() instanceof MessageBusyException
+                    ? CompletableFuture.supplyAsync(() -> repetitions - 1, AFTER_BUSY)
+                        .thenCompose(left -> settle(command, null, left))
+                    : CompletableFuture.failedStage(failure));
   }
 
   /**

@@ -3,6 +3,8 @@ package io.restante.queue.service;
 import io.restante.command.RememberedStates;
 import io.restante.failure.FailureDetails;
 import io.restante.idempotency.StoredReceiveStore;
+import io.restante.queue.intake.GateStore;
+import io.restante.queue.intake.IntakeStore;
 import io.restante.queue.store.MessageEncryption;
 import io.restante.queue.store.MessageListStore;
 import io.restante.queue.store.MessageStore;
@@ -21,6 +23,8 @@ record QueueStores(
     PlaceStore places,
     SubqueueStore subqueues,
     TimerStore timers,
+    GateStore gates,
+    IntakeStore intake,
     StoredReceiveStore receives,
     MessageEncryption encryption,
     FailureDetails failures,

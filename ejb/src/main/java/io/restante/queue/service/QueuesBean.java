@@ -1,7 +1,9 @@
 package io.restante.queue.service;
 
+import com.github.f4b6a3.uuid.UuidCreator;
 import io.restante.access.Caller;
 import io.restante.body.JsonText;
+import io.restante.command.AllItems;
 import io.restante.command.Command;
 import io.restante.command.CommandTransaction;
 import io.restante.database.RefusedBeforeStart;
@@ -20,6 +22,10 @@ import io.restante.queue.Queues;
 import io.restante.queue.ReceiveRequest;
 import io.restante.queue.Settlement;
 import io.restante.queue.administration.QueueAdministration;
+import io.restante.queue.commit.QueuesAtCommit;
+import io.restante.queue.intake.AtCommit;
+import jakarta.annotation.Resource;
+import jakarta.ejb.SessionContext;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -27,6 +33,8 @@ import jakarta.inject.Inject;
 import jakarta.interceptor.Interceptors;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * The session bean for applications on the server. Its commands run in the caller's transaction,
@@ -40,11 +48,39 @@ public class QueuesBean implements Queues {
   @Inject private CommandTransaction transaction;
   @Inject private TransactionRetry retry;
   @Inject private QueueAdministration administration;
+  @Inject private QueuesAtCommit atCommit;
+  @Resource private SessionContext context;
 
   @Override
   public EnqueueReceipt enqueue(Caller caller, OutgoingMessage message) {
     JsonText.requirePayload(message.payload(), message.amqp());
     return only(run(commands.enqueue(caller, List.of(Decision.of(message)), Optional.empty())));
+  }
+
+  @Override
+  @TransactionAttribute(TransactionAttributeType.MANDATORY)
+  public String enqueueAtCommit(Caller caller, QueueAddress queue, String payload) {
+    return enqueueAtCommit(caller, id -> OutgoingMessage.of(queue, id, payload));
+  }
+
+  @Override
+  @TransactionAttribute(TransactionAttributeType.MANDATORY)
+  public String enqueueAtCommit(Caller caller, Function<String, OutgoingMessage> withId) {
+    String id = UuidCreator.getTimeOrderedEpochFast().toString();
+    OutgoingMessage message = withId.apply(id);
+    return sendAtCommit(caller, message, !message.messageId().equals(id));
+  }
+
+  @Override
+  @TransactionAttribute(TransactionAttributeType.MANDATORY)
+  public String enqueueAtCommit(Caller caller, OutgoingMessage message) {
+    return sendAtCommit(caller, message, true);
+  }
+
+  @Override
+  @TransactionAttribute(TransactionAttributeType.MANDATORY)
+  public void acknowledgeAtCommit(Caller caller, QueueAddress queue, String token) {
+    add(() -> commands.acknowledgeAtCommit(caller, queue, DeliverySettlement.of(token)));
   }
 
   @Override
@@ -71,6 +107,20 @@ public class QueuesBean implements Queues {
   @Override
   public QueueState state(Caller caller, QueueAddress queue) {
     return retry.call(() -> administration.get(caller, queue));
+  }
+
+  private String sendAtCommit(Caller caller, OutgoingMessage message, boolean hasChosenId) {
+    JsonText.requirePayload(message.payload(), message.amqp());
+    add(() -> commands.sendAtCommit(caller, message, hasChosenId));
+    return message.messageId();
+  }
+
+  /** A transaction that is marked for rollback takes no more work, and needs none. */
+  private void add(Supplier<AtCommit> checked) {
+    AtCommit write = retry.call(checked);
+    if (!context.getRollbackOnly()) {
+      atCommit.add(write, new AllItems<>(write.command()));
+    }
   }
 
   private <T> T run(Command<T> command) {

@@ -9,6 +9,7 @@ import io.restante.pipeline.RequestSize;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.MessageState;
 import io.restante.queue.Settlement;
+import io.restante.queue.message.MessageKey;
 import io.restante.queue.message.QueueMessage;
 import io.restante.queue.store.QueueEntry;
 import io.restante.resource.ResourceId;
@@ -69,12 +70,15 @@ record SettleCommand(
   public void announce(UnitOfWork work) {
     LockedQueues queues = LockedQueues.of(work);
     queues.expect(queue);
-    queues.expectMessages(
-        items.stream()
-            .map(Item::token)
-            .filter(Objects::nonNull)
-            .map(DeliveryTokens.Content::message)
-            .toList());
+    queues.expectMessages(messages());
+  }
+
+  private List<MessageKey> messages() {
+    return items.stream()
+        .map(Item::token)
+        .filter(Objects::nonNull)
+        .map(DeliveryTokens.Content::message)
+        .toList();
   }
 
   @Override
@@ -86,6 +90,12 @@ record SettleCommand(
   public List<Decision<MessageState>> execute(UnitOfWork work) {
     LockedQueues queues = LockedQueues.of(work);
     LockedQueue locked = queues.queue(queue);
+    // The command is refused as a whole, so that it can be repeated, and no answer is stored. But
+    // one
+    // busy message must not let the other leases of a consumer expire.
+    if (settlement != Settlement.RENEW || replay.isPresent()) {
+      messages().forEach(queues::requireFree);
+    }
     return items.stream()
         .map(item -> Decision.from(() -> queues.decide(() -> decide(queues, locked, item))))
         .toList();

@@ -85,6 +85,13 @@ public final class MessageChanges {
     return earlier == null ? read : earlier;
   }
 
+  /** Replaces a message by its locked row, unless it has changes that are not written yet. */
+  void trackLocked(QueueMessage locked) {
+    if (!changed.contains(locked.key())) {
+      present.put(locked.key(), locked);
+    }
+  }
+
   /** Returns a message that this transaction has read. */
   public Optional<QueueMessage> find(MessageKey key) {
     return Optional.ofNullable(present.get(key));
@@ -152,7 +159,7 @@ public final class MessageChanges {
 
   /**
    * Writes all changes, so that later reads see them. If a message is not in the database any more,
-   * the transaction is repeated, and reads everything.
+   * or has an unknown mark, the transaction is repeated, and reads everything.
    */
   public void write() {
     insertAdded();

@@ -106,11 +106,22 @@ public class MessageEncryption {
                     "The body of the message is damaged. You can only cancel the message."));
   }
 
+  /** Returns true if this node encrypts with a later key than that of a body. */
+  public boolean hasEarlierKey(EncryptedBody encrypted) {
+    return keys.olderEncryptionKeys().contains(encrypted.encryptionKey());
+  }
+
   /** Returns the body encrypted with the current key, or nothing if it is damaged. */
-  Optional<EncryptedBody> encryptAgain(long queueId, String messageId, EncryptedBody encrypted) {
+  public Optional<EncryptedBody> encryptAgain(
+      long queueId, String messageId, EncryptedBody encrypted) {
+    return encryptFor(messageId, new SentId(queueId, messageId), encrypted);
+  }
+
+  /** Returns the body of a message encrypted for another id, or nothing if it is damaged. */
+  public Optional<EncryptedBody> encryptFor(String newId, SentId message, EncryptedBody encrypted) {
     return encrypted
-        .decrypt(keys, purpose(queueId, messageId))
-        .map(body -> encrypt(queueId, messageId, body));
+        .decrypt(keys, purpose(message.queueId(), message.messageId()))
+        .map(body -> encrypt(message.queueId(), newId, body));
   }
 
   private static String purpose(long queueId, String messageId) {

@@ -159,6 +159,11 @@ public final class MessageIndex {
     }
   }
 
+  /** Lets the due transition of a message stay due, because it cannot be applied now. */
+  public void keepDue(QueueMessage message) {
+    addTimer(message, message.dueAt());
+  }
+
   void addTimer(QueueMessage message, Instant due) {
     long sequence = message.sequence();
     changes.insert(new MessageTimer(queueId, due, sequence, sequence));

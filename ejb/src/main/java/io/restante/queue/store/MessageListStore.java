@@ -46,8 +46,10 @@ public class MessageListStore {
       MessageStore.messages(
           MESSAGES
               + " WHERE m.queue_id = ? AND m.sequence > ? AND m.sequence <= ?"
-              + " AND (? IS NULL OR m.state = ?) AND (? IS NULL OR m.ordering_key = ?)"
-              + " AND (? IS NULL OR m.state = 2 AND m.holder = ?) AND (? IS NULL OR m.reason = ?)"
+              + " AND (? IS NULL OR IF(m.marked_at IS NULL, m.state, 3) = ?)"
+              + " AND (? IS NULL OR m.ordering_key = ?)"
+              + " AND (? IS NULL OR m.state = 2 AND m.marked_at IS NULL AND m.holder = ?)"
+              + " AND (? IS NULL OR m.reason = ?)"
               + " ORDER BY m.sequence LIMIT ?");
 
   private static final Sql LARGEST =

@@ -8,6 +8,7 @@ import io.restante.database.Sql;
 import io.restante.queue.MessageState;
 import io.restante.queue.Subqueue;
 import io.restante.queue.message.MessageKey;
+import io.restante.queue.message.MessageMark;
 import io.restante.queue.message.MessageStatus;
 import io.restante.queue.message.QueueMessage;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -27,7 +28,7 @@ import java.util.stream.Stream;
 /**
  * Tables {@code queue_message} (clustered by queue and sequence, unique by message id) and {@code
  * queue_body}. Transactions read and write them after they have locked the queue ({@link
- * QueueStore}).
+ * QueueStore}). Only a {@linkplain #mark mark} needs no such lock.
  *
  * <p>The statements bypass Hibernate's mapping, but use its session and transaction (ADR 22). Each
  * handles all messages of the transaction that it concerns. Their keys are one JSON parameter (ADR
@@ -60,7 +61,7 @@ public class MessageStore {
   /** The columns of {@code queue_message m} that {@link #message(Row)} reads. */
   public static final String COLUMNS =
       Sql.columns("m", COLUMN_NAMES)
-          + ", m.forward_fence, m.finished_by, m.priority, m.fairness_key";
+          + ", m.forward_fence, m.finished_by, m.priority, m.fairness_key, m.marked_at";
 
   private static final String KEYS =
       """
@@ -83,6 +84,14 @@ public class MessageStore {
           KEYS
               + " STRAIGHT_JOIN queue_message m FORCE INDEX (PRIMARY)"
               + " ON m.queue_id = k.queue_id AND m.sequence = k.sequence");
+
+  private static final Sql LOCK = new Sql(MESSAGES.text() + " FOR UPDATE");
+  private static final Sql LOCK_IF_FREE = new Sql(LOCK.text() + " SKIP LOCKED");
+
+  private static final Sql MARK =
+      Sql.numbered(
+          "UPDATE queue_message SET marked_at = ?4 WHERE queue_id = ?1 AND sequence = ?2"
+              + " AND state = 2 AND fence = ?3 AND marked_at IS NULL AND state_time > ?4");
 
   private static final Sql MESSAGE =
       messages(
@@ -155,14 +164,16 @@ public class MessageStore {
             key_place BIGINT PATH '$[10]',
             reason VARCHAR(128) CHARACTER SET ascii COLLATE ascii_nopad_bin PATH '$[11]',
             finished_by VARCHAR(32) CHARACTER SET ascii PATH '$[12]',
-            forward_fence BIGINT PATH '$[13]')) k
+            forward_fence BIGINT PATH '$[13]',
+            marked_at DATETIME(3) PATH '$[14]')) k
             STRAIGHT_JOIN queue_message m FORCE INDEX (PRIMARY)
               ON m.queue_id = k.queue_id AND m.sequence = k.sequence
             SET m.state = k.state, m.state_version = k.state_version, m.generation = k.generation,
               m.attempts = k.attempts, m.fence = k.fence, m.holder = k.holder,
               m.state_time = k.state_time, m.place = k.place, m.key_place = k.key_place,
               m.reason = k.reason, m.finished_by = UNHEX(k.finished_by),
-              m.forward_fence = k.forward_fence
+              m.forward_fence = k.forward_fence, m.marked_at = NULL
+            WHERE m.marked_at <=> k.marked_at
           """);
 
   private static final Sql DELETE_BODIES =
@@ -203,6 +214,22 @@ public class MessageStore {
     return keys.isEmpty()
         ? List.of()
         : MESSAGES.list(entities, MessageStore::message, JsonList.of(keys, MessageKey::writeTo));
+  }
+
+  /**
+   * Locks and returns messages, in the order of the keys.
+   *
+   * @param waiting if false, those that another transaction has locked are left out
+   */
+  List<QueueMessage> lock(List<MessageKey> keys, boolean waiting) {
+    return (waiting ? LOCK : LOCK_IF_FREE)
+        .list(entities, MessageStore::message, JsonList.of(keys, MessageKey::writeTo));
+  }
+
+  /** Marks a message, without the lock of its queue. Returns false unless its lease is valid. */
+  public boolean mark(MessageMark mark) {
+    MessageKey key = mark.message();
+    return MARK.execute(entities, key.queueId(), key.sequence(), mark.fence(), mark.time()) == 1;
   }
 
   /** Returns a message by the id that its producer gave it. */
@@ -253,7 +280,7 @@ public class MessageStore {
     INSERT_BODIES.run(entities, bodies.entrySet());
   }
 
-  /** Returns how many of the messages exist. */
+  /** Returns how many of the messages exist, and have the mark that the caller has read. */
   public int update(Collection<QueueMessage> messages) {
     return messages.isEmpty()
         ? 0
@@ -302,7 +329,8 @@ public class MessageStore {
             row.text(),
             row.numberOrNull()),
         row.bytes(),
-        Subqueue.of(row.integerOrNull(), row.text()));
+        Subqueue.of(row.integerOrNull(), row.text()),
+        row.instant());
   }
 
   private static void bind(QueueMessage message, PreparedStatement row) throws SQLException {
@@ -344,6 +372,7 @@ public class MessageStore {
     JsonList.write(json, status.time()).write(status.place());
     JsonList.write(json, status.keyPlace());
     JsonList.write(json, status.reason()).write(HexFormat.of().formatHex(message.finishedBy()));
-    JsonList.write(json, status.forwardFence()).writeEnd();
+    JsonList.write(json, status.forwardFence());
+    JsonList.write(json, message.markedAt()).writeEnd();
   }
 }

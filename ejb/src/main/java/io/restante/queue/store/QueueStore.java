@@ -193,6 +193,11 @@ public class QueueStore {
     return LOCK.lock(entities, ids, waiting);
   }
 
+  /** Returns a queue with its counters at one moment, read without a lock. */
+  public Optional<Locked> look(long id) {
+    return LOCK.read(entities, List.of(id)).stream().findFirst();
+  }
+
   /** Returns the ids of those queues that exist, read without a lock. */
   public List<Long> existing(Collection<Long> ids) {
     return entities

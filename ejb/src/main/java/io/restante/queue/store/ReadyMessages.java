@@ -58,6 +58,12 @@ public final class ReadyMessages {
 
   /** A number of messages and the sum of their bytes. */
   public record Amount(long messages, long bytes) {
+    public static final Amount NONE = new Amount(0, 0);
+
+    public Amount minus(Amount other) {
+      return new Amount(messages - other.messages, bytes - other.bytes);
+    }
+
     public Amount plus(Amount other) {
       return new Amount(messages + other.messages, bytes + other.bytes);
     }

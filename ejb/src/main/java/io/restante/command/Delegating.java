@@ -1,0 +1,31 @@
+package io.restante.command;
+
+import io.restante.pipeline.Decision;
+import io.restante.pipeline.RequestSize;
+import io.restante.resource.ResourceId;
+import java.util.Collection;
+
+/** A command that has the resources and the rows of another one, and only judges its outcome. */
+public interface Delegating<T> extends Command<T> {
+  ItemsCommand<?> command();
+
+  /** Throws the first refusal that is clear before the transaction. */
+  default void requireNotRefused() {
+    command().refusals().forEach(Decision::require);
+  }
+
+  @Override
+  default Collection<ResourceId> resources() {
+    return command().resources();
+  }
+
+  @Override
+  default RequestSize size() {
+    return command().size();
+  }
+
+  @Override
+  default void announce(UnitOfWork work) {
+    command().announce(work);
+  }
+}

@@ -1,0 +1,44 @@
+package io.restante.queue.commit;
+
+import io.restante.command.Command;
+import io.restante.command.UnitOfWork;
+import io.restante.pipeline.RequestSize;
+import io.restante.queue.message.MessageMark;
+import io.restante.queue.service.LockedQueues;
+import io.restante.queue.store.QueueEntry;
+import io.restante.resource.ResourceId;
+import java.util.Collection;
+import java.util.List;
+
+/**
+ * A command that finishes marked messages, and takes in the intake. Its queue does both when it is
+ * locked. Returns true if rows remain, because the queue is full.
+ */
+record FollowUpCommand(QueueEntry queue, List<MessageMark> marks, boolean waitsForLocks)
+    implements Command<Boolean> {
+  @Override
+  public Phase phase() {
+    return Phase.SETTLE;
+  }
+
+  @Override
+  public Collection<ResourceId> resources() {
+    return List.of(queue.resource());
+  }
+
+  @Override
+  public RequestSize size() {
+    return new RequestSize(Math.max(1, marks.size()), 0);
+  }
+
+  @Override
+  public void announce(UnitOfWork work) {
+    LockedQueues.of(work).expect(queue);
+    LockedQueues.of(work).expectMarks(marks);
+  }
+
+  @Override
+  public Boolean execute(UnitOfWork work) {
+    return LockedQueues.of(work).queue(queue).hasRestInIntake();
+  }
+}

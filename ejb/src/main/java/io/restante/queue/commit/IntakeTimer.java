@@ -1,0 +1,70 @@
+package io.restante.queue.commit;
+
+import io.restante.command.CommandBus;
+import io.restante.database.DatabaseErrors;
+import io.restante.error.RestanteException;
+import io.restante.job.MaintenanceTask;
+import io.restante.queue.service.QueueReader;
+import io.restante.queue.store.QueueEntry;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Produces;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.jboss.logging.Logger;
+
+/**
+ * The task that looks after the intake, every second on every node. It repeats the follow-ups that
+ * have failed, takes in the rows of dead nodes and of queues that were full, and ends long epochs.
+ */
+@ApplicationScoped
+class IntakeTimer {
+  private static final Logger LOG = Logger.getLogger(IntakeTimer.class);
+  private static final int QUEUES = 200;
+
+  @Inject private UsedQueues used;
+  @Inject private IntakeTransactions transactions;
+  @Inject private QueueReader reader;
+  @Inject private CommandBus bus;
+
+  /** Also creates the bean of the writes, so that its counters exist from the start. */
+  @Produces
+  MaintenanceTask task(QueuesAtCommit writes) {
+    writes.prepare();
+    return MaintenanceTask.at("*", "take in messages of applications", this::run);
+  }
+
+  private void run() {
+    used.all().forEach(used::followUp);
+    long after = 0;
+    List<Long> ids;
+    do {
+      ids = transactions.queuesWithRows(after, QUEUES);
+      reader.entries(ids).stream().map(this::takeIn).toList().forEach(CompletableFuture::join);
+      after = ids.isEmpty() ? after : ids.get(ids.size() - 1);
+    } while (ids.size() == QUEUES);
+    used.all().stream().filter(UsedQueue::endsEpoch).forEach(this::endEpoch);
+  }
+
+  private CompletableFuture<?> takeIn(QueueEntry queue) {
+    return bus.run(new FollowUpCommand(queue, List.of(), false))
+        .exceptionally(
+            failure -> {
+              LOG.debugf("The next run takes in the rows of %s: %s", queue.address(), failure);
+              return null;
+            })
+        .toCompletableFuture();
+  }
+
+  /** A long epoch only makes searches slower, and only during a backup. */
+  private void endEpoch(UsedQueue queue) {
+    try {
+      transactions.endEpoch(queue.entry());
+    } catch (RuntimeException failure) {
+      if (!(failure instanceof RestanteException) && !DatabaseErrors.isRepeatable(failure)) {
+        throw failure;
+      }
+      LOG.debugf("The intake of %s keeps its epoch: %s", queue.entry().address(), failure);
+    }
+  }
+}

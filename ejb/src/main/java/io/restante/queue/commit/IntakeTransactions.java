@@ -1,0 +1,39 @@
+package io.restante.queue.commit;
+
+import io.restante.command.CommandTransaction;
+import io.restante.queue.intake.GateStore;
+import io.restante.queue.intake.IntakeStore;
+import io.restante.queue.service.LockedQueue;
+import io.restante.queue.service.QueueChange;
+import io.restante.queue.store.QueueEntry;
+import jakarta.ejb.Stateless;
+import jakarta.ejb.TransactionAttribute;
+import jakarta.ejb.TransactionAttributeType;
+import jakarta.inject.Inject;
+import java.util.List;
+
+/** The reads and the transaction of the {@link IntakeTimer}. */
+@Stateless
+public class IntakeTransactions {
+  @Inject private IntakeStore intake;
+  @Inject private GateStore gates;
+  @Inject private CommandTransaction transaction;
+
+  /** Returns queues whose intake has rows, by ascending id. Takes no lock. */
+  @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
+  public List<Long> queuesWithRows(long after, int limit) {
+    return intake.queuesWithRows(after, limit);
+  }
+
+  /**
+   * Locks the gate and the counters, takes in all rows, and begins the next epoch. During this
+   * time, senders take the lock of the queue. A crash leaves the old epoch with its rows.
+   */
+  @TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
+  public void endEpoch(QueueEntry queue) {
+    if (gates.lockSoon(queue.id())
+        && !transaction.runWithCaller(new QueueChange<>(queue, LockedQueue::hasRestInIntake))) {
+      gates.nextEpoch(queue.id());
+    }
+  }
+}

@@ -1,0 +1,126 @@
+package io.restante.queue.commit;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import io.restante.command.CommandBus;
+import io.restante.error.ErrorCode;
+import io.restante.error.RestanteException;
+import io.restante.installation.Feature;
+import io.restante.installation.FeatureStore;
+import io.restante.notification.Arrivals;
+import io.restante.queue.intake.IntakeStore;
+import io.restante.queue.message.QueueCounterRow;
+import io.restante.queue.service.LockedQueue;
+import io.restante.queue.service.QueueChange;
+import io.restante.queue.store.QueueEntry;
+import io.restante.queue.store.QueueStore;
+import io.restante.queue.store.ReadyMessages.Amount;
+import io.restante.resource.ResourceId;
+import io.restante.time.Ticker;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Optional;
+import org.jboss.logging.Logger;
+
+/**
+ * The queues that applications use on this node. After each commit, it lets a shared batch finish
+ * the marks and take in the rows. No method waits for a batch.
+ */
+@ApplicationScoped
+class UsedQueues {
+  private static final Logger LOG = Logger.getLogger(UsedQueues.class);
+
+  @Inject private QueueStore queues;
+  @Inject private IntakeStore intake;
+  @Inject private FeatureStore features;
+  @Inject private CommandBus bus;
+  @Inject private Arrivals arrivals;
+  @Inject private Ticker ticker;
+
+  private final Cache<Long, UsedQueue> used =
+      Caffeine.newBuilder().maximumSize(100_000).expireAfterAccess(Duration.ofMinutes(5)).build();
+
+  UsedQueue of(QueueEntry queue) {
+    return used.get(queue.id(), id -> new UsedQueue(queue));
+  }
+
+  Collection<UsedQueue> all() {
+    return used.asMap().values();
+  }
+
+  /** Returns a look of the last second, or nothing if the queue is deleted. */
+  Optional<Look> look(UsedQueue queue) {
+    return queue.look(ticker.nanos()).or(() -> lookAgain(queue));
+  }
+
+  /** Reads the gate first, so that its version is outdated if the policy is newer. */
+  Optional<Look> lookAgain(UsedQueue queue) {
+    long now = ticker.nanos();
+    long id = queue.entry().id();
+    boolean isOn = features.isUsable(Feature.QUEUE_INTAKE);
+    Optional<IntakeStore.Gate> gate = isOn ? intake.gate(id) : Optional.empty();
+    return queues.look(id).map(read -> queue.saw(look(read, gate, isOn), now));
+  }
+
+  private static Look look(QueueStore.Locked read, Optional<IntakeStore.Gate> gate, boolean isOn) {
+    QueueCounterRow counters = read.counters();
+    Amount stored = new Amount(counters.counters().storedMessages(), counters.storedBytes());
+    return new Look(
+        isOn && !counters.isInconsistent(),
+        gate.filter(found -> counters.hasGate()).map(IntakeStore.Gate::version).orElse(null),
+        read.queue().incarnation(),
+        read.queue().policy(),
+        stored.plus(gate.map(IntakeStore.Gate::waiting).orElse(Amount.NONE)));
+  }
+
+  /** Lets a batch give the queue its gate. If that fails, the next transaction asks again. */
+  void addGate(UsedQueue queue) {
+    var unused =
+        bus.run(new QueueChange<>(queue.entry(), LockedQueue::addGate))
+            .whenComplete((answer, failure) -> queue.forgetLook());
+  }
+
+  /** Adds the work of a commit. It waits a moment for more, unless a consumer waits for it. */
+  void committed(UsedQueue queue, UsedQueue.Work work) {
+    queue.add(work);
+    followUpSoon(queue);
+  }
+
+  /** Starts a follow-up, if the queue has work for one. */
+  void followUp(UsedQueue queue) {
+    queue.begin().ifPresent(work -> run(queue, work));
+  }
+
+  private void followUpSoon(UsedQueue queue) {
+    ResourceId resource = queue.entry().resource();
+    if (arrivals.isAwaited(resource)) {
+      followUp(queue);
+    } else if (queue.schedule()) {
+      bus.soon(resource, () -> followUp(queue));
+    }
+  }
+
+  private void run(UsedQueue queue, UsedQueue.Work work) {
+    var unused =
+        bus.run(new FollowUpCommand(queue.entry(), work.marks(), true))
+            .whenComplete(
+                (answer, failure) -> {
+                  if (failure != null || answer.outcome()) {
+                    queue.forgetLook();
+                  }
+                  queue.end(work, failure != null && mayPass(queue, failure.getCause()));
+                  if (failure == null && queue.schedule()) {
+                    bus.soon(queue.entry().resource(), () -> followUp(queue));
+                  }
+                });
+  }
+
+  /** After a repair, timers find the work. A deleted queue needs none. */
+  private static boolean mayPass(UsedQueue queue, Throwable failure) {
+    LOG.debugf("A batch has not followed the commits in %s: %s", queue.entry().address(), failure);
+    return !(failure instanceof RestanteException refusal)
+        || (refusal.code() != ErrorCode.NOT_FOUND && refusal.code() != ErrorCode.RECOVERY_REQUIRED);
+  }
+}

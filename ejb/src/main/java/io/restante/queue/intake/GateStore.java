@@ -1,0 +1,94 @@
+package io.restante.queue.intake;
+
+import io.restante.database.Row;
+import io.restante.database.Sql;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.PersistenceContext;
+
+/**
+ * Table {@code queue_gate}. A sender holds a shared lock on the gate from its insert into the
+ * intake until its commit. So a transaction with the exclusive lock sees all rows of the intake. It
+ * takes this lock before that of the counters. Senders never wait for it.
+ */
+@ApplicationScoped
+public class GateStore {
+  /** A counted version could come a second time after a restore. */
+  private static final String RANDOM = "FLOOR(RAND() * 9000000000000000000)";
+
+  private static final Sql INSERT =
+      new Sql("INSERT INTO queue_gate (queue_id, version, epoch) VALUES (?, " + RANDOM + ", 1)");
+  private static final Sql NOTE =
+      new Sql("UPDATE queue_counter SET has_gate = TRUE WHERE queue_id = ?");
+  private static final Sql RENEW_ALL = new Sql("UPDATE queue_gate SET version = " + RANDOM);
+  private static final Sql RENEW = new Sql(RENEW_ALL.text() + " WHERE queue_id = ?");
+  private static final Sql READ = new Sql("SELECT epoch FROM queue_gate WHERE queue_id = ?");
+  private static final Sql LOCK_SOON = new Sql(READ.text() + " FOR UPDATE WAIT 1");
+  private static final Sql NEXT_EPOCH =
+      new Sql("UPDATE queue_gate SET epoch = epoch + 1 WHERE queue_id = ?");
+  private static final Sql DELETE_INTAKE = new Sql("DELETE FROM queue_intake WHERE queue_id = ?");
+  private static final Sql DELETE = new Sql("DELETE FROM queue_gate WHERE queue_id = ?");
+
+  /** Counts the rows that no batch would find. {@code ?1} is the id of the queue. */
+  public static final String FAULTS =
+      """
+      (SELECT COUNT(*) FROM queue_intake i JOIN queue_counter n ON n.queue_id = i.queue_id
+        LEFT JOIN queue_gate g ON g.queue_id = i.queue_id
+        WHERE i.queue_id = ?1 AND NOT (n.has_gate AND i.epoch <=> g.epoch))""";
+
+  private static final Sql HAS_FAULTS = Sql.numbered("SELECT " + FAULTS + " > 0");
+  private static final Sql GATHER =
+      Sql.numbered(
+          "UPDATE queue_intake SET epoch = (SELECT g.epoch FROM queue_gate g WHERE g.queue_id = ?1)"
+              + " WHERE queue_id = ?1");
+
+  @PersistenceContext private EntityManager entities;
+
+  /**
+   * Gives a locked queue its gate. Returns false if it had one. The caller must give the queue a
+   * new stamp.
+   */
+  public boolean add(long queueId) {
+    NOTE.execute(entities, queueId);
+    // An insert of an existing row would wait for a transaction that has locked it.
+    return READ.list(entities, Row::number, queueId).isEmpty()
+        && INSERT.execute(entities, queueId) == 1;
+  }
+
+  /**
+   * Locks a gate, and gives it a new version. So senders must look at the queue again. Returns
+   * false if the queue has no gate.
+   */
+  public boolean renew(long queueId) {
+    return RENEW.execute(entities, queueId) > 0;
+  }
+
+  /** Locks all gates, and gives them new versions. */
+  public void renewAll() {
+    RENEW_ALL.execute(entities);
+  }
+
+  /** Locks a gate, and fails after a second. Returns false if the queue has no gate. */
+  public boolean lockSoon(long queueId) {
+    return !LOCK_SOON.list(entities, Row::number, queueId).isEmpty();
+  }
+
+  /** Begins the next epoch. Gate and counters must be locked, and the intake must be empty. */
+  public void nextEpoch(long queueId) {
+    NEXT_EPOCH.execute(entities, queueId);
+  }
+
+  /** Lets batches find all rows of the intake of a locked queue again. */
+  public void repair(long queueId) {
+    if (HAS_FAULTS.list(entities, Row::flag, queueId).get(0)) {
+      add(queueId);
+      GATHER.execute(entities, queueId);
+    }
+  }
+
+  /** Deletes a locked gate with its intake. */
+  public void delete(long queueId) {
+    DELETE_INTAKE.execute(entities, queueId);
+    DELETE.execute(entities, queueId);
+  }
+}

@@ -1,0 +1,273 @@
+package io.restante.queue.intake;
+
+import io.restante.body.EncryptedBody;
+import io.restante.database.BulkInsert;
+import io.restante.database.JsonList;
+import io.restante.database.Row;
+import io.restante.database.Sql;
+import io.restante.keys.KeyedDigest;
+import io.restante.queue.QueueBacklog;
+import io.restante.queue.Subqueue;
+import io.restante.queue.message.MessageTerms;
+import io.restante.queue.message.QueueCounterRow;
+import io.restante.queue.store.ReadyMessages.Amount;
+import io.restante.queue.store.SentId;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.PersistenceContext;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Table {@code queue_intake}. Senders insert under the shared lock of the {@linkplain GateStore
+ * gate}. A transaction that has locked the counters of the queue deletes the rows that it has read,
+ * by their keys. So it never waits for a sender.
+ *
+ * <p>A search begins at the first row of the epoch, because a row with a low number may be
+ * committed late. It has a value for queue and epoch, so it ends where they end (ADR 26).
+ */
+@ApplicationScoped
+public class IntakeStore {
+  private static final List<String> KEY = List.of("queue_id", "epoch", "number", "message_id");
+  private static final List<String> FACTS =
+      List.of(
+          "sent_at",
+          "content_hash",
+          "body_bytes",
+          "not_before",
+          "expires_at",
+          "priority",
+          "fairness_key",
+          "encryption_key");
+  private static final List<String> COLUMNS =
+      Stream.of(KEY, FACTS, List.of("body")).flatMap(List::stream).toList();
+
+  private static final String OPEN_GATE =
+      " FROM queue_gate WHERE queue_id = ? AND version = ? LOCK IN SHARE MODE SKIP LOCKED";
+  private static final Sql INSERT_ONE =
+      new Sql(
+          "INSERT INTO queue_intake (%s) SELECT queue_id, epoch%s%s"
+              .formatted(String.join(", ", COLUMNS), ", ?".repeat(COLUMNS.size() - 2), OPEN_GATE));
+  private static final Sql PASS_GATE = new Sql("SELECT epoch" + OPEN_GATE);
+  private static final BulkInsert<Stored> INSERT =
+      BulkInsert.into(
+          "queue_intake",
+          COLUMNS,
+          (stored, parameters) ->
+              Sql.bound(
+                  parameters,
+                  Stream.concat(
+                          Stream.of(stored.row().queueId(), stored.epoch()), values(stored.row()))
+                      .toArray()));
+
+  private static final String ON_EPOCH =
+      " queue_intake i FORCE INDEX (PRIMARY) ON i.queue_id = g.queue_id AND i.epoch = g.epoch";
+  private static final String ROWS = " FROM queue_gate g STRAIGHT_JOIN" + ON_EPOCH;
+  private static final String SELECT =
+      "SELECT %s, %s, IF(i.body_bytes <= ?, i.body, NULL)%s WHERE g.queue_id = ?"
+          .formatted(Sql.columns("i", KEY), Sql.columns("i", FACTS), ROWS);
+  private static final Sql PAGE = new Sql(SELECT + " ORDER BY i.number, i.message_id LIMIT ?");
+  private static final Sql BY_ID = new Sql(SELECT + " AND i.message_id = ? LIMIT 1");
+  private static final Sql BY_NUMBER = new Sql(SELECT + " AND i.number = ?");
+
+  private static final Sql GATE =
+      new Sql(
+          "SELECT g.version, COUNT(i.number), COALESCE(SUM(i.body_bytes), 0),"
+              + " COALESCE(MAX(i.body_bytes), 0) FROM queue_gate g LEFT JOIN"
+              + ON_EPOCH
+              + " WHERE g.queue_id = ? GROUP BY g.version");
+
+  private static final Sql BACKLOG =
+      Sql.numbered(
+          """
+          SELECT %s, w.messages - w.scheduled, w.scheduled, w.oldest FROM queue_counter c,
+            (SELECT COUNT(*) AS messages, COUNT(IF(i.not_before > ?2, 1, NULL)) AS scheduled,
+              MIN(IF(i.not_before > ?2, NULL, GREATEST(i.sent_at, COALESCE(i.not_before, i.sent_at))))
+                AS oldest %s WHERE g.queue_id = ?1) w
+            WHERE c.queue_id = ?1 AND w.messages > 0
+          """
+              .formatted(Sql.columns("c", QueueCounterRow.COLUMNS), ROWS));
+
+  private static final Sql QUEUES_WITH_ROWS =
+      new Sql(
+          "SELECT DISTINCT g.queue_id"
+              + ROWS
+              + " WHERE g.queue_id > ? ORDER BY g.queue_id LIMIT ?");
+
+  private static final Sql DELETE =
+      new Sql(
+          """
+          DELETE i FROM JSON_TABLE(?, '$[*]' COLUMNS (
+            queue_id BIGINT PATH '$[0]', epoch BIGINT PATH '$[1]', number BIGINT PATH '$[2]',
+            message_id VARCHAR(128) CHARACTER SET ascii COLLATE ascii_nopad_bin PATH '$[3]')) k
+            STRAIGHT_JOIN queue_intake i FORCE INDEX (PRIMARY) ON i.queue_id = k.queue_id
+              AND i.epoch = k.epoch AND i.number = k.number AND i.message_id = k.message_id
+          """);
+
+  private static final Sql STORE_BODY =
+      new Sql(
+          "UPDATE queue_intake SET body = ?, encryption_key = ?"
+              + " WHERE queue_id = ? AND epoch = ? AND number = ? AND message_id = ?");
+
+  @PersistenceContext private EntityManager entities;
+
+  /** A row with the rest of its key. */
+  record Stored(long epoch, IntakeRow row) {}
+
+  /**
+   * A gate, and the messages in its intake.
+   *
+   * @param largest the size of the largest message, or 0
+   */
+  public record Gate(long version, Amount waiting, int largest) {}
+
+  /**
+   * Inserts messages of one queue. Inserts nothing and returns false if the gate has another
+   * version, or if another transaction holds or wants its exclusive lock.
+   */
+  public boolean insert(List<IntakeRow> rows, long version) {
+    IntakeRow first = rows.get(0);
+    if (rows.size() == 1) {
+      return INSERT_ONE.execute(
+              entities, Stream.concat(values(first), Stream.of(first.queueId(), version)).toArray())
+          == 1;
+    }
+    List<Long> epochs = PASS_GATE.list(entities, Row::number, first.queueId(), version);
+    epochs.forEach(
+        epoch -> INSERT.run(entities, rows.stream().map(row -> new Stored(epoch, row)).toList()));
+    return !epochs.isEmpty();
+  }
+
+  /** Returns the gate of a queue, read without a lock. */
+  public Optional<Gate> gate(long queueId) {
+    return GATE
+        .list(
+            entities,
+            row -> new Gate(row.number(), new Amount(row.number(), row.number()), row.integer()),
+            queueId)
+        .stream()
+        .findFirst();
+  }
+
+  /** Returns a message with its body, read without a lock. */
+  public Optional<IntakeRow> find(SentId id) {
+    return BY_ID
+        .list(entities, IntakeStore::read, Integer.MAX_VALUE, id.queueId(), id.messageId())
+        .stream()
+        .map(Stored::row)
+        .findFirst();
+  }
+
+  /**
+   * Returns the backlog of a queue together with its intake, at one moment. Its age is that of the
+   * intake alone. Returns nothing if the intake is empty.
+   */
+  public Optional<QueueBacklog> backlog(long queueId, Instant now) {
+    return BACKLOG.list(entities, row -> backlog(row, now), queueId, now).stream().findFirst();
+  }
+
+  /**
+   * Returns the queues whose intake has rows, by ascending id.
+   *
+   * @param after the last id of the page before, or 0
+   */
+  public List<Long> queuesWithRows(long after, int limit) {
+    return QUEUES_WITH_ROWS.list(entities, Row::number, after, limit);
+  }
+
+  /**
+   * Returns the first rows of a queue.
+   *
+   * @param largest larger bodies are not read
+   */
+  List<Stored> page(long queueId, int limit, int largest) {
+    return PAGE.list(entities, IntakeStore::read, largest, queueId, limit);
+  }
+
+  /** Returns the rows with a number, and their bodies. Two nodes may have used the same one. */
+  List<Stored> withNumber(long queueId, long number) {
+    return BY_NUMBER.list(entities, IntakeStore::read, Integer.MAX_VALUE, queueId, number);
+  }
+
+  void delete(List<Stored> rows) {
+    DELETE.execute(
+        entities,
+        JsonList.of(
+            rows,
+            (stored, json) ->
+                json.writeStartArray()
+                    .write(stored.row().queueId())
+                    .write(stored.epoch())
+                    .write(stored.row().number())
+                    .write(stored.row().messageId())
+                    .writeEnd()));
+  }
+
+  void storeBody(Stored stored, EncryptedBody body) {
+    IntakeRow row = stored.row();
+    STORE_BODY.execute(
+        entities,
+        body.bytes(),
+        body.encryptionKey(),
+        row.queueId(),
+        stored.epoch(),
+        row.number(),
+        row.messageId());
+  }
+
+  /** Returns the values of the columns after the epoch. */
+  private static Stream<Object> values(IntakeRow row) {
+    MessageTerms terms = row.terms();
+    return Stream.of(
+        row.number(),
+        terms.messageId(),
+        row.sentAt(),
+        terms.digest().toBytes(),
+        terms.bytes(),
+        terms.notBefore(),
+        terms.expiresAt(),
+        terms.subqueue().priorityUnlessPlain(),
+        terms.subqueue().fairnessKey(),
+        row.body().encryptionKey(),
+        row.body().bytes());
+  }
+
+  private static Stored read(Row row) throws SQLException {
+    long queueId = row.number();
+    long epoch = row.number();
+    long number = row.number();
+    String id = row.text();
+    Instant sentAt = row.instant();
+    MessageTerms terms =
+        new MessageTerms(
+            id,
+            KeyedDigest.stored(row.bytes()),
+            row.integer(),
+            null,
+            row.instant(),
+            row.instant(),
+            null,
+            false,
+            Subqueue.of(row.integerOrNull(), row.text()));
+    EncryptedBody body = EncryptedBody.of(row);
+    return new Stored(
+        epoch, new IntakeRow(queueId, number, sentAt, terms, body.bytes() == null ? null : body));
+  }
+
+  private static QueueBacklog backlog(Row row, Instant now) throws SQLException {
+    QueueBacklog counted = new QueueCounterRow(row).backlog();
+    long ready = row.number();
+    long scheduled = row.number();
+    Instant oldest = row.instant();
+    Long seconds =
+        oldest == null ? null : (Long) Math.max(0, Duration.between(oldest, now).toSeconds());
+    return counted.readyMessages() == null
+        ? new QueueBacklog(null, null, seconds)
+        : new QueueBacklog(
+            counted.readyMessages() + ready, counted.scheduledMessages() + scheduled, seconds);
+  }
+}
