@@ -8,6 +8,7 @@ import io.restante.resource.ResourceId;
 import io.restante.resource.ResourceKind;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -67,11 +68,15 @@ public class CommandBus {
   }
 
   /**
-   * Calls a task with the next command of a resource, or after 5 ms. The commands that the task
-   * runs share the transaction of that command. The task must not wait.
+   * Calls a task with the next command of a resource, or after a time. The commands that the task
+   * runs share the transaction of that command. The task must not wait. It replaces an earlier task
+   * of the resource.
    */
-  public void soon(ResourceId resource, Runnable task) {
-    companions.delay(resource, task);
+  public void withNextCommand(ResourceId resource, Duration latest, Runnable task) {
+    companions.attach(
+        resource,
+        task,
+        CompletableFuture.delayedExecutor(latest.toNanos(), TimeUnit.NANOSECONDS, Runnable::run));
   }
 
   private CompletionStage<Answer<?>> submit(ResourceKind kind, Command<?> command) {

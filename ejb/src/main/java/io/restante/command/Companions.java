@@ -4,6 +4,7 @@ import io.restante.resource.ResourceId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -20,6 +21,7 @@ final class Companions {
   private final AtomicLongArray writes = new AtomicLongArray(4_096);
 
   private final Map<ResourceId, List<Runnable>> waiting = new ConcurrentHashMap<>();
+  private final Map<ResourceId, Runnable> attached = new ConcurrentHashMap<>();
   private final Consumer<Runnable> together;
   private final Executor later;
 
@@ -38,15 +40,34 @@ final class Companions {
       writes.incrementAndGet(slot(resource));
     }
     List<Runnable> others = waiting.remove(resource);
-    if (others == null) {
+    if (others == null && !attached.containsKey(resource)) {
       submission.run();
     } else {
       together.accept(
           () -> {
             submission.run();
-            others.forEach(Runnable::run);
+            runAll(resource, others == null ? List.of() : others);
           });
     }
+  }
+
+  /**
+   * Runs a task with the next command of a resource, or when a timer fires. It replaces an earlier
+   * task of the resource.
+   */
+  void attach(ResourceId resource, Runnable task, Executor timer) {
+    attached.put(resource, task);
+    timer.execute(
+        () -> {
+          if (attached.remove(resource, task)) {
+            task.run();
+          }
+        });
+  }
+
+  private void runAll(ResourceId resource, List<Runnable> submissions) {
+    submissions.forEach(Runnable::run);
+    Optional.ofNullable(attached.remove(resource)).ifPresent(Runnable::run);
   }
 
   /** Submits a command of a consumer: now, or during a lull with the next command. */
@@ -62,12 +83,7 @@ final class Companions {
       lead(resource, phase, noted);
       return;
     }
-    delay(resource, noted);
-  }
-
-  /** Runs a submission with the next command of a resource, or when its time is over. */
-  void delay(ResourceId resource, Runnable submission) {
-    List<Runnable> first = new ArrayList<>(List.of(submission));
+    List<Runnable> first = new ArrayList<>(List.of(noted));
     waiting.compute(
         resource,
         (same, earlier) -> {
@@ -75,7 +91,7 @@ final class Companions {
             later.execute(() -> submit(resource, first));
             return first;
           }
-          earlier.add(submission);
+          earlier.add(noted);
           return earlier;
         });
   }
@@ -91,7 +107,7 @@ final class Companions {
           return isLeft.get() ? null : present;
         });
     if (isLeft.get()) {
-      together.accept(() -> due.forEach(Runnable::run));
+      together.accept(() -> runAll(resource, due));
     }
   }
 

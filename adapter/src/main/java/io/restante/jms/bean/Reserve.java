@@ -17,10 +17,10 @@ final class Reserve {
   static final Duration HOLD = Duration.ofMillis(100);
 
   /** A bean may lease in advance as many messages as it has finished in this time. */
-  static final Duration PERIOD = Duration.ofMillis(20);
+  static final Duration PERIOD = Duration.ofMillis(40);
 
-  /** With fewer messages in a period, the bean is slower than its receives. */
-  static final int LEAST_PACE = 8;
+  /** With fewer messages in a period, a receive for each of them costs the bean little. */
+  static final int LEAST_PACE = 4;
 
   /** With this many bytes, the reserve asks for no more messages. */
   static final int MOST_BYTES = 4 << 20;

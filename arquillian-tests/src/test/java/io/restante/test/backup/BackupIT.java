@@ -1,7 +1,10 @@
 package io.restante.test.backup;
 
+import static io.restante.test.jms.Application.patiently;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.restante.test.commit.Step;
+import io.restante.test.commit.Steps;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.group.RestGroup;
 import io.restante.test.harness.TestServer;
@@ -46,6 +49,7 @@ class BackupIT {
           "count outbox events",
           "purge the inbox",
           "apply due transitions of messages",
+          "take in messages of applications",
           "delete old receipts",
           "count the backlogs of queues",
           "delete finished sagas",
@@ -120,6 +124,41 @@ class BackupIT {
                 assertThat((double) pages)
                     .as(operation)
                     .isLessThanOrEqualTo(MOST * without.get(operation) + 1));
+  }
+
+  @Test
+  void searchOfAnIntakePassesNeitherEarlierEpochsNorOtherQueues() throws SQLException {
+    RestQueue idle = Steps.withGate(TestServer::openDatabase, RestQueue.in(domain, Map.of()));
+    RestQueue busy = Steps.withGate(TestServer::openDatabase, RestQueue.in(domain, Map.of()));
+    busy.pause().expect(200);
+    Runnable searches =
+        () -> {
+          idle.receive().expect(200);
+          busy.receive();
+          Timers.trigger("take in messages of applications");
+        };
+    long without = pagesOf(searches);
+
+    try (Steps application = Steps.onSharedServer();
+        HeldSnapshot backup = new HeldSnapshot(TestServer.openDatabase())) {
+      for (int i = 0; i < 10; i++) {
+        application.commit(
+            new Step().send(busy, Map.of("payload", "x".repeat(1_000), "times", 500)));
+        long sent = 500L * (i + 1);
+        patiently().until(() -> busy.counter("storedMessages") == sent);
+      }
+      String epoch =
+          "SELECT g.epoch FROM queue_gate g JOIN queue q ON q.id = g.queue_id WHERE q.name = ?";
+      patiently().until(() -> Rows.count(epoch, busy.name()) == 2);
+
+      long with = pagesOf(searches);
+      System.out.printf(
+          "BACKUP pages of the intake without a snapshot %d, with one %d%n", without, with);
+      // The deleted rows fill more than 300 pages. The index has grown from one level to two.
+      assertThat(with).isLessThanOrEqualTo(2 * without);
+      backup.requireHeld();
+    }
+    busy.delete(true).expect(204);
   }
 
   /** Sets the counters as if the queue had already assigned the sequences of {@link ManyRows}. */

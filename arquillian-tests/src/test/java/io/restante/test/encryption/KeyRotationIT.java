@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.restante.test.commit.Steps;
 import io.restante.test.fixture.RestLeases;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.group.RestGroup;
@@ -22,6 +23,7 @@ import io.restante.test.queue.RestQueue;
 import io.restante.test.record.RestCollection;
 import io.restante.test.request.Refusals;
 import io.restante.test.route.ScheduleCalls;
+import io.restante.test.start.Timers;
 import io.restante.test.topic.RestTopic;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -69,6 +71,7 @@ class KeyRotationIT {
       List.of(
           "envelope",
           "queue_body",
+          "queue_intake",
           "topic_latest",
           "record",
           "schedule_content",
@@ -90,6 +93,8 @@ class KeyRotationIT {
   private static RestMailbox drained;
   private static RestQueue queue;
   private static RestQueue target;
+  private static RestQueue full;
+  private static RestQueue takenInLater;
   private static RestTopic topic;
   private static RestCollection stock;
   private static List<RestLeases<?, ?>> withDeadLetter;
@@ -115,6 +120,10 @@ class KeyRotationIT {
     submit(IntStream.range(0, ENVELOPES).mapToObj(i -> "m" + i).toList());
     queue = RestQueue.in(fixture, Map.of());
     queue.enqueueAll(IntStream.range(0, ENVELOPES).mapToObj(i -> "q" + i).toList());
+    try (Steps application = Steps.on(own, 0)) {
+      full = withRowInIntake(fixture, application);
+      takenInLater = withRowInIntake(fixture, application);
+    }
     topic = RestTopic.withLatest(fixture, "before");
     topic.publish("copied", Map.of("key", "during")).expect(201);
     topic.publish("retained").expect(201);
@@ -135,6 +144,13 @@ class KeyRotationIT {
     drained.submit("drained").expect(201);
     drain = keyed(0, "drain").drain(1).expect(200);
     oldCursor = mailbox.pull("limit=10").expect(200).text("nextCursor");
+  }
+
+  private static RestQueue withRowInIntake(TestDomain fixture, Steps application) {
+    RestQueue small =
+        Steps.withGate(own::openDatabase, RestQueue.in(fixture, Map.of("maxStoredMessages", 2)));
+    application.leaveInIntake(small, Map.of("payload", "in the intake"));
+    return small;
   }
 
   @AfterAll
@@ -179,6 +195,19 @@ class KeyRotationIT {
       assertThat(replayed.header("Idempotency-Replayed")).hasValue("true");
       assertThat(replayed.text()).isEqualTo(drain.text());
     }
+    try (Management other = own.management(1)) {
+      Timers.suspend(other, "take in messages of applications");
+      takenInLater.put(Map.of("maxStoredMessages", 3)).expect(200);
+      takenInLater.receive().expect(200);
+      Timers.activate(other, "take in messages of applications");
+    }
+    assertThat(
+            reencryption.number(
+                "SELECT b.encryption_key FROM queue_body b JOIN queue q ON q.id = b.queue_id WHERE b.sequence = 3 AND q.name = '%s'"
+                    .formatted(takenInLater.name())))
+        .as("a message that is taken in gets the current key")
+        .isEqualTo(newKey);
+
     topic.purge(2).expect(200);
     assertThat(
             reencryption.number(
@@ -303,6 +332,7 @@ class KeyRotationIT {
     assertThat(RestCollection.keys(BATCH + 1))
         .allSatisfy(
             key -> assertThat(stock.as(own.admin(1)).read(key).text("value")).isEqualTo(key));
+    assertThat(Steps.takeAll(full.as(own.admin(1)))).hasSize(3).endsWith("in the intake");
     assertThat(own.admin(1).get(ScheduleCalls.saga(target)).text("data")).isEqualTo("stored");
     assertThat(own.admin(1).get(pushed).text("url")).isEqualTo(PUSH_URL);
     own.admin(1).delete(pushed).expect(204);

@@ -62,11 +62,7 @@ class BeansOnGaleraIT {
             .databaseUrl(same -> galera.url().replace(proxy.getAuthority(), relay.address()))
             .build();
     galera.startSingleServer(own.database().password());
-    GaleraServer first = galera.servers().get(0);
-    first.execute("CREATE DATABASE shop");
-    first.execute(
-        "CREATE TABLE shop.booking (id BIGINT AUTO_INCREMENT PRIMARY KEY, order_id VARCHAR(200))");
-    first.execute("GRANT ALL ON shop.* TO restante@127.0.0.1");
+    galera.addShop();
     own.node(0).start().awaitReady();
     galera.switchGaleraOn();
     galera.addServers();

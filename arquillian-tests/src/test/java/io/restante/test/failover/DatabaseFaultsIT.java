@@ -25,9 +25,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /**
- * Two nodes under load over REST, AMQP and a push, while their connections are cut, silenced and
- * redirected, and the primary becomes read-only or changes. The test prints how long each kind of
- * fault has stopped the clients.
+ * Two nodes under load over REST, AMQP, a push and an application, while their connections are cut,
+ * silenced and redirected, and the primary becomes read-only or changes. The test prints how long
+ * each kind of fault has stopped the clients.
  */
 @OnOwnServer
 @Isolated
@@ -48,7 +48,8 @@ class DatabaseFaultsIT {
           RestClient.atAnyOf(() -> own.baseUri(ThreadLocalRandom.current().nextInt(own.size())))
               .withToken(own.adminToken());
       try (PushBook push = new PushBook(TestDomain.newDomain(own.admin(0)));
-          Books books = new Books(own, push);
+          StepBook steps = new StepBook(own, setup::openPrimary).deployOn(0).deployOn(1);
+          Books books = new Books(own, push, steps);
           Workload commands = new AtomicWorkload(anyNode, 2);
           Workload amqp = new AmqpWorkload(own)) {
         books.start();

@@ -111,4 +111,13 @@ final class GaleraCluster implements AutoCloseable {
     }
     servers.forEach(GaleraServer::close);
   }
+
+  /** Creates the schema of an application. */
+  void addShop() throws SQLException {
+    GaleraServer first = servers().get(0);
+    first.execute("CREATE DATABASE shop");
+    first.execute(
+        "CREATE TABLE shop.booking (id BIGINT AUTO_INCREMENT PRIMARY KEY, order_id VARCHAR(200))");
+    first.execute("GRANT ALL ON shop.* TO restante@127.0.0.1");
+  }
 }

@@ -63,6 +63,7 @@ class HighAvailabilityIT {
   /** Other tests run beside this one, and may make each pause several times as long. */
   private static final Duration CALL_TIMEOUT = Duration.ofMinutes(3);
 
+  private static final String ENABLE_INTAKE = "/admin/features/queue-intake/enable";
   private static final int CONFLICTS = 10;
   private static final int LARGE = 250_000;
   private static final int BATCH = 100;
@@ -76,6 +77,7 @@ class HighAvailabilityIT {
 
   private JavaClientBook application;
   private Books books;
+  private StepBook steps;
 
   @BeforeAll
   static void start() throws IOException, InterruptedException, SQLException {
@@ -98,13 +100,16 @@ class HighAvailabilityIT {
       throws IOException, SQLException, GeneralSecurityException {
     List<RestClient> entrances = List.of(installation.admin(), installation.admin());
     try (JavaClientBook java = new JavaClientBook(javaClient());
-        Books all = new Books(own, entrances, java)) {
+        StepBook bean = new StepBook(own, () -> galera.writer().connect());
+        Books all = new Books(own, entrances, java, bean)) {
+      steps = bean;
       application = java;
       books = all;
       books.start();
       awaitProgressAfter("the start");
 
       upgradeOneNodeAfterTheOther();
+      switchTheIntakeOn();
       killTheWriterAndBringItBack();
       cutTheWriterOff();
       moveTheWrites();
@@ -125,6 +130,7 @@ class HighAvailabilityIT {
     String oldSchema = check(1, "schema");
     upgrade(0, Installation.THIS_BUILD);
     patiently().until(() -> check(0, "nodes").equals("1 with an earlier build"));
+    steps.deployOn(0);
     awaitProgressAfter("the upgrade of the first node");
 
     books.slowlyDuring(() -> installation.redeploy(1));
@@ -136,11 +142,22 @@ class HighAvailabilityIT {
 
     upgrade(1, installation.previousRelease());
     awaitProgressAfter("a start of the previous release beside this build");
+    patiently().until(() -> check(0, "nodes").equals("1 with an earlier build"));
+    own.admin(0).post(ENABLE_INTAKE, Map.of()).expect(503);
     awaitWritesAt(1);
 
     upgrade(1, Installation.THIS_BUILD);
     awaitProgressAfter("the upgrade of the second node");
     awaitWritesAt(1);
+  }
+
+  private void switchTheIntakeOn() {
+    steps.deployOn(1);
+    awaitProgressAfter("the deployment of the second application");
+    assertThat(steps.writes(true)).isPositive();
+    assertThat(steps.writes(false)).isZero();
+    patiently().until(() -> own.admin(0).post(ENABLE_INTAKE, Map.of()).status() == 204);
+    patiently().until(() -> steps.writes(false) > 0);
   }
 
   private void upgrade(int node, Path ear) throws IOException {

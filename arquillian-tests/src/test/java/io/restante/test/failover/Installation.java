@@ -58,6 +58,7 @@ final class Installation implements AutoCloseable {
   /** The release creates its schema before Galera is on, because it cannot do so later. */
   void start() throws IOException, SQLException {
     galera.startSingleServer(own.database().password());
+    galera.addShop();
     // With a key file, both nodes can start at the same time.
     Files.createDirectories(own.keyFile().getParent());
     Files.copy(Baseline.FORMAT_2.file("keys.json"), own.keyFile());

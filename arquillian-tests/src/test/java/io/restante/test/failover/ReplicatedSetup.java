@@ -65,6 +65,10 @@ final class ReplicatedSetup implements AutoCloseable {
     return own;
   }
 
+  Connection openPrimary() throws SQLException {
+    return own.openAsAdministrator(primary);
+  }
+
   List<Relay> relays() {
     return List.of(movingAddress, firstHost, secondHost);
   }

@@ -118,7 +118,7 @@ record EventRangesIT(RestGroup group) {
   @Test
   void eachEventHasItsOwnRowUntilAnAdministratorSwitchesRangesOn() {
     RestClient admin = group.caller();
-    Rows.change("DELETE FROM feature");
+    Rows.change("DELETE FROM feature WHERE name = 'event-ranges'");
     try {
       assertThat(admin.get("/admin/features").json().at("/features/0/enabled").asBoolean(true))
           .isFalse();

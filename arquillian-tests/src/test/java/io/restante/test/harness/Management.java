@@ -46,7 +46,9 @@ public final class Management implements AutoCloseable {
   public ModelNode execute(ModelNode operation) {
     ModelNode answer = answer(operation);
     if (!answer.get("outcome").asString().equals("success")) {
-      throw new AssertionError(operation + " answered " + answer);
+      // The operation itself may have all bytes of an archive.
+      throw new AssertionError(
+          operation.get("operation") + " at " + operation.get("address") + " answered " + answer);
     }
     return answer.get("result");
   }

@@ -69,7 +69,7 @@ public final class Application implements AutoCloseable {
   }
 
   /** Returns a wait that is long enough for a busy machine. */
-  static ConditionFactory patiently() {
+  public static ConditionFactory patiently() {
     return await()
         .pollInSameThread()
         .pollInterval(Duration.ofMillis(50))

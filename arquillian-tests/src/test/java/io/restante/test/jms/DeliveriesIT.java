@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
@@ -46,6 +47,8 @@ class DeliveriesIT {
   @Test
   void rowAndReplyAndAcknowledgementAreOneLocalCommit(@TempDir Path directory) throws Exception {
     application.bean().deploy().awaitState(application.send("first"), "ACKED");
+    // The first delivery gives both queues their gates. A look without them is valid for a second.
+    patiently().during(Duration.ofSeconds(1)).until(() -> gates() == 2);
     Path log = directory.resolve("general.log");
     own.administerDatabase("SET GLOBAL general_log_file = '" + log + "'");
     own.administerDatabase("SET GLOBAL general_log = ON");
@@ -55,12 +58,14 @@ class DeliveriesIT {
       own.administerDatabase("SET GLOBAL general_log = OFF");
     }
 
-    // The send inserts a message, and the acknowledgement deletes a body.
     List<String> statements = transactionWithTheBooking(Files.readString(log, ISO_8859_1));
     assertThat(statements.get(0)).contains("insert into shop.booking");
     assertThat(statements.subList(1, statements.size()))
-        .anyMatch(sql -> sql.contains("insert into queue_message"))
-        .anyMatch(sql -> sql.contains("delete b from"));
+        .filteredOn(sql -> !sql.startsWith("select") || sql.contains("for update"))
+        .satisfiesExactly(
+            send -> assertThat(send).startsWith("insert into queue_intake"),
+            acknowledgement ->
+                assertThat(acknowledgement).startsWith("update queue_message set marked_at"));
     assertThat(application.rows())
         .containsExactly(application.text("first"), application.text("second"));
     assertThat(application.takeReplies()).isEqualTo(application.rows());
@@ -69,6 +74,18 @@ class DeliveriesIT {
         ResultSet row = query.executeQuery("SHOW GLOBAL STATUS LIKE 'Com_xa_start'")) {
       assertThat(row.next()).isTrue();
       assertThat(row.getLong(2)).isZero();
+    }
+  }
+
+  private int gates() throws SQLException {
+    try (Connection database = own.openDatabase();
+        Statement query = database.createStatement();
+        ResultSet row =
+            query.executeQuery(
+                "SELECT COUNT(*) FROM queue_gate g JOIN queue q ON q.id = g.queue_id WHERE q.name LIKE '%s%%'"
+                    .formatted(application.name()))) {
+      row.next();
+      return row.getInt(1);
     }
   }
 

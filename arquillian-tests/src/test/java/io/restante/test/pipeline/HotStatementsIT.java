@@ -122,6 +122,7 @@ class HotStatementsIT {
   private static RestQueue strict;
   private static RestQueue empty;
   private static OwnServer own;
+  private static String sent;
   private static Collection<HotStatement> statements;
 
   @BeforeAll
@@ -173,7 +174,8 @@ class HotStatementsIT {
         .atMost(Duration.ofMinutes(2))
         .untilAsserted(() -> assertThat(missing(text(log, from))).isEmpty());
     try (Connection connection = own.openDatabase()) {
-      statements = HotStatement.explained(text(log, from), connection);
+      sent = text(log, from);
+      statements = HotStatement.explained(sent, connection);
     }
     Path written =
         Path.of(System.getProperty("restante.test.dir")).resolveSibling("statements.txt");
@@ -196,6 +198,14 @@ class HotStatementsIT {
   void noStatementReadsAWholeTable() {
     assertThat(statements).hasSizeGreaterThan(12);
     assertThat(statements).allSatisfy(HotStatement::requireIndexed);
+  }
+
+  @Test
+  void queuesThatNoApplicationUsesReadNoIntakeAndLockNoLeasedMessage() {
+    assertThat(sent.contains("ORDER BY i.number")).isFalse();
+    assertThat(statements)
+        .extracting(HotStatement::text)
+        .noneMatch(text -> text.contains("queue_message m") && text.contains("FOR UPDATE"));
   }
 
   /**

@@ -10,13 +10,18 @@ import java.sql.SQLException;
 import java.time.Duration;
 
 /** A lock on the counters of a queue, held by a transaction of the test until this is closed. */
-final class HeldQueue implements AutoCloseable {
+public final class HeldQueue implements AutoCloseable {
   private static final Duration LIMIT = Duration.ofSeconds(30);
 
   private final Connection holder;
 
-  HeldQueue(RestQueue queue) throws SQLException {
-    holder = TestServer.openDatabase();
+  public HeldQueue(RestQueue queue) throws SQLException {
+    this(TestServer.openDatabase(), queue);
+  }
+
+  /** Locks a queue of another server. {@link #close} also closes the connection. */
+  public HeldQueue(Connection database, RestQueue queue) throws SQLException {
+    holder = database;
     holder.setAutoCommit(false);
     long id =
         number(

@@ -66,6 +66,9 @@ final class ModelQueue {
     /** Whether it is ready, and known to be the first of its ordering key. */
     boolean placed;
 
+    /** Whether an application has acknowledged it, and its node has died before the batch. */
+    boolean marked;
+
     String state;
     long version = 1;
     int generation = 1;
@@ -89,6 +92,15 @@ final class ModelQueue {
       version++;
       leaseUntil = null;
       placed = false;
+      marked = false;
+    }
+
+    String shownState() {
+      return marked ? "ACKED" : state;
+    }
+
+    long shownVersion() {
+      return marked ? version + 1 : version;
     }
 
     private boolean isTerminal() {
@@ -192,12 +204,22 @@ final class ModelQueue {
     return got;
   }
 
+  /** Returns true if a lease of a message can be settled. */
+  boolean isOpen(String id, int lease, int generation) {
+    Message message = messages.get(id);
+    return message.shownState().equals("LEASED")
+        && message.leases == lease
+        && message.generation == generation;
+  }
+
   /** Settles a lease. Refuses it if the message has another lease or generation now. */
   String settle(String how, String id, int lease, int generation, Duration length) {
     Message message = messages.get(id);
-    if (!message.state.equals("LEASED")
-        || message.leases != lease
-        || message.generation != generation) {
+    if (!isOpen(id, lease, generation)) {
+      if (message.marked) {
+        pass(message);
+        placeHeads();
+      }
       return "STALE_LEASE";
     }
     switch (how) {
@@ -226,10 +248,10 @@ final class ModelQueue {
 
   String cancel(String id, long version) {
     Message message = messages.get(id);
-    if (message.version != version) {
+    if (message.shownVersion() != version) {
       return "REVISION_CONFLICT";
     }
-    if (message.isTerminal()) {
+    if (message.isTerminal() || message.marked) {
       return "CONFLICT";
     }
     message.become("CANCELLED");
@@ -264,7 +286,7 @@ final class ModelQueue {
 
   String redrive(String id, long version) {
     Message message = messages.get(id);
-    if (message.version != version) {
+    if (message.shownVersion() != version) {
       return "REVISION_CONFLICT";
     }
     if (!message.isParked() || isExpired(message)) {
@@ -283,7 +305,7 @@ final class ModelQueue {
 
   String park(String id, long version) {
     Message message = messages.get(id);
-    if (message.version != version) {
+    if (message.shownVersion() != version) {
       return "REVISION_CONFLICT";
     }
     if (!message.state.equals("PENDING_DEAD_LETTER") || isExpired(message)) {
@@ -318,7 +340,9 @@ final class ModelQueue {
   }
 
   private void pass(Message message) {
-    if (message.state.equals("LEASED") && message.attempts >= maxAttempts) {
+    if (message.marked) {
+      message.become("ACKED");
+    } else if (message.state.equals("LEASED") && message.attempts >= maxAttempts) {
       park(message);
     } else if (isExpired(message)) {
       message.become("EXPIRED");

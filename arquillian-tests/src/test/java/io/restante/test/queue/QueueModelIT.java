@@ -3,6 +3,8 @@ package io.restante.test.queue;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.restante.test.commit.Step;
+import io.restante.test.commit.Steps;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.Soak;
@@ -11,6 +13,9 @@ import io.restante.test.harness.TestServer;
 import io.restante.test.queue.RestQueue.Given;
 import io.restante.test.request.Rows;
 import io.restante.test.start.Timers;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -34,7 +39,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class QueueModelIT {
 
   private static final int STEPS = Soak.size(180, 1_000);
-  private static final String TIMER = "apply due transitions of messages";
+  private static final List<String> TIMERS =
+      List.of("apply due transitions of messages", "take in messages of applications");
 
   /** The largest body in bytes. */
   private static final int LARGEST = 70;
@@ -50,34 +56,39 @@ class QueueModelIT {
   private static final List<String> TENANTS = List.of("", "x", "y", "z");
 
   private static TestDomain domain;
+  private static Steps application;
 
   @BeforeAll
   static void makeDomain() {
     domain = TestDomain.newDomain();
+    application = Steps.onSharedServer();
   }
 
-  /** Stops the timer, which would change messages between two comparisons. */
+  /** Stops the timers, which would change messages between two comparisons. */
   @BeforeAll
   static void suspendTimer() {
-    Timers.suspend(TestServer.management(), TIMER);
+    TIMERS.forEach(timer -> Timers.suspend(TestServer.management(), timer));
   }
 
   @AfterAll
   static void releaseClock() {
     StoppedClock.release();
-    Timers.activate(TestServer.management(), TIMER);
+    TIMERS.forEach(timer -> Timers.activate(TestServer.management(), timer));
+    application.close();
   }
 
   @ParameterizedTest
   @CsvSource({
-    "COMPETING,      CONTINUE, 3, 8,  100, 2,  400,  9000, 400, 1, false",
-    "COMPETING,      CONTINUE, 2, 40, 3,   1,  4000, 140,  999, 2, false",
-    "STRICT_PER_KEY, CONTINUE, 2, 12, 100, 3,  4000, 130,  110, 3, false",
-    "STRICT_PER_KEY, BLOCK,    2, 12, 100, 1,  300,  9000, 70,  4, false",
-    "STRICT_PER_KEY, BLOCK,    1, 30, 2,   4,  1200, 100,  90,  5, false",
-    "COMPETING,      CONTINUE, 3, 40, 100, 9,  4000, 9000, 999, 6, true",
-    "COMPETING,      CONTINUE, 2, 30, 6,   2,  4000, 300,  999, 7, true",
-    "STRICT_PER_KEY, BLOCK,    2, 40, 100, 2,  4000, 9000, 999, 9, true"
+    "COMPETING,      CONTINUE, 3, 8,  100, 2,  400,  9000, 400, 1, PLAIN",
+    "COMPETING,      CONTINUE, 2, 40, 3,   1,  4000, 140,  999, 2, PLAIN",
+    "STRICT_PER_KEY, CONTINUE, 2, 12, 100, 3,  4000, 130,  110, 3, PLAIN",
+    "STRICT_PER_KEY, BLOCK,    2, 12, 100, 1,  300,  9000, 70,  4, PLAIN",
+    "STRICT_PER_KEY, BLOCK,    1, 30, 2,   4,  1200, 100,  90,  5, PLAIN",
+    "COMPETING,      CONTINUE, 3, 40, 100, 9,  4000, 9000, 999, 6, SUBQUEUES",
+    "COMPETING,      CONTINUE, 2, 30, 6,   2,  4000, 300,  999, 7, SUBQUEUES",
+    "STRICT_PER_KEY, BLOCK,    2, 40, 100, 2,  4000, 9000, 999, 9, SUBQUEUES",
+    "COMPETING,      CONTINUE, 2, 999, 5,  3,  99999, 300, 999, 10, APPLICATION",
+    "STRICT_PER_KEY, BLOCK,    2, 12, 100, 2,  4000, 9000, 999, 11, APPLICATION"
   })
   void queueBehavesLikeTheModel(
       String ordering,
@@ -90,7 +101,7 @@ class QueueModelIT {
       int inFlightBytes,
       int deadBytes,
       long seed,
-      boolean subqueues) {
+      Extra extra) {
     Instant start = Instant.now().truncatedTo(ChronoUnit.MILLIS);
     StoppedClock.at(start);
     RestQueue queue =
@@ -117,12 +128,23 @@ class QueueModelIT {
             parkedHead.equals("BLOCK"),
             Duration.ofSeconds(1),
             start);
-    Run run = new Run(queue, model, new Random(seed), start, subqueues);
+    Run run = new Run(queue, model, new Random(seed), start, extra);
+    if (extra == Extra.APPLICATION) {
+      Steps.withGate(TestServer::openDatabase, queue);
+    }
     for (int step = 0; step < STEPS; step++) {
       run.step();
     }
     run.compareAll();
     QueueBooks.requireRight(queue);
+  }
+
+  /** What a run does besides the operations on plain messages over REST. */
+  enum Extra {
+    PLAIN,
+    SUBQUEUES,
+    /** An application sends and acknowledges. Its node often seems to die before the batch. */
+    APPLICATION
   }
 
   /** A delivery, which the test may settle too late, with the number of its lease in the model. */
@@ -133,13 +155,15 @@ class QueueModelIT {
     private final ModelQueue model;
     private final Random random;
     private final boolean subqueues;
+    private final boolean atCommit;
     private final List<String> ids = new ArrayList<>();
     private final List<Held> held = new ArrayList<>();
     private final List<String> log = new ArrayList<>();
     private Instant now;
 
-    Run(RestQueue queue, ModelQueue model, Random random, Instant now, boolean subqueues) {
-      this.subqueues = subqueues;
+    Run(RestQueue queue, ModelQueue model, Random random, Instant now, Extra extra) {
+      this.subqueues = extra == Extra.SUBQUEUES;
+      this.atCommit = extra == Extra.APPLICATION;
       this.queue = queue;
       this.model = model;
       this.random = random;
@@ -149,6 +173,10 @@ class QueueModelIT {
     void step() {
       if (random.nextInt(3) == 0) {
         Rows.forgetQueues();
+      }
+      if (atCommit && !ids.isEmpty() && random.nextInt(5) < 2) {
+        useApplication();
+        return;
       }
       switch (random.nextInt(ids.isEmpty() ? 1 : subqueues ? 17 : 12)) {
         case 0, 1, 2, 12, 13, 14 -> enqueue();
@@ -197,6 +225,99 @@ class QueueModelIT {
       }
     }
 
+    private void useApplication() {
+      int what = random.nextInt(12);
+      if (what == 0) {
+        purge();
+        log.add("purge");
+        compareAll();
+      } else if (what < 5 && !model.isStrict()) {
+        sendAtCommit();
+      } else {
+        receive();
+        acknowledgeAtCommit();
+      }
+    }
+
+    private void purge() {
+      queue.caller().post(queue.path() + "/purge", Map.of("before", now.toString())).expect(200);
+      model.purge();
+    }
+
+    private void sendAtCommit() {
+      Instant notBefore = random.nextInt(3) == 0 ? now.plusMillis(random.nextInt(3_000)) : null;
+      Instant expiresAt =
+          random.nextInt(3) == 0 ? now.plusMillis(3_000 + random.nextInt(9_000)) : null;
+      Map<String, Object> fields = new HashMap<>(Map.of("payload", "x"));
+      put(fields, "notBefore", notBefore);
+      put(fields, "expiresAt", expiresAt);
+      String id = sendAndDie(new Step().send(queue, fields)).ids().get(0);
+      assertThat(model.enqueue(id, null, ModelTurns.PLAIN, 1 + FRAME, notBefore, expiresAt))
+          .isEqualTo(ModelQueue.OK);
+      ids.add(id);
+      log.add("send at commit " + id + " " + fields);
+      compare(id);
+    }
+
+    private void acknowledgeAtCommit() {
+      if (held.isEmpty()) {
+        return;
+      }
+      Held lease = held.get(Math.max(0, held.size() - 1 - random.nextInt(3)));
+      String id = lease.delivery().messageId();
+      Step step = new Step().ack(queue, lease.delivery());
+      if (!model.isOpen(id, lease.lease(), lease.delivery().generation())) {
+        assertThat(application.run(step)).as("%s", log).isEqualTo("STALE_LEASE");
+      } else if (random.nextBoolean()) {
+        application.commit(step);
+        model.settle("ack", id, lease.lease(), lease.delivery().generation(), LEASE);
+      } else {
+        // A dead node leaves only the mark, and no new stamp.
+        execute(
+            "UPDATE queue_message SET marked_at = enqueued_at WHERE message_id = '%s' AND queue_id = %d"
+                .formatted(id, QueueRows.key(queue)));
+        model.messages().get(id).marked = true;
+      }
+      awaitBatch();
+      log.add("acknowledge at commit " + id + " " + model.messages().get(id).marked);
+      compare(id);
+    }
+
+    /**
+     * Commits a send. Hides its row from the batch that follows, so that it waits in the intake.
+     */
+    @SuppressWarnings("try") // The lock is only held.
+    private Steps.Outcome sendAndDie(Step step) {
+      awaitBatch();
+      String flip =
+          "UPDATE queue_intake SET epoch = -epoch WHERE queue_id = " + QueueRows.key(queue);
+      Steps.Outcome outcome;
+      try (HeldQueue locked = new HeldQueue(queue)) {
+        outcome = application.start(step).join();
+        assertThat(outcome.code()).as("%s", log).isEqualTo(Steps.COMMITTED);
+        execute(flip);
+      } catch (SQLException e) {
+        throw new IllegalStateException(e);
+      }
+      awaitBatch();
+      execute(flip);
+      return outcome;
+    }
+
+    /** Runs a receive that gets no message. It follows the batch of each earlier commit. */
+    private void awaitBatch() {
+      assertThat(RestQueue.deliveries(queue.receive(Map.of("maxBytes", 1)))).isEmpty();
+    }
+
+    private static void execute(String sql) {
+      try (Connection database = TestServer.openDatabase();
+          Statement statement = database.createStatement()) {
+        assertThat(statement.executeUpdate(sql)).isOne();
+      } catch (SQLException e) {
+        throw new IllegalStateException(e);
+      }
+    }
+
     private void changeLimits() {
       int perKey = random.nextInt(3);
       boolean slow = random.nextInt(4) == 0;
@@ -210,8 +331,7 @@ class QueueModelIT {
     private void disturb() {
       int what = random.nextInt(8);
       if (what == 0) {
-        queue.caller().post(queue.path() + "/purge", Map.of("before", now.toString())).expect(200);
-        model.purge();
+        purge();
       } else if (what < 3) {
         queue
             .caller()
@@ -293,7 +413,7 @@ class QueueModelIT {
       String id = any(ids);
       String what = any(List.of("cancel", "redrive", "redrive", "park"));
       ModelQueue.Message message = model.messages().get(id);
-      long version = random.nextInt(6) == 0 ? message.version + 1 : message.version;
+      long version = message.shownVersion() + (random.nextInt(6) == 0 ? 1 : 0);
 
       Reply reply =
           queue
@@ -317,7 +437,7 @@ class QueueModelIT {
     private void advance() {
       now = now.plusMillis(1 + random.nextInt(8_000));
       StoppedClock.at(now);
-      assertThat(RestQueue.deliveries(queue.receive(Map.of("maxBytes", 1)))).isEmpty();
+      awaitBatch();
       model.advance(now);
       log.add("advance to " + now);
       compareAll();
@@ -325,7 +445,10 @@ class QueueModelIT {
 
     void compareAll() {
       ids.forEach(this::compare);
-      if (subqueues) {
+      if (atCommit) {
+        awaitBatch();
+      }
+      if (subqueues || atCommit) {
         Reply check = queue.caller().post("/admin/check", Map.of("queuePattern", queue.name()));
         assertThat(check.expect(200).json().required("inconsistent")).as("%s", log).isEmpty();
       }
@@ -360,8 +483,8 @@ class QueueModelIT {
           .as("%s after %s", id, log)
           .isEqualTo(
               List.of(
-                  wanted.state,
-                  wanted.version,
+                  wanted.shownState(),
+                  wanted.shownVersion(),
                   wanted.generation,
                   wanted.attempts,
                   wanted.bytes,

@@ -2,14 +2,10 @@ package io.restante.test.shop;
 
 import io.restante.access.Caller;
 import io.restante.queue.Delivery;
-import io.restante.queue.DeliverySettlement;
-import io.restante.queue.OutgoingMessage;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.Queues;
-import io.restante.queue.Settlement;
 import jakarta.ejb.EJB;
 import jakarta.ejb.Stateless;
-import java.util.Map;
 
 @Stateless
 public class QuestionWorker {
@@ -25,9 +21,7 @@ public class QuestionWorker {
   /** Stores the booking, the answer and the acknowledgement in one transaction. */
   public void answer(Delivery question, String answer) {
     bookings.book(question.messageId());
-    queues.enqueue(
-        ME, new OutgoingMessage(ANSWERS, question.messageId(), answer, Map.of(), null, null, null));
-    queues.settle(
-        ME, QUESTIONS, Settlement.ACK, new DeliverySettlement(question.token(), null, null));
+    queues.enqueueAtCommit(ME, ANSWERS, answer);
+    queues.acknowledgeAtCommit(ME, QUESTIONS, question.token());
   }
 }

@@ -28,6 +28,7 @@ class TimersIT {
     "reconcile outbox events, 9/10",
     "count outbox events, 8/10",
     "apply due transitions of messages, *",
+    "take in messages of applications, *",
     "delete old receipts, 4/10",
     "count the backlogs of queues, 7/10",
     "delete abandoned temporary queues, 6/10",

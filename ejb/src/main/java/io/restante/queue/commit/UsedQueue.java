@@ -3,6 +3,7 @@ package io.restante.queue.commit;
 import io.restante.queue.message.MessageMark;
 import io.restante.queue.store.QueueEntry;
 import io.restante.queue.store.ReadyMessages.Amount;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -26,6 +27,9 @@ final class UsedQueue {
   /** The timers of their leases finish the messages beyond this number. */
   static final int MOST_MARKS = 10_000;
 
+  /** The follow-ups of a busy queue have this distance, because each costs more than a commit. */
+  static final Duration INTERVAL = Duration.ofMillis(50);
+
   private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final QueueEntry entry;
@@ -40,6 +44,7 @@ final class UsedQueue {
   private Amount committed = Amount.NONE;
   private List<MessageMark> marks = new ArrayList<>();
   private boolean scheduled;
+  private Long lastBegin;
   private int running;
   private long rowsOfEpoch;
 
@@ -101,19 +106,27 @@ final class UsedQueue {
     work.marks().stream().limit(MOST_MARKS - marks.size()).forEach(marks::add);
   }
 
-  /** Returns true if the caller must call {@link #begin} soon, because work waits for nothing. */
-  synchronized boolean schedule() {
-    boolean isNeeded = !scheduled && mayBegin();
-    scheduled |= isNeeded;
-    return isNeeded;
+  /**
+   * Returns after which time the caller must call {@link #begin}, if work waits for nothing else.
+   */
+  synchronized Optional<Duration> schedule(long now) {
+    if (scheduled || !mayBegin()) {
+      return Optional.empty();
+    }
+    scheduled = true;
+    return Optional.of(
+        lastBegin == null
+            ? Duration.ZERO
+            : Duration.ofNanos(Math.max(0, lastBegin + INTERVAL.toNanos() - now)));
   }
 
   /** Returns the work for a follow-up, if one may run. Then {@link #end} must follow. */
-  synchronized Optional<Work> begin() {
+  synchronized Optional<Work> begin(long now) {
     scheduled = false;
     if (!mayBegin()) {
       return Optional.empty();
     }
+    lastBegin = now;
     Work work = new Work(committed, marks);
     committed = Amount.NONE;
     marks = new ArrayList<>();

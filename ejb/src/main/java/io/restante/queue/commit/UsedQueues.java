@@ -15,7 +15,6 @@ import io.restante.queue.service.QueueChange;
 import io.restante.queue.store.QueueEntry;
 import io.restante.queue.store.QueueStore;
 import io.restante.queue.store.ReadyMessages.Amount;
-import io.restante.resource.ResourceId;
 import io.restante.time.Ticker;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -82,24 +81,28 @@ class UsedQueues {
             .whenComplete((answer, failure) -> queue.forgetLook());
   }
 
-  /** Adds the work of a commit. It waits a moment for more, unless a consumer waits for it. */
+  /**
+   * Adds the work of a commit. In a busy queue it waits for more, unless a consumer waits for it.
+   */
   void committed(UsedQueue queue, UsedQueue.Work work) {
     queue.add(work);
-    followUpSoon(queue);
+    if (arrivals.isAwaited(queue.entry().resource())) {
+      followUp(queue);
+    } else {
+      schedule(queue);
+    }
   }
 
   /** Starts a follow-up, if the queue has work for one. */
   void followUp(UsedQueue queue) {
-    queue.begin().ifPresent(work -> run(queue, work));
+    queue.begin(ticker.nanos()).ifPresent(work -> run(queue, work));
   }
 
-  private void followUpSoon(UsedQueue queue) {
-    ResourceId resource = queue.entry().resource();
-    if (arrivals.isAwaited(resource)) {
-      followUp(queue);
-    } else if (queue.schedule()) {
-      bus.soon(resource, () -> followUp(queue));
-    }
+  private void schedule(UsedQueue queue) {
+    queue
+        .schedule(ticker.nanos())
+        .ifPresent(
+            delay -> bus.withNextCommand(queue.entry().resource(), delay, () -> followUp(queue)));
   }
 
   private void run(UsedQueue queue, UsedQueue.Work work) {
@@ -111,8 +114,8 @@ class UsedQueues {
                     queue.forgetLook();
                   }
                   queue.end(work, failure != null && mayPass(queue, failure.getCause()));
-                  if (failure == null && queue.schedule()) {
-                    bus.soon(queue.entry().resource(), () -> followUp(queue));
+                  if (failure == null) {
+                    schedule(queue);
                   }
                 });
   }

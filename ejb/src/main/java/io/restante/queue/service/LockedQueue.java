@@ -244,7 +244,7 @@ public final class LockedQueue {
     long room = Math.max(0, policy.maxStoredMessages() - counters.counters().storedMessages());
     takeIn((int) Math.min(Intake.PAGE - 1, room) + 1, this::hasRoomFor).stream()
         .map(changes::track)
-        .filter(message -> message.isDue(now))
+        .filter(message -> message.isExpired(now))
         .forEach(this::applyDueTransition);
   }
 

@@ -13,7 +13,7 @@ public final class Gates {
 
   private Gates() {}
 
-  static void pass(String name) {
+  public static void pass(String name) {
     WAITING.add(name);
     try {
       if (!gate(name).await(3, TimeUnit.MINUTES)) {

@@ -1,0 +1,134 @@
+package io.restante.jms.bean;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.restante.jms.spi.Delivery;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(60)
+class SlotsTest {
+  private final List<String> released = new ArrayList<>();
+  private long now;
+  private final Reserve reserve = new Reserve(() -> now);
+  private final Slots slots = new Slots(1, reserve);
+
+  @Test
+  void slowBeanLeasesOnlyForItsFreeSlots() throws InterruptedException {
+    deliverInAPeriod(Reserve.LEAST_PACE - 1);
+
+    assertThat(demand().messages()).isOne();
+  }
+
+  @Test
+  void fastBeanLeasesWhatItFinishesInAPeriodUntilItPauses() throws InterruptedException {
+    deliverInAPeriod(10);
+    assertThat(demand().messages()).isEqualTo(11);
+
+    now += 2 * Reserve.PERIOD.toNanos();
+
+    assertThat(demand().messages()).isOne();
+  }
+
+  @Test
+  void slotTakesTheReserveInItsOrderAndRefillsItAtTheHalf() throws InterruptedException {
+    fill("a", "b", "c", "d", "e", "f", "g");
+    assertThat(reserve.wanted()).isZero();
+
+    assertThat(slots.next().orElseThrow()).hasToString("b");
+
+    assertThat(demand().messages()).isEqualTo(5);
+    assertThat(demand().patience()).contains(Reserve.HOLD);
+    assertThat(slots.inUse()).isOne();
+  }
+
+  @Test
+  void reserveIsReleasedAfterItsTime() throws InterruptedException {
+    fill("a", "b", "c");
+
+    now += Reserve.HOLD.toNanos() - 1;
+    assertThat(reserve.releaseIfLate()).isPresent();
+    now++;
+    assertThat(reserve.releaseIfLate()).isEmpty();
+
+    assertThat(released).containsExactly("b", "c");
+  }
+
+  @Test
+  void noMessageOvertakesAFailedOneWithOneSlot() throws InterruptedException {
+    fill("a", "b");
+    Slots.Demand inFlight = demand();
+
+    slots.failed();
+    assertThat(slots.next()).isEmpty();
+
+    assertThat(slots.take(delivery("c", 1), inFlight)).isFalse();
+    assertThat(released).containsExactly("b", "c");
+    assertThat(slots.take(delivery("a", 1), demand())).isTrue();
+  }
+
+  @Test
+  void backOffReleasesTheReserve() throws InterruptedException {
+    fill("a", "b");
+
+    slots.backOff(Duration.ofSeconds(1));
+
+    assertThat(released).containsExactly("b");
+  }
+
+  @Test
+  void stopReleasesTheReserve() throws InterruptedException {
+    fill("a", "b");
+
+    slots.stop();
+
+    assertThat(released).containsExactly("b");
+    assertThat(slots.awaitDemand()).isEmpty();
+  }
+
+  @Test
+  void largeMessagesLimitTheReserve() throws InterruptedException {
+    fill("a");
+
+    slots.take(delivery("large", Reserve.MOST_BYTES), demand());
+
+    assertThat(reserve.wanted()).isZero();
+  }
+
+  /** Gives messages to a fast bean. The first one gets the slot. */
+  private void fill(String... names) throws InterruptedException {
+    deliverInAPeriod(10);
+    Slots.Demand demand = demand();
+    Stream.of(names).forEach(name -> slots.take(delivery(name, 1), demand));
+  }
+
+  private void deliverInAPeriod(int messages) throws InterruptedException {
+    for (int i = 0; i < messages; i++) {
+      assertThat(slots.take(delivery("earlier", 1), demand())).isTrue();
+      assertThat(slots.next()).isEmpty();
+    }
+    now += Reserve.PERIOD.toNanos();
+  }
+
+  private Slots.Demand demand() throws InterruptedException {
+    return slots.awaitDemand().orElseThrow();
+  }
+
+  private Delivery delivery(String name, int bytes) {
+    return (Delivery)
+        Proxy.newProxyInstance(
+            getClass().getClassLoader(),
+            new Class<?>[] {Delivery.class},
+            (proxy, method, arguments) ->
+                switch (method.getName()) {
+                  case "message" -> new byte[bytes];
+                  case "release" -> released.add(name);
+                  default -> name;
+                });
+  }
+}

@@ -1,0 +1,2 @@
+/** The sends and acknowledgements that applications write at their commit. */
+package io.restante.test.commit;
