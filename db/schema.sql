@@ -418,6 +418,7 @@ CREATE TABLE `queue_counter` (
   `parked_messages` bigint(20) NOT NULL DEFAULT 0,
   `turns` varchar(500) CHARACTER SET ascii COLLATE ascii_nopad_bin DEFAULT NULL,
   `rate_until` bigint(20) DEFAULT NULL,
+  `has_gate` tinyint(1) NOT NULL DEFAULT 0,
   PRIMARY KEY (`queue_id`),
   KEY `queue_counter_inconsistent_since` (`inconsistent_since`),
   CONSTRAINT `queue_counter_queue` FOREIGN KEY (`queue_id`) REFERENCES `queue` (`id`) ON DELETE CASCADE,
@@ -454,6 +455,30 @@ CREATE TABLE `queue_forward` (
   CONSTRAINT `queue_forward_failing` CHECK (`failures` = 0 and `failing_since` is null and `last_error` is null and `next_at` is null or `failures` > 0 and `failing_since` is not null and `last_error` is not null and `next_at` is not null)
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
 
+CREATE TABLE `queue_gate` (
+  `queue_id` bigint(20) NOT NULL,
+  `version` bigint(20) NOT NULL,
+  `epoch` bigint(20) NOT NULL,
+  PRIMARY KEY (`queue_id`)
+) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
+
+CREATE TABLE `queue_intake` (
+  `queue_id` bigint(20) NOT NULL,
+  `epoch` bigint(20) NOT NULL,
+  `number` bigint(20) NOT NULL,
+  `message_id` varchar(128) CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,
+  `sent_at` datetime(3) NOT NULL,
+  `content_hash` binary(12) NOT NULL,
+  `body_bytes` int(11) NOT NULL,
+  `not_before` datetime(3) DEFAULT NULL,
+  `expires_at` datetime(3) DEFAULT NULL,
+  `priority` tinyint(4) DEFAULT NULL,
+  `fairness_key` varchar(128) CHARACTER SET ascii COLLATE ascii_nopad_bin DEFAULT NULL,
+  `encryption_key` int(10) unsigned NOT NULL,
+  `body` mediumblob NOT NULL,
+  PRIMARY KEY (`queue_id`,`epoch`,`number`,`message_id`)
+) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
+
 CREATE TABLE `queue_message` (
   `queue_id` bigint(20) NOT NULL,
   `sequence` bigint(20) NOT NULL,
@@ -478,6 +503,7 @@ CREATE TABLE `queue_message` (
   `reason` varchar(128) CHARACTER SET ascii COLLATE ascii_nopad_bin DEFAULT NULL,
   `priority` tinyint(4) DEFAULT NULL,
   `fairness_key` varchar(128) CHARACTER SET ascii COLLATE ascii_nopad_bin DEFAULT NULL,
+  `marked_at` datetime(3) DEFAULT NULL,
   PRIMARY KEY (`queue_id`,`sequence`),
   UNIQUE KEY `queue_message_id` (`queue_id`,`message_id`),
   CONSTRAINT `queue_message_state` CHECK (`state` between 0 and 7),
