@@ -9,8 +9,8 @@ import java.util.function.LongSupplier;
 
 /**
  * The messages that are leased for a fast bean before it has a slot for them. Otherwise each
- * delivery would wait for a transaction of its own. The rules are those for the links of AMQP,
- * whose classes this module cannot see. Not thread-safe.
+ * delivery would wait for a transaction of its own. The links of AMQP have similar rules, in
+ * classes that this module cannot see. Not thread-safe.
  */
 final class Reserve {
   /** After this time, the messages are released, so that other consumers get them. */

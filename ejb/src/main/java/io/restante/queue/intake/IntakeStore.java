@@ -46,13 +46,23 @@ public class IntakeStore {
   private static final List<String> COLUMNS =
       Stream.of(KEY, FACTS, List.of("body")).flatMap(List::stream).toList();
 
-  private static final String OPEN_GATE =
-      " FROM queue_gate WHERE queue_id = ? AND version = ? LOCK IN SHARE MODE SKIP LOCKED";
+  private static final Sql PASS_GATE =
+      new Sql(
+          "SELECT epoch FROM queue_gate WHERE queue_id = ? AND version = ? LOCK IN SHARE MODE SKIP LOCKED");
+
+  /**
+   * Passes the gate in the same statement. {@code INSERT … SELECT} would need no error for a closed
+   * gate, but MariaDB 11.4.5 flushes its log at the end of each such statement.
+   */
   private static final Sql INSERT_ONE =
       new Sql(
-          "INSERT INTO queue_intake (%s) SELECT queue_id, epoch%s%s"
-              .formatted(String.join(", ", COLUMNS), ", ?".repeat(COLUMNS.size() - 2), OPEN_GATE));
-  private static final Sql PASS_GATE = new Sql("SELECT epoch" + OPEN_GATE);
+          "INSERT INTO queue_intake (%s) VALUES (?, (%s)%s)"
+              .formatted(
+                  String.join(", ", COLUMNS), PASS_GATE.text(), ", ?".repeat(COLUMNS.size() - 2)));
+
+  /** MariaDB's error for NULL in a column that must have a value. It undoes only its statement. */
+  private static final int NO_EPOCH = 1048;
+
   private static final BulkInsert<Stored> INSERT =
       BulkInsert.into(
           "queue_intake",
@@ -67,12 +77,19 @@ public class IntakeStore {
   private static final String ON_EPOCH =
       " queue_intake i FORCE INDEX (PRIMARY) ON i.queue_id = g.queue_id AND i.epoch = g.epoch";
   private static final String ROWS = " FROM queue_gate g STRAIGHT_JOIN" + ON_EPOCH;
+
+  /** With a join in place of the subquery, MariaDB would sort all rows of the epoch for a page. */
   private static final String SELECT =
-      "SELECT %s, %s, IF(i.body_bytes <= ?, i.body, NULL)%s WHERE g.queue_id = ?"
-          .formatted(Sql.columns("i", KEY), Sql.columns("i", FACTS), ROWS);
-  private static final Sql PAGE = new Sql(SELECT + " ORDER BY i.number, i.message_id LIMIT ?");
-  private static final Sql BY_ID = new Sql(SELECT + " AND i.message_id = ? LIMIT 1");
-  private static final Sql BY_NUMBER = new Sql(SELECT + " AND i.number = ?");
+      """
+      SELECT %s, %s, IF(i.body_bytes <= ?1, i.body, NULL) FROM queue_intake i FORCE INDEX (PRIMARY)
+        WHERE i.queue_id = ?2 AND i.epoch = (SELECT epoch FROM queue_gate WHERE queue_id = ?2)
+      """
+          .formatted(Sql.columns("i", KEY), Sql.columns("i", FACTS));
+
+  private static final Sql PAGE =
+      Sql.numbered(SELECT + " ORDER BY i.number, i.message_id LIMIT ?3");
+  private static final Sql BY_ID = Sql.numbered(SELECT + " AND i.message_id = ?3 LIMIT 1");
+  private static final Sql BY_NUMBER = Sql.numbered(SELECT + " AND i.number = ?3");
 
   private static final Sql GATE =
       new Sql(
@@ -132,9 +149,11 @@ public class IntakeStore {
   public boolean insert(List<IntakeRow> rows, long version) {
     IntakeRow first = rows.get(0);
     if (rows.size() == 1) {
-      return INSERT_ONE.execute(
-              entities, Stream.concat(values(first), Stream.of(first.queueId(), version)).toArray())
-          == 1;
+      return INSERT_ONE.executeUnless(
+          NO_EPOCH,
+          entities,
+          Stream.concat(Stream.of(first.queueId(), first.queueId(), version), values(first))
+              .toArray());
     }
     List<Long> epochs = PASS_GATE.list(entities, Row::number, first.queueId(), version);
     epochs.forEach(
