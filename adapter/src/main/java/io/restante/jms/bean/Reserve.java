@@ -14,13 +14,13 @@ import java.util.function.LongSupplier;
  */
 final class Reserve {
   /** After this time, the messages are released, so that other consumers get them. */
-  static final Duration HOLD = Duration.ofMillis(100);
+  static final Duration HOLD = Duration.ofMillis(200);
 
   /** A bean may lease in advance as many messages as it has finished in this time. */
-  static final Duration PERIOD = Duration.ofMillis(40);
+  static final Duration PERIOD = Duration.ofMillis(80);
 
   /** With fewer messages in a period, a receive for each of them costs the bean little. */
-  static final int LEAST_PACE = 4;
+  static final int LEAST_PACE = 8;
 
   /** With this many bytes, the reserve asks for no more messages. */
   static final int MOST_BYTES = 4 << 20;
@@ -48,7 +48,7 @@ final class Reserve {
   /** Returns how many messages to lease in advance now. It waits until a receive is worth it. */
   int wanted() {
     endPeriod();
-    boolean isWorth = pace >= LEAST_PACE && messages.size() <= pace / 2 && bytes < MOST_BYTES;
+    boolean isWorth = pace >= LEAST_PACE && messages.size() <= pace / 4 && bytes < MOST_BYTES;
     return isWorth ? pace - messages.size() : 0;
   }
 

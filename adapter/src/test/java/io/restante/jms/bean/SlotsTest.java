@@ -36,13 +36,13 @@ class SlotsTest {
   }
 
   @Test
-  void slotTakesTheReserveInItsOrderAndRefillsItAtTheHalf() throws InterruptedException {
-    fill("a", "b", "c", "d", "e", "f", "g");
+  void slotTakesTheReserveInItsOrderAndRefillsItAtAQuarter() throws InterruptedException {
+    fill("a", "b", "c", "d");
     assertThat(reserve.wanted()).isZero();
 
     assertThat(slots.next().orElseThrow()).hasToString("b");
 
-    assertThat(demand().messages()).isEqualTo(5);
+    assertThat(demand().messages()).isEqualTo(8);
     assertThat(demand().patience()).contains(Reserve.HOLD);
     assertThat(slots.inUse()).isOne();
   }

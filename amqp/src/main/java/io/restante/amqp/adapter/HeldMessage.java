@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 
 /** A message that a source has leased, until it is settled. */
 final class HeldMessage implements Delivery {
@@ -26,6 +27,7 @@ final class HeldMessage implements Delivery {
   private final CompletableFuture<Void> done = new CompletableFuture<>();
   private volatile boolean joined;
   private volatile boolean committed;
+  private volatile OneItem acknowledgement;
 
   HeldMessage(
       OpenSource source, CallersTransaction transaction, Leases.Lease lease, byte[] message) {
@@ -38,6 +40,11 @@ final class HeldMessage implements Delivery {
   /** Returns a stage that completes when the message is settled, or that has failed. */
   CompletableFuture<Void> done() {
     return done;
+  }
+
+  /** Keeps the acknowledgement of this message for its transaction. */
+  void prepare(Function<String, OneItem> ofToken) {
+    acknowledgement = ofToken.apply(lease.token());
   }
 
   @Override
@@ -107,7 +114,9 @@ final class HeldMessage implements Delivery {
   /** If this fails, the application does not get the message. So the message is released. */
   private Void addToTransaction(CallersTransaction.Completion then) {
     try {
-      if (!transaction.add(source.acknowledgement(lease.token()), then)) {
+      OneItem command =
+          acknowledgement == null ? source.acknowledgement(lease.token()) : acknowledgement;
+      if (!transaction.add(command, then)) {
         throw Refusals.rolledBack();
       }
       return null;

@@ -13,15 +13,20 @@ import io.restante.error.RestanteException;
 import io.restante.jms.spi.Delivery;
 import io.restante.jms.spi.Source;
 import io.restante.notification.WaitingClient;
+import io.restante.pipeline.Decision;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.Settlement;
 import io.restante.time.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 
 /** The source of one consumer or bean. Its feed and its leases are used only on its strand. */
 final class OpenSource implements Source, Holder {
@@ -32,12 +37,16 @@ final class OpenSource implements Source, Holder {
   /** How often a receive looks at a queue or group that is paused. */
   private static final Duration RETRY = Duration.ofSeconds(1);
 
+  private static final Duration FORGETTING = Duration.ofMillis(50);
+
   private final Services services;
   private final EngineThreads threads;
   private final Opening opening;
   private final Strand strand;
   private final Leases leases;
   private final Feed feed;
+  private final Queue<Leases.Lease> acknowledged = new ConcurrentLinkedQueue<>();
+  private final AtomicBoolean forgets = new AtomicBoolean();
   private volatile Receive receive;
   private volatile boolean closed;
 
@@ -60,7 +69,7 @@ final class OpenSource implements Source, Holder {
 
   /** One request for messages. The first completion of its result counts. */
   private final class Receive implements WaitingClient {
-    private final CompletableFuture<List<Delivery>> result = new CompletableFuture<>();
+    private final CompletableFuture<List<HeldMessage>> result = new CompletableFuture<>();
 
     @Override
     public boolean isThere() {
@@ -106,7 +115,11 @@ final class OpenSource implements Source, Holder {
           new RestanteException(
               ErrorCode.UNAVAILABLE, "The receive was interrupted, or took too long. Try again."));
     }
-    return Refusals.translated(() -> result(next));
+    List<HeldMessage> page = Refusals.translated(() -> result(next));
+    if (page.size() > 1) {
+      prepareAcknowledgements(page);
+    }
+    return List.copyOf(page);
   }
 
   @Override
@@ -147,6 +160,26 @@ final class OpenSource implements Source, Holder {
             same -> services.sources().acknowledgement(owner(), feed.address(), token));
   }
 
+  /**
+   * Calls the container once for a page, and not in each delivery. After a refusal, each delivery
+   * asks again, and reports it.
+   */
+  private void prepareAcknowledgements(List<HeldMessage> page) {
+    Function<String, OneItem> ofToken =
+        token -> services.sources().acknowledgement(owner(), feed.address(), token);
+    var unused =
+        Decision.from(
+            () ->
+                services
+                    .applications()
+                    .call(
+                        opening.user(),
+                        same -> {
+                          page.forEach(message -> message.prepare(ofToken));
+                          return null;
+                        }));
+  }
+
   /** The command starts at once, so that it is before the next receive. */
   void settle(
       Leases.Lease lease,
@@ -170,11 +203,22 @@ final class OpenSource implements Source, Holder {
         });
   }
 
+  /** Stops renewing a lease soon. A task for each one would wake a thread for each delivery. */
   void forget(Leases.Lease lease) {
-    strand.execute(() -> leases.forget(lease));
+    acknowledged.add(lease);
+    if (forgets.compareAndSet(false, true)) {
+      later(FORGETTING, this::forgetAcknowledged);
+    }
   }
 
-  private static List<Delivery> result(Receive ended) {
+  private void forgetAcknowledged() {
+    forgets.set(false);
+    for (Leases.Lease lease = acknowledged.poll(); lease != null; lease = acknowledged.poll()) {
+      leases.forget(lease);
+    }
+  }
+
+  private static List<HeldMessage> result(Receive ended) {
     try {
       return ended.result.join();
     } catch (CompletionException failure) {
@@ -182,7 +226,7 @@ final class OpenSource implements Source, Holder {
     }
   }
 
-  private void ask(Feed.Demand demand, CompletableFuture<List<Delivery>> result) {
+  private void ask(Feed.Demand demand, CompletableFuture<List<HeldMessage>> result) {
     Duration lease = feed.lease().orElseThrow();
     call(
         () -> feed.next(owner(), demand),
@@ -202,8 +246,8 @@ final class OpenSource implements Source, Holder {
   }
 
   /** Releases the messages if the receive has ended before they came. */
-  private void onPage(List<Outgoing> page, CompletableFuture<List<Delivery>> result) {
-    List<Delivery> deliveries = new ArrayList<>();
+  private void onPage(List<Outgoing> page, CompletableFuture<List<HeldMessage>> result) {
+    List<HeldMessage> deliveries = new ArrayList<>();
     for (Outgoing message : page) {
       HeldMessage held =
           new HeldMessage(

@@ -28,7 +28,7 @@ final class UsedQueue {
   static final int MOST_MARKS = 10_000;
 
   /** The follow-ups of a busy queue have this distance, because each costs more than a commit. */
-  static final Duration INTERVAL = Duration.ofMillis(50);
+  static final Duration INTERVAL = Duration.ofMillis(100);
 
   private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(1);
 
