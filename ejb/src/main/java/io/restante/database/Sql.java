@@ -1,7 +1,6 @@
 package io.restante.database;
 
 import jakarta.persistence.EntityManager;
-import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -70,35 +69,13 @@ public record Sql(String text, List<Integer> order) {
   public int execute(EntityManager entities, Object... parameters) {
     return entities
         .unwrap(Session.class)
-        .doReturningWork(connection -> execute(connection, parameters));
-  }
-
-  /**
-   * Executes the statement. Returns false if it fails with this error, which then does not mark the
-   * transaction for rollback.
-   */
-  public boolean executeUnless(int error, EntityManager entities, Object... parameters) {
-    return entities
-        .unwrap(Session.class)
         .doReturningWork(
             connection -> {
-              try {
-                execute(connection, parameters);
-                return true;
-              } catch (SQLException failure) {
-                if (failure.getErrorCode() != error) {
-                  throw failure;
-                }
-                return false;
+              try (PreparedStatement statement =
+                  connection.prepareStatement(text, Statement.NO_GENERATED_KEYS)) {
+                return bound(statement, ordered(parameters)).executeUpdate();
               }
             });
-  }
-
-  private int execute(Connection connection, Object[] parameters) throws SQLException {
-    try (PreparedStatement statement =
-        connection.prepareStatement(text, Statement.NO_GENERATED_KEYS)) {
-      return bound(statement, ordered(parameters)).executeUpdate();
-    }
   }
 
   private Object[] ordered(Object[] arguments) {

@@ -32,6 +32,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import javax.sql.DataSource;
 
@@ -39,6 +40,9 @@ import javax.sql.DataSource;
 @WebServlet("/*")
 public class StepServlet extends HttpServlet {
   private static final long serialVersionUID = 1L;
+
+  /** The pool has 64 connections, and Restante needs some of them to read grants. */
+  private static final Semaphore CONNECTIONS = new Semaphore(52);
 
   @EJB(lookup = "java:global/restante/restante-ejb/QueuesBean!io.restante.queue.Queues")
   private transient Queues queues;
@@ -79,6 +83,7 @@ public class StepServlet extends HttpServlet {
   private JsonObject run(Caller caller, JsonArray calls) {
     List<String> ids = new ArrayList<>();
     String code = "COMMITTED";
+    CONNECTIONS.acquireUninterruptibly();
     try {
       transaction.begin();
       try {
@@ -92,6 +97,8 @@ public class StepServlet extends HttpServlet {
       transaction.commit();
     } catch (Exception failure) {
       code = codeOf(failure);
+    } finally {
+      CONNECTIONS.release();
     }
     return Json.createObjectBuilder()
         .add("code", code)

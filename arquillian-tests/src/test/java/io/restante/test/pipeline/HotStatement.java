@@ -88,6 +88,8 @@ record HotStatement(String text, String sql, List<Step> plan) {
     assertThat(plan)
         .as(text)
         .filteredOn(step -> !step.extra().contains("Table function"))
+        // A derived table has steps of its own in the plan.
+        .filteredOn(step -> !step.table().startsWith("<derived"))
         .filteredOn(step -> OF_ALL.stream().noneMatch(text::contains))
         .noneMatch(step -> step.type().equals("ALL") || step.type().equals("index"));
   }

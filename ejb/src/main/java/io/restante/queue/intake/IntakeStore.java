@@ -50,18 +50,21 @@ public class IntakeStore {
       new Sql(
           "SELECT epoch FROM queue_gate WHERE queue_id = ? AND version = ? LOCK IN SHARE MODE SKIP LOCKED");
 
+  /** No gate has this epoch. */
+  private static final long NO_EPOCH = 0;
+
   /**
-   * Passes the gate in the same statement. {@code INSERT … SELECT} would need no error for a closed
+   * Passes the gate in the same statement. {@code INSERT … SELECT} would insert nothing at a closed
    * gate, but MariaDB 11.4.5 flushes its log at the end of each such statement.
    */
   private static final Sql INSERT_ONE =
       new Sql(
-          "INSERT INTO queue_intake (%s) VALUES (?, (%s)%s)"
+          "INSERT INTO queue_intake (%s) VALUES (?, COALESCE((%s), %d)%s) RETURNING epoch"
               .formatted(
-                  String.join(", ", COLUMNS), PASS_GATE.text(), ", ?".repeat(COLUMNS.size() - 2)));
-
-  /** MariaDB's error for NULL in a column that must have a value. It undoes only its statement. */
-  private static final int NO_EPOCH = 1048;
+                  String.join(", ", COLUMNS),
+                  PASS_GATE.text(),
+                  NO_EPOCH,
+                  ", ?".repeat(COLUMNS.size() - 2)));
 
   private static final BulkInsert<Stored> INSERT =
       BulkInsert.into(
@@ -149,16 +152,22 @@ public class IntakeStore {
   public boolean insert(List<IntakeRow> rows, long version) {
     IntakeRow first = rows.get(0);
     if (rows.size() == 1) {
-      return INSERT_ONE.executeUnless(
-          NO_EPOCH,
-          entities,
-          Stream.concat(Stream.of(first.queueId(), first.queueId(), version), values(first))
-              .toArray());
+      return insert(first, version);
     }
     List<Long> epochs = PASS_GATE.list(entities, Row::number, first.queueId(), version);
     epochs.forEach(
         epoch -> INSERT.run(entities, rows.stream().map(row -> new Stored(epoch, row)).toList()));
     return !epochs.isEmpty();
+  }
+
+  private boolean insert(IntakeRow row, long version) {
+    Object[] arguments =
+        Stream.concat(Stream.of(row.queueId(), row.queueId(), version), values(row)).toArray();
+    boolean hasPassed = INSERT_ONE.list(entities, Row::number, arguments).get(0) != NO_EPOCH;
+    if (!hasPassed) {
+      delete(List.of(new Stored(NO_EPOCH, row)));
+    }
+    return hasPassed;
   }
 
   /** Returns the gate of a queue, read without a lock. */

@@ -19,8 +19,8 @@ class QueueTest {
 
   @Test
   void limitBelowTheSizeOfAStoredMessageIsRefused() {
-    counters.store(200, queue.policy());
-    counters.store(50, queue.policy());
+    counters.store(200);
+    counters.store(50);
 
     assertThatThrownBy(() -> queue.change(policy(199), counters, () -> 200))
         .isInstanceOfSatisfying(
@@ -36,11 +36,11 @@ class QueueTest {
   @Test
   void largestMessageIsLookedUpOnlyIfItMayBeTooLarge() {
     queue.change(policy(100), counters, QueueTest::notLookedUp);
-    counters.store(90, queue.policy());
+    counters.store(90);
     queue.change(policy(90), counters, QueueTest::notLookedUp);
     queue.change(policy(90), counters, QueueTest::notLookedUp);
     queue.change(policy(5L << 20), counters, QueueTest::notLookedUp);
-    counters.store(3 << 20, queue.policy());
+    counters.store(3 << 20);
     queue.change(policy(2L << 20), counters, QueueTest::notLookedUp);
     assertThat(queue.policy().maxInFlightBytes()).isEqualTo(2 << 20);
   }
