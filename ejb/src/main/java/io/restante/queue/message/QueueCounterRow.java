@@ -354,7 +354,7 @@ public class QueueCounterRow {
   }
 
   /** Adds a new message. */
-  void store(long bytes) {
+  public void store(long bytes) {
     sentMessages++;
     storedMessages++;
     storedBytes += bytes;
