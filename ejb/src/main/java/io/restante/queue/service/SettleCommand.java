@@ -90,9 +90,8 @@ record SettleCommand(
   public List<Decision<MessageState>> execute(UnitOfWork work) {
     LockedQueues queues = LockedQueues.of(work);
     LockedQueue locked = queues.queue(queue);
-    // The command is refused as a whole, so that it can be repeated, and no answer is stored. But
-    // one
-    // busy message must not let the other leases of a consumer expire.
+    // The command is refused as a whole, so that it can be repeated, and no answer is stored.
+    // But one busy message must not let the other leases of a consumer expire.
     if (settlement != Settlement.RENEW || replay.isPresent()) {
       messages().forEach(queues::requireFree);
     }
