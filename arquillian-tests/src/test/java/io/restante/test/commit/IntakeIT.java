@@ -58,7 +58,7 @@ class IntakeIT extends OnSharedServer {
     steps.commit(new Step().send(queue, "quick"));
     assertThat(Steps.takeAll(queue)).containsExactly("quick");
 
-    late.get();
+    assertThat(late.get().code()).isEqualTo(COMMITTED);
 
     assertThat(Steps.takeAll(queue)).containsExactly("late");
   }
