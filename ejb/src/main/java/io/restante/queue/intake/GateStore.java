@@ -26,7 +26,10 @@ public class GateStore {
   private static final Sql LOCK_SOON = new Sql(READ.text() + " FOR UPDATE WAIT 1");
   private static final Sql NEXT_EPOCH =
       new Sql("UPDATE queue_gate SET epoch = epoch + 1 WHERE queue_id = ?");
-  private static final Sql DELETE_INTAKE = new Sql("DELETE FROM queue_intake WHERE queue_id = ?");
+  private static final Sql EPOCHS =
+      new Sql("SELECT DISTINCT epoch FROM queue_intake WHERE queue_id = ?");
+  private static final Sql DELETE_EPOCH =
+      new Sql("DELETE FROM queue_intake WHERE queue_id = ? AND epoch = ?");
   private static final Sql DELETE = new Sql("DELETE FROM queue_gate WHERE queue_id = ?");
 
   /** Counts the rows that no batch would find. {@code ?1} is the id of the queue. */
@@ -86,9 +89,14 @@ public class GateStore {
     }
   }
 
-  /** Deletes a locked gate with its intake. */
+  /**
+   * Deletes a locked gate with its intake. Names the epochs, because a sender that has found the
+   * gate locked holds a row without one, and waits for the counters.
+   */
   public void delete(long queueId) {
-    DELETE_INTAKE.execute(entities, queueId);
+    for (long epoch : EPOCHS.list(entities, Row::number, queueId)) {
+      DELETE_EPOCH.execute(entities, queueId, epoch);
+    }
     DELETE.execute(entities, queueId);
   }
 }

@@ -50,7 +50,7 @@ public class IntakeStore {
       new Sql(
           "SELECT epoch FROM queue_gate WHERE queue_id = ? AND version = ? LOCK IN SHARE MODE SKIP LOCKED");
 
-  /** No gate has this epoch. */
+  /** The epoch of a row that has not passed the gate. Its transaction deletes it at once. */
   private static final long NO_EPOCH = 0;
 
   /**
