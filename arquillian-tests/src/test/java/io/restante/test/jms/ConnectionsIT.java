@@ -77,7 +77,7 @@ class ConnectionsIT {
     assertThat(stored()).isZero();
     transaction.commit();
 
-    assertThat(stored()).isEqualTo(250);
+    awaitStored(250);
     transaction.begin();
     try (JMSContext jms = factory.createContext()) {
       JMSConsumer consumer = jms.createConsumer(jms.createQueue(name));
@@ -85,7 +85,7 @@ class ConnectionsIT {
       assertThat(consumer.receiveNoWait()).isNull();
     }
     transaction.commit();
-    assertThat(stored()).isZero();
+    awaitStored(0);
   }
 
   @Test
@@ -213,6 +213,11 @@ class ConnectionsIT {
     try (JMSContext jms = factory.createContext()) {
       jms.createProducer().send(jms.createQueue(name), text);
     }
+  }
+
+  /** The counters follow the commit of an application. */
+  private void awaitStored(long messages) {
+    await().pollInSameThread().untilAsserted(() -> assertThat(stored()).isEqualTo(messages));
   }
 
   private long stored() {

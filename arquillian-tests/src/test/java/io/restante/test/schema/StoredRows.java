@@ -108,6 +108,13 @@ final class StoredRows {
   void change(Connection connection, String table, String assignments) throws SQLException {
     String update = "UPDATE %s SET %s WHERE %s LIMIT 1";
     try (Statement statement = connection.createStatement()) {
+      if (table.equals("queue_intake")) {
+        // A committed row would not stay in the intake.
+        statement.execute(
+            "INSERT INTO queue_intake SELECT id, 1, 1, 'm1', created_at, 'digest', 1, NULL, NULL,"
+                + " NULL, NULL, 1, 'x' FROM queue WHERE id = "
+                + queueId);
+      }
       if (statement.executeUpdate(update.formatted(table, assignments, condition(table))) != 1) {
         throw new IllegalStateException("No row in " + table);
       }
