@@ -154,8 +154,9 @@ class BackupIT {
       long with = pagesOf(searches);
       System.out.printf(
           "BACKUP pages of the intake without a snapshot %d, with one %d%n", without, with);
-      // The deleted rows fill more than 300 pages. The index has grown from one level to two.
-      assertThat(with).isLessThanOrEqualTo(2 * without);
+      // The deleted rows fill more than 300 pages. A search of an empty table reads one page. Now
+      // it reads the root, a leaf, and perhaps the next leaf.
+      assertThat(with).isLessThanOrEqualTo(3 * without);
       backup.requireHeld();
     }
     busy.delete(true).expect(204);
