@@ -602,6 +602,8 @@ export const T = {
   allEvents: "All events",
   checkpoint: "Checkpoint",
   filter: "Filter",
+  selector: "Selector",
+  onlyTheSelector: "Only the selector",
   lagAndDead: "its progress and {dead}",
   parked: "Parked",
 

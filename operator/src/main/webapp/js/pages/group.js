@@ -84,7 +84,7 @@ export function GroupPage({ name, part }) {
                 <${Charts} path=${inDomain(`${resource}/samples`)} charts=${CHARTS} />
                 ${deadLetters}
                 <${ResourceAccess} resource=${resource} />
-                <${Settings} of=${group} fields=${GROUP_FIELDS} more=${[[T.filter, filterText(group.filter)]]} />
+                <${Settings} of=${group} fields=${GROUP_FIELDS} more=${filterRows(group.filter)} />
                 <${ResourceAudit} resource=${resource} />
               `}
             <//>`
@@ -99,10 +99,22 @@ function WhyIdle({ resource, group: { inconsistent, idle } }) {
   return idle && idle.why !== "CAUGHT_UP" && html`<${Notice} title=${T.whyItReceivesNothing}>${idleText(idle)}<//>`;
 }
 
+/**
+ * @param {Item} filter
+ * @returns {[string, unknown][]}
+ */
+function filterRows({ selector, ...patterns }) {
+  if (!selector) return [[T.filter, filterText(patterns) ?? T.allEvents]];
+  return [
+    [T.filter, filterText(patterns) ?? T.onlyTheSelector],
+    [T.selector, html`<${UserText} text=${selector} />`],
+  ];
+}
+
 /** @param {Item} filter */
 function filterText(filter) {
   const parts = Object.entries(filter).filter(([, value]) => Object.keys(value).length > 0);
-  return parts.length === 0 ? T.allEvents : html`<${UserText} text=${JSON.stringify(Object.fromEntries(parts))} />`;
+  return parts.length === 0 ? null : html`<${UserText} text=${JSON.stringify(Object.fromEntries(parts))} />`;
 }
 
 /**

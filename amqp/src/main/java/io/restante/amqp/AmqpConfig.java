@@ -11,6 +11,7 @@ import java.time.Duration;
  * @param withoutLogin the most connections of one address that have not logged in
  * @param memory the most bytes of messages that the node holds for its connections
  * @param strictIds whether client ids, subscription names and duplicate ids follow JMS and Artemis
+ * @param autoCreate whether a client creates a missing queue or topic if it may manage it
  */
 public record AmqpConfig(
     boolean webSocket,
@@ -26,7 +27,8 @@ public record AmqpConfig(
     long memory,
     long transactionMemory,
     Duration idle,
-    boolean strictIds) {
+    boolean strictIds,
+    boolean autoCreate) {
   public static final int FRAME_BYTES = 64 << 10;
   public static final int LOGIN_FRAME_BYTES = 16 << 10;
   public static final Duration LOGIN_TIME = Duration.ofSeconds(10);
@@ -53,7 +55,8 @@ public record AmqpConfig(
             Duration.ofSeconds(60),
             Duration.ofSeconds(5),
             Duration.ofHours(1)),
-        settings.flag("restante.amqp.strict-ids", false));
+        settings.flag("restante.amqp.strict-ids", false),
+        settings.flag("restante.amqp.auto-create", false));
   }
 
   public boolean isOn() {

@@ -26,12 +26,21 @@ public final class Memory {
     /** Leased, and not yet in frames. */
     LEASED,
     /** Frames that the socket has not accepted. */
-    OUTPUT
+    OUTPUT,
+    /**
+     * The first parts of large messages. {@link LargeMessages} limits this use and the next two.
+     */
+    LARGE_PARTIAL,
+    /** Large messages that are received, and not yet stored or refused. */
+    LARGE_INPUT,
+    /** Large messages that are leased, and not yet in frames. */
+    LARGE_LEASED
   }
 
   /**
    * The memory of a node. Each direction has its own half, so that senders cannot stop receivers.
    *
+   * @param large only counts
    * @param finisher the one connection that may complete its message if the input is used up.
    *     Otherwise all could wait for each other
    * @param outputOfPrincipals the bytes of each principal that holds output
@@ -39,14 +48,20 @@ public final class Memory {
   public record OfNode(
       Budget input,
       Budget output,
+      Budget large,
       AtomicReference<Memory> finisher,
       ConcurrentMap<String, Long> outputOfPrincipals) {
     public OfNode(long bytes) {
       this(
           new Budget(bytes / 2),
           new Budget(bytes / 2),
+          new Budget(Long.MAX_VALUE),
           new AtomicReference<>(),
           new ConcurrentHashMap<>());
+    }
+
+    public long used() {
+      return input.used() + output.used() + large.used();
     }
   }
 
@@ -55,6 +70,7 @@ public final class Memory {
   private int readLimit = AmqpConfig.LOGIN_FRAME_BYTES;
   private String principal;
   private boolean closed;
+  private boolean waitsForLarge;
 
   public Memory(OfNode node) {
     this.node = node;
@@ -74,9 +90,11 @@ public final class Memory {
     long now = held.merge(use, bytes, Long::sum);
     if (use == Use.INPUT || use == Use.PARTIAL) {
       node.input().add(bytes);
-    } else {
+    } else if (use == Use.LEASED || use == Use.OUTPUT) {
       node.output().add(bytes);
       addToPrincipal(bytes);
+    } else {
+      node.large().add(bytes);
     }
     if (use == Use.PARTIAL && now == 0) {
       node.finisher().compareAndSet(this, null);
@@ -90,7 +108,7 @@ public final class Memory {
   /** Leased messages do not count here: they may wait for a frame that opens the session window. */
   public synchronized boolean mayRead() {
     long input = held(Use.INPUT);
-    if (input + held(Use.OUTPUT) > readLimit) {
+    if (waitsForLarge || input + held(Use.OUTPUT) > readLimit) {
       return false;
     }
     if (!node.input().isUsedUp() || input + held(Use.PARTIAL) < SMALL) {
@@ -100,8 +118,20 @@ public final class Memory {
         && equals(node.finisher().updateAndGet(other -> other == null ? this : other));
   }
 
+  /** Stops reading while a large message waits for its memory. */
+  public synchronized void setWaitingForLarge(boolean waits) {
+    waitsForLarge = waits;
+  }
+
+  /** Returns false while the frames of a large message would take the output of smaller ones. */
+  public synchronized boolean mayWrite() {
+    return held(Use.LARGE_LEASED) == 0 || held(Use.OUTPUT) < LIMIT / 2;
+  }
+
   public synchronized boolean mayLease() {
-    return held(Use.LEASED) + held(Use.OUTPUT) < LIMIT && !isShortOfOutput();
+    return held(Use.LEASED) + held(Use.OUTPUT) < LIMIT
+        && held(Use.LARGE_LEASED) == 0
+        && !isShortOfOutput();
   }
 
   /**

@@ -11,8 +11,20 @@ import java.util.List;
  *     than {@link ReceiveRequest#maxBytes()}. Otherwise null
  * @param leaseSeconds the length of the leases, if the limit of the queue or group has shortened
  *     the default. Otherwise null
+ * @param cursor for the next request with the same selector. Null without a selector
  */
-public record DeliveryPage<D>(List<D> deliveries, Integer neededBytes, Integer leaseSeconds) {
+public record DeliveryPage<D>(
+    List<D> deliveries, Integer neededBytes, Integer leaseSeconds, String cursor) {
+
+  /** Creates the result of a request without a selector. */
+  public DeliveryPage(List<D> deliveries, Integer neededBytes, Integer leaseSeconds) {
+    this(deliveries, neededBytes, leaseSeconds, null);
+  }
+
+  /** Returns this result with a cursor. */
+  public DeliveryPage<D> withCursor(String next) {
+    return new DeliveryPage<>(deliveries, neededBytes, leaseSeconds, next);
+  }
 
   /** Returns a result that has only deliveries. */
   public static <D> DeliveryPage<D> of(List<D> deliveries) {

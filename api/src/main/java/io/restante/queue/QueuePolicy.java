@@ -35,7 +35,7 @@ import java.util.random.RandomGenerator;
  * @param ordering the order of deliveries
  * @param parkedHead the effect of parked messages on later ones. {@link ParkedHead#BLOCK} requires
  *     {@link QueueOrdering#STRICT_PER_KEY}
- * @param payloadLimitBytes the greatest size of a message, 1 byte to 1 MiB
+ * @param payloadLimitBytes the greatest size of a message, 1 byte to 15 MiB
  * @param maxInFlightPerKey the greatest number of leased messages with one fairness key. A queue
  *     without this limit has null. In a request, 0 removes the limit, and null keeps it
  * @param maxLeasesPerSecond the greatest rate of leases, 0.001 to 10,000, for all consumers
@@ -60,8 +60,11 @@ public record QueuePolicy(
     Integer maxInFlightPerKey,
     Double maxLeasesPerSecond) {
 
-  /** The greatest size of a message in any queue. */
+  /** The greatest size of a message that is not large. See {@link #LARGEST_PAYLOAD_LIMIT}. */
   public static final int LARGEST_PAYLOAD = 1 << 20;
+
+  /** The greatest {@code payloadLimitBytes} of a queue or a topic: 15 MiB. */
+  public static final int LARGEST_PAYLOAD_LIMIT = 15 << 20;
 
   /**
    * The longest delay in any queue. With this limit, the database can store the time of each retry.
@@ -103,7 +106,7 @@ public record QueuePolicy(
     requireWithin("maxInFlightBytes", maxInFlightBytes, 1, Long.MAX_VALUE);
     requireWithin("maxLeaseSeconds", maxLeaseSeconds, 1, LONGEST_LEASE);
     new RetryPolicy(retryBaseMillis, retryMaxMillis, retryFactor, retryJitter);
-    requireWithin("payloadLimitBytes", payloadLimitBytes, 1, LARGEST_PAYLOAD);
+    requireWithin("payloadLimitBytes", payloadLimitBytes, 1, LARGEST_PAYLOAD_LIMIT);
     requirePayloadWithin("maxStoredBytes", maxStoredBytes, payloadLimitBytes);
     requirePayloadWithin("maxInFlightBytes", maxInFlightBytes, payloadLimitBytes);
     requireShare("maxDeadLetterMessages", maxDeadLetterMessages, maxStoredMessages);

@@ -1,11 +1,14 @@
 package io.restante.queue;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Ids;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
+import java.util.Objects;
 
 /**
  * A request to lease messages.
@@ -20,6 +23,10 @@ import java.time.Duration;
  * @param defaultLease true if the lease is the default, which a lower limit of the queue shortens
  * @param complete true if the request must fail with {@code FORBIDDEN} instead of returning content
  *     without its protected parts
+ * @param allowsLarger true if a message that is larger than {@code maxBytes} comes alone
+ * @param selector a message selector of JMS, or null for all messages. Only a queue takes one
+ * @param cursor the {@link DeliveryPage#cursor()} of the last receive with this selector, or null.
+ *     With it, the queue does not search the same messages again
  */
 public record ReceiveRequest(
     String requestId,
@@ -27,7 +34,10 @@ public record ReceiveRequest(
     int maxBytes,
     Duration lease,
     boolean defaultLease,
-    boolean complete) {
+    boolean complete,
+    boolean allowsLarger,
+    String selector,
+    String cursor) {
   /** The greatest number of messages in one request. */
   public static final int MAX_MESSAGES = 100;
 
@@ -57,6 +67,21 @@ public record ReceiveRequest(
       lease = DEFAULT_LEASE;
       defaultLease = true;
     }
+    selector = selector == null || selector.isBlank() ? null : selector.strip();
+    if (cursor != null && selector == null) {
+      throw new ValidationFailedException("cursor", "must be absent without a selector");
+    }
+  }
+
+  /** Creates a request without a selector. */
+  public ReceiveRequest(
+      String requestId,
+      int maxMessages,
+      int maxBytes,
+      Duration lease,
+      boolean defaultLease,
+      boolean complete) {
+    this(requestId, maxMessages, maxBytes, lease, defaultLease, complete, false, null, null);
   }
 
   /** Creates a request that accepts content without its protected parts. */
@@ -72,7 +97,50 @@ public record ReceiveRequest(
 
   /** Returns this request with {@link #complete()} set or cleared. */
   public ReceiveRequest withComplete(boolean required) {
-    return new ReceiveRequest(requestId, maxMessages, maxBytes, lease, defaultLease, required);
+    return new ReceiveRequest(
+        requestId,
+        maxMessages,
+        maxBytes,
+        lease,
+        defaultLease,
+        required,
+        allowsLarger,
+        selector,
+        cursor);
+  }
+
+  /** Returns this request with {@link #allowsLarger()} set. */
+  public ReceiveRequest allowingLarger() {
+    return new ReceiveRequest(
+        requestId, maxMessages, maxBytes, lease, defaultLease, complete, true, selector, cursor);
+  }
+
+  /** Returns this request for the messages that match a selector, such as {@code region = 'eu'}. */
+  public ReceiveRequest withSelector(String condition) {
+    return new ReceiveRequest(
+        requestId,
+        maxMessages,
+        maxBytes,
+        lease,
+        defaultLease,
+        complete,
+        allowsLarger,
+        condition,
+        null);
+  }
+
+  /** Returns this request with the cursor of the last page. The cursor may be null. */
+  public ReceiveRequest withCursor(String ofLastPage) {
+    return new ReceiveRequest(
+        requestId,
+        maxMessages,
+        maxBytes,
+        lease,
+        defaultLease,
+        complete,
+        allowsLarger,
+        selector,
+        ofLastPage);
   }
 
   /** Returns the length of the leases in a queue or group with this limit. */
@@ -85,23 +153,27 @@ public record ReceiveRequest(
     return Duration.ofSeconds(Math.min(DEFAULT_LEASE.toSeconds(), maxLeaseSeconds));
   }
 
-  /** Returns a hash of the limits and the lease. A retry must have the same one. */
+  /** Returns a hash of the limits, the lease and the selector. A retry must have the same one. */
   public byte[] fingerprint() {
     try {
-      return MessageDigest.getInstance("SHA-256")
-          .digest(
-              ByteBuffer.allocate(Integer.BYTES + Integer.BYTES + Long.BYTES)
-                  .putInt(maxMessages)
-                  .putInt(maxBytes)
-                  .putLong(lease.toMillis())
-                  .array());
+      MessageDigest hash = MessageDigest.getInstance("SHA-256");
+      hash.update(Objects.requireNonNullElse(selector, "").getBytes(UTF_8));
+      return hash.digest(
+          ByteBuffer.allocate(Integer.BYTES + Integer.BYTES + Long.BYTES)
+              .putInt(maxMessages)
+              .putInt(maxBytes)
+              .putLong(lease.toMillis())
+              .array());
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException(e);
     }
   }
 
-  /** Returns a request for up to this number of messages, with the default size and lease. */
+  /**
+   * Returns a request for up to this number of messages, with the default size and lease. A message
+   * above 1 MiB comes alone.
+   */
   public static ReceiveRequest of(int maxMessages) {
-    return new ReceiveRequest(null, maxMessages, DEFAULT_BYTES, null);
+    return new ReceiveRequest(null, maxMessages, DEFAULT_BYTES, null).allowingLarger();
   }
 }

@@ -17,9 +17,10 @@ import java.util.stream.Stream;
  * @param keys patterns of keys, at most 128; or null for none
  * @param headers for up to 8 of the topic's {@code filterHeaders}, 1 to 16 patterns of values; or
  *     null for none. These patterns may have any characters
+ * @param selector a message selector of JMS that an event must also match, or null for none
  */
 public record EventFilter(
-    List<String> types, List<String> keys, Map<String, List<String>> headers) {
+    List<String> types, List<String> keys, Map<String, List<String>> headers, String selector) {
   /** Selects all events. */
   public static final EventFilter ALL = new EventFilter(List.of(), List.of(), Map.of());
 
@@ -37,11 +38,22 @@ public record EventFilter(
     types = require("filter.types", types);
     keys = require("filter.keys", keys);
     headers = headers == null ? Map.of() : requireHeaders(headers);
+    selector = selector == null || selector.isBlank() ? null : selector.strip();
+  }
+
+  /** Creates a filter without a selector. */
+  public EventFilter(List<String> types, List<String> keys, Map<String, List<String>> headers) {
+    this(types, keys, headers, null);
+  }
+
+  /** Returns this filter with a selector, such as {@code price > 100}. Null removes it. */
+  public EventFilter withSelector(String condition) {
+    return new EventFilter(types, keys, headers, condition);
   }
 
   /** Returns true if the group gets all events. */
   public boolean selectsAll() {
-    return types.isEmpty() && keys.isEmpty() && headers.isEmpty();
+    return types.isEmpty() && keys.isEmpty() && headers.isEmpty() && selector == null;
   }
 
   /** Returns the patterns of types and keys without their wildcards. Leaves out empty ones. */
@@ -58,7 +70,7 @@ public record EventFilter(
     return !keys.isEmpty() && keys.stream().noneMatch(key -> key.endsWith(ANY));
   }
 
-  /** Returns true if the group gets an event with this type, key and these headers. */
+  /** Returns true if an event has a matching type, key and headers. Ignores the selector. */
   public boolean matches(String type, String key, Map<String, String> values) {
     return matches(types, type)
         && matches(keys, key)

@@ -59,6 +59,19 @@ public record GroupSettings(
     requireWithin("maxLeaseSeconds", maxLeaseSeconds, 43_200);
   }
 
+  /** Returns these settings with another filter. */
+  public GroupSettings withFilter(EventFilter wanted) {
+    return new GroupSettings(
+        wanted,
+        ordering,
+        parkedHead,
+        maxWindow,
+        maxDeadLetters,
+        maxAttempts,
+        maxLeaseSeconds,
+        retry);
+  }
+
   /** Returns true if the group delivers the events of a key one after another. */
   public boolean isStrict() {
     return ordering == QueueOrdering.STRICT_PER_KEY;

@@ -2,6 +2,7 @@ package io.restante.topic;
 
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Identifiers;
+import io.restante.queue.QueuePolicy;
 import java.util.Collection;
 import java.util.List;
 
@@ -13,7 +14,7 @@ import java.util.List;
  *
  * @param maxEvents the greatest number of events that the topic retains
  * @param maxBytes the greatest total size of these events
- * @param payloadLimitBytes the largest event, at most 1 MiB and at most {@code maxBytes}. The size
+ * @param payloadLimitBytes the largest event, at most 15 MiB and at most {@code maxBytes}. The size
  *     of an event is that of the payload, of the headers as JSON, and 4 bytes
  * @param whenFull what the topic does if it has no room for a new event
  * @param retainSeconds how long events are retained, 60 or more. 0 retains them until a purge
@@ -39,7 +40,7 @@ public record TopicSettings(
       new TopicSettings(
           100_000, 1L << 30, 256 << 10, WhenFull.REFUSE, 0, 0, 1_000, false, List.of());
 
-  private static final int LARGEST_PAYLOAD = 1 << 20;
+  private static final int LARGEST_PAYLOAD = QueuePolicy.LARGEST_PAYLOAD_LIMIT;
   private static final int MAX_GROUPS = 100_000;
   private static final int MAX_HEADERS = 8;
   private static final long SHORTEST = 60;

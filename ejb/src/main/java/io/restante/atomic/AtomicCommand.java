@@ -50,6 +50,9 @@ record AtomicCommand(
     implements Command<AtomicResult> {
   static final String INBOX = "inbox";
 
+  /** With more units of work, the command is a large transaction of AMQP. */
+  private static final int USUAL_UNITS = 2_500;
+
   /** The record of the inbox, and the renderer of its value. */
   record Inbox(InboxEntry entry, Function<AtomicResult.Committed, String> receipt) {}
 
@@ -68,6 +71,11 @@ record AtomicCommand(
     return parts()
         .map(Command::size)
         .reduce(inbox.isPresent() ? ONE : RequestSize.NONE, RequestSize::plus);
+  }
+
+  @Override
+  public boolean isLarge() {
+    return parts().anyMatch(Command::isLarge) || size().units() > USUAL_UNITS;
   }
 
   @Override

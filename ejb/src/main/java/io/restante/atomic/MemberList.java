@@ -12,21 +12,28 @@ import java.util.stream.Stream;
  * One list of an atomic command.
  *
  * @param name the field of the request
- * @param parts one command for all members, or one for each. A part may be refused before the
+ * @param parts one command for many members, or one for each. A part may be refused before the
  *     transaction
  */
 record MemberList<T>(String name, List<Decision<ItemsCommand<T>>> parts) {
+  private static final int BATCH = 100;
+
   /** Returns a list with one command for each member. */
   static <M, T> MemberList<T> ofEach(
       String name, List<Decision<M>> members, Function<M, ItemsCommand<T>> command) {
     return new MemberList<>(name, members.stream().map(member -> member.then(command)).toList());
   }
 
-  /** Returns a list with the command of a batch route. */
+  /** Returns a list with the command of a batch route for each 100 members. */
   static <M, T> MemberList<T> ofBatch(
       String name, List<M> members, Function<List<M>, ItemsCommand<T>> command) {
-    return new MemberList<>(
-        name, members.isEmpty() ? List.of() : List.of(Decision.of(command.apply(members))));
+    List<Decision<ItemsCommand<T>>> parts = new ArrayList<>();
+    for (int from = 0; from < members.size(); from += BATCH) {
+      parts.add(
+          Decision.of(
+              command.apply(members.subList(from, Math.min(members.size(), from + BATCH)))));
+    }
+    return new MemberList<>(name, parts);
   }
 
   Stream<ItemsCommand<T>> commands() {

@@ -19,9 +19,11 @@ final class AmqpHeaders {
 
   private static final List<Field> FIELDS =
       List.of(
-          new Field("amqp.subject", Properties::getSubject, Properties::setSubject),
+          new Field(MessageHead.SUBJECT, Properties::getSubject, Properties::setSubject),
           new Field(
-              "amqp.correlation-id", Properties::getCorrelationId, Properties::setCorrelationId),
+              MessageHead.CORRELATION_ID,
+              Properties::getCorrelationId,
+              Properties::setCorrelationId),
           new Field("amqp.reply-to", Properties::getReplyTo, Properties::setReplyTo));
 
   private AmqpHeaders() {}

@@ -3,6 +3,7 @@ package io.restante.body;
 import io.restante.content.AmqpForm;
 import io.restante.error.ValidationFailedException;
 import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.Date;
 import java.util.List;
@@ -51,14 +52,15 @@ public final class AmqpMessage {
 
   private static final List<Class<?>> CHANGEABLE = ORDER.subList(0, 3);
   private static final List<Class<?>> HEAD = ORDER.subList(0, 4);
+  private static final List<Class<?>> BEFORE_BODY = ORDER.subList(0, 5);
   private static final List<Class<?>> BODIES = ORDER.subList(5, 8);
 
   private final byte[] bytes;
   private final List<AmqpCodec.Placed> sections;
 
-  private AmqpMessage(byte[] bytes, Predicate<Class<?>> wanted) {
+  private AmqpMessage(byte[] bytes, int start, Predicate<Class<?>> wanted) {
     this.bytes = bytes;
-    this.sections = AmqpCodec.decode(bytes, 0, bytes.length, wanted);
+    this.sections = AmqpCodec.decode(bytes, start, bytes.length, wanted);
   }
 
   /**
@@ -67,7 +69,7 @@ public final class AmqpMessage {
    * @throws ValidationFailedException if it is malformed
    */
   public static AmqpMessage read(byte[] bytes) {
-    AmqpMessage message = new AmqpMessage(bytes, type -> true);
+    AmqpMessage message = new AmqpMessage(bytes, 0, type -> true);
     Class<?> before = null;
     for (AmqpCodec.Placed section : message.sections) {
       Class<?> type = section.value() == null ? Void.class : section.value().getClass();
@@ -82,7 +84,12 @@ public final class AmqpMessage {
 
   /** Reads the sections of a stored message up to its properties. */
   public static AmqpMessage readHead(AmqpForm stored) {
-    return new AmqpMessage(stored.bytes(), HEAD::contains);
+    return new AmqpMessage(stored.bytes(), 0, HEAD::contains);
+  }
+
+  /** Reads the sections before the body of a stored message that begins at an index. */
+  static AmqpMessage readUpToBody(byte[] bytes, int start) {
+    return new AmqpMessage(bytes, start, BEFORE_BODY::contains);
   }
 
   private static boolean mayFollow(Class<?> before, Class<?> type) {
@@ -103,17 +110,18 @@ public final class AmqpMessage {
    */
   public static byte[] forReceiver(
       byte[] stored, Consumer<Header> header, Map<Symbol, Object> annotations) {
-    AmqpMessage start = new AmqpMessage(stored, CHANGEABLE::contains);
+    AmqpMessage start = new AmqpMessage(stored, 0, CHANGEABLE::contains);
     Header sent = start.header();
     header.accept(sent);
     int rest = start.sections.isEmpty() ? 0 : start.sections.get(start.sections.size() - 1).end();
-    ByteArrayOutputStream message = new ByteArrayOutputStream(stored.length + 256);
-    message.writeBytes(AmqpCodec.encode(sent));
-    message.writeBytes(
-        start.annotationsWith(
-            key -> !String.valueOf(key).startsWith(OWN_ANNOTATIONS), annotations));
-    message.write(stored, rest, stored.length - rest);
-    return message.toByteArray();
+    byte[] first = AmqpCodec.encode(sent);
+    byte[] second =
+        start.annotationsWith(key -> !String.valueOf(key).startsWith(OWN_ANNOTATIONS), annotations);
+    return ByteBuffer.allocate(first.length + second.length + stored.length - rest)
+        .put(first)
+        .put(second)
+        .put(stored, rest, stored.length - rest)
+        .array();
   }
 
   public Header header() {

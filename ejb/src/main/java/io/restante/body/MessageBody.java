@@ -34,7 +34,7 @@ public record MessageBody(
   private static final JsonProvider JSON = JsonProvider.provider();
 
   /** In the place of the length of the headers, this says that an AMQP message follows. */
-  private static final int AMQP = -1;
+  static final int AMQP = -1;
 
   /** The limit of the payload as JSON. Without it, a page could need many times its stored size. */
   private static final int GROWTH = 3;

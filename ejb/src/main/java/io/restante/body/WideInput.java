@@ -7,8 +7,8 @@ import jakarta.inject.Inject;
 import java.util.stream.Stream;
 
 /**
- * The input that builds before migration 018, 022, 023 or 026 cannot read. While such a build runs,
- * each method throws UNAVAILABLE for this input. Otherwise the methods look at nothing.
+ * The input that builds before migration 018, 022, 023, 026 or 028 cannot read. While such a build
+ * runs, each method throws UNAVAILABLE for this input. Otherwise the methods look at nothing.
  */
 @ApplicationScoped
 public class WideInput {
@@ -17,6 +17,7 @@ public class WideInput {
   private static final int AMQP_MIGRATION = 22;
   private static final int SUBQUEUES_MIGRATION = 23;
   private static final int JMS_MIGRATION = 26;
+  private static final int SELECTORS_MIGRATION = 28;
 
   @Inject private MixedVersions versions;
 
@@ -70,6 +71,22 @@ public class WideInput {
    */
   public void requireJms(String feature) {
     versions.require(JMS_MIGRATION, feature);
+  }
+
+  /**
+   * Requires that all nodes know selectors, large messages and temporary topics.
+   *
+   * @param feature the subject of a sentence
+   */
+  public void requireSelectors(String feature) {
+    versions.require(SELECTORS_MIGRATION, feature);
+  }
+
+  /** Requires that all nodes can read the size limit of a queue or a topic. */
+  public void requirePayloadLimit(int bytes) {
+    if (LargeMessages.isLarge(bytes)) {
+      requireSelectors("A payloadLimitBytes above 1 MiB");
+    }
   }
 
   /** Requires that all nodes can read the delays of a queue or a group. */

@@ -25,6 +25,8 @@ public interface Command<T> {
     /** Runs first, because it frees space and makes the next messages available. */
     SETTLE,
     WRITE,
+    /** Leases chosen messages of a queue, before the receives read the others in their order. */
+    SELECT,
     /** Runs last, so that it finds everything that the other commands have made available. */
     RECEIVE
   }
@@ -42,7 +44,9 @@ public interface Command<T> {
       case RUNNING -> Optional.empty();
       case RESTORED -> Optional.of(DispatchGate.restored());
       case PAUSED ->
-          phase() == Phase.RECEIVE ? Optional.of(DispatchGate.paused()) : Optional.empty();
+          phase() == Phase.RECEIVE || phase() == Phase.SELECT
+              ? Optional.of(DispatchGate.paused())
+              : Optional.empty();
     };
   }
 
@@ -54,6 +58,11 @@ public interface Command<T> {
 
   default RequestSize size() {
     return ONE;
+  }
+
+  /** Returns true if the command takes so long that it must not occupy the usual workers. */
+  default boolean isLarge() {
+    return false;
   }
 
   /**

@@ -28,12 +28,15 @@ public class CommandBus {
   private volatile Map<ResourceKind, WritePipeline<Command<?>, Answer<?>>> pipelines = Map.of();
 
   private volatile Companions companions;
+  private volatile WritePipeline<Command<?>, Answer<?>> ofLarge;
 
   @Inject private DispatchGate gate;
 
   void open(
       Map<ResourceKind, WritePipeline<Command<?>, Answer<?>>> started,
+      WritePipeline<Command<?>, Answer<?>> large,
       Consumer<Runnable> together) {
+    ofLarge = large;
     companions =
         new Companions(
             together,
@@ -83,6 +86,6 @@ public class CommandBus {
     Optional<RestanteException> refusal = command.refusalIn(gate.state());
     return refusal.isPresent()
         ? CompletableFuture.failedStage(refusal.get())
-        : pipelines.get(kind).submit(command);
+        : (command.isLarge() ? ofLarge : pipelines.get(kind)).submit(command);
   }
 }

@@ -20,9 +20,13 @@ import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 
-/** Runs the commands of {@link CommandBus}. Each kind of resource has its own workers. */
+/**
+ * Runs the commands of {@link CommandBus}. Each kind of resource has its own workers, and so have
+ * large commands.
+ */
 @Singleton
 @Startup
 @ConcurrencyManagement(ConcurrencyManagementType.BEAN)
@@ -32,6 +36,8 @@ public class CommandWorkers {
 
   private final Map<ResourceKind, WritePipeline<Command<?>, Answer<?>>> pipelines =
       new EnumMap<>(ResourceKind.class);
+
+  private WritePipeline<Command<?>, Answer<?>> ofLarge;
 
   @Inject @Any private Instance<ParticipantFactory> kinds;
   @Inject private Pipelines factory;
@@ -55,11 +61,14 @@ public class CommandWorkers {
                 kind.kind().label(), Command::resources, Command::size, transaction::run));
       }
     }
-    bus.open(pipelines, factory::together);
+    ofLarge = factory.startForLarge(Command::resources, Command::size, transaction::run);
+    bus.open(pipelines, ofLarge, factory::together);
   }
 
   @PreDestroy
   void stop() {
-    WritePipeline.close(pipelines.values(), StopLimit.COMMANDS.fromNow());
+    WritePipeline.close(
+        Stream.concat(pipelines.values().stream(), Stream.of(ofLarge)).toList(),
+        StopLimit.COMMANDS.fromNow());
   }
 }

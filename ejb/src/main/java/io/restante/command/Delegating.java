@@ -1,6 +1,5 @@
 package io.restante.command;
 
-import io.restante.pipeline.Decision;
 import io.restante.pipeline.RequestSize;
 import io.restante.resource.ResourceId;
 import java.util.Collection;
@@ -11,7 +10,7 @@ public interface Delegating<T> extends Command<T> {
 
   /** Throws the first refusal that is clear before the transaction. */
   default void requireNotRefused() {
-    command().refusals().forEach(Decision::require);
+    command().requireNotRefused();
   }
 
   @Override
@@ -27,5 +26,10 @@ public interface Delegating<T> extends Command<T> {
   @Override
   default void announce(UnitOfWork work) {
     command().announce(work);
+  }
+
+  @Override
+  default boolean isLarge() {
+    return command().isLarge();
   }
 }

@@ -10,4 +10,9 @@ public interface ItemsCommand<T> extends Command<List<Decision<T>>> {
    * neither a result nor a refusal.
    */
   List<Decision<T>> refusals();
+
+  /** Throws the first refusal that is clear before the transaction. */
+  default void requireNotRefused() {
+    refusals().forEach(Decision::require);
+  }
 }

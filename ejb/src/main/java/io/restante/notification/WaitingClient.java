@@ -20,4 +20,12 @@ public interface WaitingClient {
 
   /** Notes that the receive waits. The client can run the task to end the wait early. */
   default void waits(Runnable endOfWait) {}
+
+  /**
+   * Notes that the page of the receive has a large message. The client must run the task when the
+   * page has left the node, or is dropped. Until then, other large messages may have to wait.
+   */
+  default void holds(Runnable freeMemory) {
+    freeMemory.run();
+  }
 }

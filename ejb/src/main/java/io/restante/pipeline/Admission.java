@@ -9,7 +9,7 @@ import java.util.Map;
  * the limits, so that other resources are not affected.
  */
 final class Admission {
-  private static final int SHARES = 4;
+  static final int SHARES = 4;
 
   private final Waiting limit;
   private final Waiting limitOfLane;

@@ -25,4 +25,14 @@ public record PipelineConfig(
         (int) settings.number("restante.pipeline.waiting-requests", 10_000, 1, 1_000_000),
         settings.number("restante.pipeline.waiting-bytes", 64 * MIB, 1, 4_096 * MIB));
   }
+
+  /**
+   * Returns the limits for large requests. One worker bounds the copies of their messages. They
+   * have waited for their memory already, so one resource may use the whole limit of another
+   * pipeline.
+   */
+  PipelineConfig forLarge() {
+    return new PipelineConfig(
+        1, batchUnits, batchBytes, waitingRequests, Admission.SHARES * waitingBytes);
+  }
 }

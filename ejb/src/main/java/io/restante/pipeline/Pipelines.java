@@ -53,9 +53,28 @@ public class Pipelines {
       Function<Q, Collection<ResourceId>> lanes,
       Function<Q, RequestSize> size,
       BatchTransaction<Q, R> transaction) {
+    return start(name, PipelineConfig.read(settings), lanes, size, transaction);
+  }
+
+  /**
+   * Starts the pipeline for large requests. They keep their order with those of other pipelines.
+   */
+  public <Q, R> WritePipeline<Q, R> startForLarge(
+      Function<Q, Collection<ResourceId>> lanes,
+      Function<Q, RequestSize> size,
+      BatchTransaction<Q, R> transaction) {
+    return start("large", PipelineConfig.read(settings).forLarge(), lanes, size, transaction);
+  }
+
+  private <Q, R> WritePipeline<Q, R> start(
+      String name,
+      PipelineConfig config,
+      Function<Q, Collection<ResourceId>> lanes,
+      Function<Q, RequestSize> size,
+      BatchTransaction<Q, R> transaction) {
     return new WritePipeline<>(
         name,
-        PipelineConfig.read(settings),
+        config,
         lanes,
         size,
         running.observe(transaction),

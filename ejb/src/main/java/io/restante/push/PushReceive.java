@@ -19,6 +19,10 @@ final class PushReceive implements WaitingClient {
   private volatile boolean mayLease = true;
   private volatile boolean cancelled;
   private volatile Runnable wake = () -> {};
+  private volatile Runnable freeMemory = () -> {};
+
+  /** The receive itself, and those of its calls that have not ended. */
+  private final AtomicInteger users = new AtomicInteger(1);
 
   /**
    * @param onEmpty runs on {@code steps} if the receive has found no message
@@ -46,6 +50,14 @@ final class PushReceive implements WaitingClient {
   /** Passes a slot to a call, which must give it back. */
   void passSlot() {
     held.decrementAndGet();
+    users.incrementAndGet();
+  }
+
+  /** Notes the end of the receive, or of one of its calls. The last one frees a large message. */
+  void leave() {
+    if (users.decrementAndGet() == 0) {
+      freeMemory.run();
+    }
   }
 
   void giveSlotsBack() {
@@ -78,5 +90,10 @@ final class PushReceive implements WaitingClient {
     } else {
       steps.execute(onEmpty);
     }
+  }
+
+  @Override
+  public void holds(Runnable ofLargeMessage) {
+    freeMemory = ofLargeMessage;
   }
 }

@@ -1,7 +1,7 @@
 package io.restante.push;
 
 import io.restante.queue.Delivery;
-import io.restante.queue.service.TimedDelivery;
+import io.restante.queue.message.TimedDelivery;
 import io.restante.topic.EventDelivery;
 import io.restante.topic.PublishedEvent;
 import java.time.Instant;

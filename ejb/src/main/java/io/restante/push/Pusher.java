@@ -132,6 +132,7 @@ final class Pusher {
 
   private void onEnd(PushReceive finished, Throwable failure) {
     finished.giveSlotsBack();
+    finished.leave();
     synchronized (this) {
       receive = null;
     }
@@ -178,6 +179,7 @@ final class Pusher {
                 } catch (RuntimeException failure) {
                   Settling.logUnlessRefused(WORK, failure);
                 } finally {
+                  from.leave();
                   endCall(target);
                 }
               });

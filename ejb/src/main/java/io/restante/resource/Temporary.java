@@ -4,7 +4,7 @@ import io.restante.job.MaintenanceTask;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
-/** What temporary queues and temporary groups have in common. */
+/** What temporary queues, topics and groups have in common. */
 public final class Temporary {
 
   /** The beginning of their names. */

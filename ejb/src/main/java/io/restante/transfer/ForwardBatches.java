@@ -4,6 +4,8 @@ import io.restante.access.Caller;
 import io.restante.access.Capability;
 import io.restante.access.service.AccessControl;
 import io.restante.backoff.SendReport;
+import io.restante.body.Allowance;
+import io.restante.body.LargeMessages;
 import io.restante.body.ProtectedContent;
 import io.restante.database.FailureLog;
 import io.restante.error.ErrorCode;
@@ -12,6 +14,7 @@ import io.restante.metrics.Metric;
 import io.restante.queue.OutgoingMessage;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.message.Leased;
+import io.restante.queue.service.ReceiveCommand;
 import io.restante.queue.service.ReceiveCommand.Received;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -39,6 +42,7 @@ class ForwardBatches {
   @Inject private ProtectedContent protectedContent;
   @Inject private LocalTarget local;
   @Inject private Peers peers;
+  @Inject private LargeMessages large;
   @Inject private Meters meters;
   @Inject private Clock clock;
 
@@ -71,13 +75,20 @@ class ForwardBatches {
 
   private Optional<Received> run(SourceQueue source, Forward begun, BatchSize size, Loop loop) {
     SendReport result = SendReport.UNDECIDED;
+    Allowance.Share memory = null;
     try {
       if (!hasGrants(source)) {
         result = SendReport.failed(ErrorCode.FORBIDDEN.name(), null);
         return Optional.empty();
       }
       int limit = size.messages();
-      Received received = commands.receive(source.receive(limit));
+      ReceiveCommand receive = source.receive(limit);
+      Received received = commands.receive(receive);
+      int needed = received.neededMemory(receive.request());
+      if (needed > 0) {
+        memory = large.outgoing().await(needed);
+        received = commands.receive(receive.forClient(() -> true, needed));
+      }
       List<Leased> batch = received.leased();
       long bytes = batch.stream().mapToLong(leased -> leased.message().bytes()).sum();
       loop.received(bytes, batch.size() == limit || bytes > SourceQueue.BATCH_BYTES / 2);
@@ -90,6 +101,9 @@ class ForwardBatches {
       }
       return Optional.of(received);
     } finally {
+      if (memory != null) {
+        memory.release();
+      }
       if (begun.backOff().isChangedBy(result, clock.instant())) {
         store.apply(source.entry(), begun, result);
       }

@@ -24,7 +24,9 @@ public record SourceQueue(
 
   ReceiveCommand receive(int messages) {
     return ReceiveCommand.ofForward(
-        entry, forward.runsAs(), new ReceiveRequest(null, messages, BATCH_BYTES, lease()));
+        entry,
+        forward.runsAs(),
+        new ReceiveRequest(null, messages, BATCH_BYTES, lease()).allowingLarger());
   }
 
   /**

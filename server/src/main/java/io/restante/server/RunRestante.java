@@ -1,5 +1,6 @@
 package io.restante.server;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -26,6 +27,13 @@ public final class RunRestante {
           "-XX:+UseTransparentHugePages");
 
   private static final String WEBSOCKET = "RESTANTE_AMQP_WEBSOCKET";
+  private static final String AUTO_CREATE = "RESTANTE_AMQP_AUTO_CREATE";
+
+  /**
+   * Marks a data directory whose AMQP clients create queues and topics. Earlier ones keep the
+   * default.
+   */
+  private static final String AUTO_CREATE_FILE = "amqp-auto-create";
 
   private final RunOptions options;
   private EmbeddedMariaDb database;
@@ -93,9 +101,13 @@ public final class RunRestante {
     if (WildFlyServer.stopLeftover(file("wildfly"))) {
       say("Stopped the WildFly of an earlier run");
     }
+    boolean isNew = !Files.exists(file("mariadb"));
     // The user may have chosen a data directory that others can read.
     Directories.createPrivate(file("mariadb"));
     Directories.createPrivate(file("wildfly"));
+    if (isNew) {
+      SecretFile.write(file(AUTO_CREATE_FILE), "");
+    }
     database =
         EmbeddedMariaDb.in(file("mariadb"))
             .distribution(options.distribution())
@@ -127,6 +139,11 @@ public final class RunRestante {
             .environment("RESTANTE_KEYS_FILE", file("keys.json").toString())
             .environment("RESTANTE_KEYS_CREATE", "true")
             .environment(WEBSOCKET, System.getenv().getOrDefault(WEBSOCKET, "true"))
+            .environment(
+                AUTO_CREATE,
+                System.getenv()
+                    .getOrDefault(
+                        AUTO_CREATE, Boolean.toString(Files.exists(file(AUTO_CREATE_FILE)))))
             .environment(Unlimited.forValidCallers());
     if (CliScripts.isOn(CliScripts.DEFAULT_JMS, System.getenv())) {
       builder.alsoConfiguredBy(CliScripts.DEFAULT_JMS);

@@ -170,7 +170,8 @@ class ArchitectureTest {
                   "pipeline",
                   "ratelimit",
                   "resource",
-                  "sample"))
+                  "sample",
+                  "selector"))
           .layer("kinds")
           .definedBy(packages("mailbox", "queue", "record", "retention", "topic"))
           .layer("edges")

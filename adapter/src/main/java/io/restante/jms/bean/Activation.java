@@ -1,7 +1,8 @@
 package io.restante.jms.bean;
 
-import io.restante.jms.connection.Errors;
 import io.restante.jms.spi.Place;
+import io.restante.jms.spi.Refusal;
+import io.restante.jms.spi.Registry;
 import io.restante.jms.spi.SourceRequest;
 import jakarta.resource.spi.ActivationSpec;
 import jakarta.resource.spi.InvalidPropertyException;
@@ -116,10 +117,7 @@ public final class Activation implements ActivationSpec {
     if (isDurable() && type() != Place.Kind.QUEUE && !values.containsKey("subscriptionName")) {
       throw invalid("subscriptionName", "is missing. A durable subscription needs a name");
     }
-    if (values.containsKey("messageSelector")) {
-      throw new InvalidPropertyException(
-          "The activation property messageSelector is set. " + Errors.SELECTORS);
-    }
+    requireSelector();
     if (!values.getOrDefault("connectorClassName", "InVM").contains("InVM")) {
       throw invalid(
           "connectorClassName",
@@ -159,16 +157,15 @@ public final class Activation implements ActivationSpec {
     return type.endsWith("queue") ? Place.Kind.QUEUE : null;
   }
 
-  /** Returns the durable subscription, or null. A queue ignores it. */
-  SourceRequest.Durable durable() {
-    return isDurable() && values.containsKey("subscriptionName")
-        ? new SourceRequest.Durable(
-            values.get("clientId"), values.get("subscriptionName"), false, true)
-        : null;
-  }
-
-  String user() {
-    return values.get("user");
+  /** Returns the request for the source. A queue ignores a durable subscription. */
+  SourceRequest request(Place place) {
+    SourceRequest.Named subscription =
+        isDurable() && values.containsKey("subscriptionName")
+            ? new SourceRequest.Named(
+                values.get("clientId"), values.get("subscriptionName"), true, true)
+            : null;
+    return SourceRequest.ofConsumer(
+        values.get("user"), place, subscription, values.get("messageSelector"));
   }
 
   int slots() {
@@ -184,6 +181,17 @@ public final class Activation implements ActivationSpec {
 
   private boolean isDurable() {
     return "Durable".equalsIgnoreCase(values.get("subscriptionDurability"));
+  }
+
+  /** If Restante is not deployed yet, the bean reports a malformed selector as its last error. */
+  private void requireSelector() throws InvalidPropertyException {
+    try {
+      Registry.engine().requireSelector(values.get("messageSelector"));
+    } catch (Refusal refusal) {
+      if (refusal.code().equals(Refusal.INVALID_SELECTOR)) {
+        throw invalid("messageSelector", "is refused: the " + refusal.getMessage());
+      }
+    }
   }
 
   private void put(String name, String value) {

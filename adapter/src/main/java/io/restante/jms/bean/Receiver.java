@@ -143,11 +143,7 @@ public final class Receiver implements Registry.Bean {
     try {
       if (found == null) {
         Place place = lookup.find();
-        found =
-            new Found(
-                place,
-                new Reader(activation.user(), place, activation.durable()),
-                new Decoder(place));
+        found = new Found(place, new Reader(activation.request(place)), new Decoder(place));
       }
       if (found.reader().address() == null) {
         found.reader().open();

@@ -11,6 +11,7 @@ import jakarta.jms.Topic;
 import org.apache.qpid.jms.JmsDestination;
 import org.apache.qpid.jms.JmsQueue;
 import org.apache.qpid.jms.JmsTemporaryQueue;
+import org.apache.qpid.jms.JmsTemporaryTopic;
 import org.apache.qpid.jms.JmsTopic;
 
 /** The destinations of any provider, by their names. */
@@ -24,11 +25,12 @@ public final class Destinations {
           queue.getQueueName(),
           queue instanceof TemporaryQueue ? Place.Kind.TEMPORARY_QUEUE : Place.Kind.QUEUE);
     }
-    if (destination instanceof Topic topic && !(topic instanceof TemporaryTopic)) {
-      return new Place(topic.getTopicName(), Place.Kind.TOPIC);
+    if (destination instanceof Topic topic) {
+      return new Place(
+          topic.getTopicName(),
+          topic instanceof TemporaryTopic ? Place.Kind.TEMPORARY_TOPIC : Place.Kind.TOPIC);
     }
-    throw new InvalidDestinationException(
-        "The destination must be a queue, a temporary queue or a topic.");
+    throw new InvalidDestinationException("The destination must be a queue or a topic.");
   }
 
   static JmsDestination of(Place place) {
@@ -36,6 +38,7 @@ public final class Destinations {
       case QUEUE -> new JmsQueue(place.name());
       case TOPIC -> new JmsTopic(place.name());
       case TEMPORARY_QUEUE -> new JmsTemporaryQueue(place.name());
+      case TEMPORARY_TOPIC -> new JmsTemporaryTopic(place.name());
     };
   }
 }

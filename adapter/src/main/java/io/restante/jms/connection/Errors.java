@@ -11,11 +11,7 @@ import jakarta.jms.TransactionRolledBackException;
 import org.apache.qpid.jms.exceptions.JmsExceptionSupport;
 
 /** The errors of Restante and the rules of the container, as the exceptions of JMS. */
-public final class Errors {
-
-  /** Why a selector is refused. */
-  public static final String SELECTORS =
-      "Restante does not support message selectors. Use a queue for each kind of message, or a consumer group with a filter.";
+final class Errors {
 
   private static final String UNSUPPORTED = "UNSUPPORTED_CAPABILITY";
 
@@ -31,6 +27,7 @@ public final class Errors {
           case "FORBIDDEN", "UNAUTHENTICATED" -> new JMSSecurityException(text, code);
           case "RESOURCE_EXHAUSTED", "MAILBOX_FULL", "OVERLOADED" ->
               new ResourceAllocationException(text, code);
+          case Refusal.INVALID_SELECTOR -> new InvalidSelectorException(text, code);
           case Refusal.ROLLED_BACK -> new TransactionRolledBackException(text, code);
           default -> new JMSException(text, code);
         };
@@ -38,12 +35,17 @@ public final class Errors {
     return failure;
   }
 
-  static JMSException unsupported(String advice) {
-    return new JMSException(advice, UNSUPPORTED);
+  /** Runs a call of the engine. */
+  static void translated(Runnable call) throws JMSException {
+    try {
+      call.run();
+    } catch (Refusal refusal) {
+      throw of(refusal);
+    }
   }
 
-  static JMSException selector() {
-    return new InvalidSelectorException(SELECTORS, UNSUPPORTED);
+  static JMSException unsupported(String advice) {
+    return new JMSException(advice, UNSUPPORTED);
   }
 
   /** Returns the error for a method that Jakarta Messaging 3.1 forbids in its section 12.2. */

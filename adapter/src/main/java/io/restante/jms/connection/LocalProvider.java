@@ -8,7 +8,7 @@ import jakarta.jms.JMSException;
 import jakarta.jms.MessageConsumer;
 import java.net.URI;
 import java.util.HashMap;
-import org.apache.qpid.jms.JmsTemporaryQueue;
+import org.apache.qpid.jms.JmsTemporaryDestination;
 import org.apache.qpid.jms.message.JmsInboundMessageDispatch;
 import org.apache.qpid.jms.message.JmsOutboundMessageDispatch;
 import org.apache.qpid.jms.meta.JmsConsumerId;
@@ -38,8 +38,10 @@ final class LocalProvider extends AmqpProvider {
     super(URI.create("restante://local"), null, ProviderFutureFactory.create(new HashMap<>()));
   }
 
-  /** Sets the name for the next temporary queue. The caller holds the lock of this provider. */
-  void nameTemporaryQueue(String name) {
+  /**
+   * Sets the name for the next temporary destination. The caller holds the lock of this provider.
+   */
+  void nameTemporary(String name) {
     temporaryName = name;
   }
 
@@ -50,8 +52,8 @@ final class LocalProvider extends AmqpProvider {
         () -> {
           if (resource instanceof JmsConsumerInfo consumer) {
             consumer.getId().setProviderHint(session(consumer.getParentId()).subscribe(consumer));
-          } else if (resource instanceof JmsTemporaryQueue queue) {
-            queue.setAddress(temporaryName);
+          } else if (resource instanceof JmsTemporaryDestination temporary) {
+            temporary.setAddress(temporaryName);
           }
         });
   }

@@ -2,14 +2,13 @@ package io.restante.jms.connection;
 
 import io.restante.jms.spi.Delivery;
 import io.restante.jms.spi.Engine;
-import io.restante.jms.spi.Place;
+import io.restante.jms.spi.OwnResource;
 import io.restante.jms.spi.Refusal;
 import io.restante.jms.spi.Registry;
 import io.restante.jms.spi.Source;
 import io.restante.jms.spi.SourceRequest;
 import java.time.Duration;
 import java.util.List;
-import java.util.UUID;
 
 /**
  * The source of one consumer or bean. It opens the source again after a refusal, and with each new
@@ -24,9 +23,9 @@ public final class Reader {
 
   private record Opened(Engine engine, Source source) {}
 
-  public Reader(String user, Place place, SourceRequest.Durable durable) {
-    this.user = user;
-    this.request = new SourceRequest(user, place, durable, UUID.randomUUID());
+  public Reader(SourceRequest request) {
+    this.user = request.user();
+    this.request = request;
   }
 
   /** Opens the source, unless it is open. */
@@ -46,7 +45,7 @@ public final class Reader {
     request = request.continued();
     opened = present;
     if (present.source().isOwnGroup()) {
-      Registry.keep(this, present.source().address());
+      Registry.keep(this, new OwnResource(present.source().address(), request.consumerId()));
     }
     if (closed) {
       close();
@@ -84,7 +83,7 @@ public final class Reader {
     return closed;
   }
 
-  /** Ends the wait, and deletes the group of a subscription that is not durable. */
+  /** Ends the wait, and leaves the group of a subscription that is not durable. */
   public void close() {
     closed = true;
     forget();

@@ -1,5 +1,6 @@
 package io.restante.jms.connection;
 
+import io.restante.jms.spi.OwnResource;
 import io.restante.jms.spi.Refusal;
 import io.restante.jms.spi.Registry;
 import jakarta.jms.ConnectionConsumer;
@@ -13,7 +14,6 @@ import jakarta.jms.QueueSession;
 import jakarta.jms.ResourceAllocationException;
 import jakarta.jms.ServerSessionPool;
 import jakarta.jms.Session;
-import jakarta.jms.TemporaryQueue;
 import jakarta.jms.Topic;
 import jakarta.jms.TopicConnection;
 import jakarta.jms.TopicSession;
@@ -22,7 +22,7 @@ import java.util.Map;
 import org.apache.qpid.jms.JmsConnectionMetaData;
 import org.apache.qpid.jms.JmsDestination;
 
-/** A connection. It holds only its session and its temporary queues, so it needs no pool. */
+/** A connection. It holds only its session and its temporary destinations, so it needs no pool. */
 public final class ServerConnection implements QueueConnection, TopicConnection {
 
   private static final int MOST_TEMPORARY = 100;
@@ -30,7 +30,7 @@ public final class ServerConnection implements QueueConnection, TopicConnection 
   private final String user;
   private final String clientId;
 
-  /** Each temporary queue has an owner of its own in the registry. */
+  /** Each temporary destination has an owner of its own in the registry. */
   private final Map<String, Object> temporary = new HashMap<>();
 
   private ServerSession session;
@@ -61,30 +61,30 @@ public final class ServerConnection implements QueueConnection, TopicConnection 
     return session;
   }
 
-  synchronized TemporaryQueue createTemporaryQueue() throws JMSException {
+  synchronized JmsDestination createTemporary(boolean isTopic) throws JMSException {
     if (temporary.size() >= MOST_TEMPORARY) {
       throw new ResourceAllocationException(
-          "A connection may have at most " + MOST_TEMPORARY + " temporary queues.",
+          "A connection may have at most " + MOST_TEMPORARY + " temporary queues and topics.",
           "RESOURCE_EXHAUSTED");
     }
     try {
-      String name = Registry.engine().createTemporaryQueue(user);
-      Registry.keep(temporary.computeIfAbsent(name, same -> new Object()), name);
-      return SharedConnection.get().temporaryQueue(name, this);
+      OwnResource created = Registry.engine().createTemporary(user, isTopic);
+      Registry.keep(temporary.computeIfAbsent(created.name(), same -> new Object()), created);
+      return SharedConnection.get().temporary(created.name(), isTopic, this);
     } catch (Refusal refusal) {
       throw Errors.of(refusal);
     }
   }
 
-  synchronized boolean hasCreated(JmsDestination queue) {
-    return temporary.containsKey(queue.getAddress());
+  synchronized boolean hasCreated(JmsDestination destination) {
+    return temporary.containsKey(destination.getAddress());
   }
 
-  synchronized void delete(JmsDestination queue) throws JMSException {
-    if (session != null && session.consumesFrom(queue)) {
-      throw Errors.illegal("The temporary queue has a consumer. Close it first.");
+  synchronized void delete(JmsDestination destination) throws JMSException {
+    if (session != null && session.consumesFrom(destination)) {
+      throw Errors.illegal("The temporary destination has a consumer. Close it first.");
     }
-    Object owner = temporary.remove(queue.getAddress());
+    Object owner = temporary.remove(destination.getAddress());
     if (owner != null) {
       Registry.deleteTemporary(owner, user);
     }

@@ -1,5 +1,7 @@
 package io.restante.jms.connection;
 
+import io.restante.jms.spi.Place;
+import io.restante.jms.spi.Registry;
 import io.restante.jms.spi.SourceRequest;
 import jakarta.jms.CompletionListener;
 import jakarta.jms.Destination;
@@ -12,7 +14,6 @@ import jakarta.jms.QueueBrowser;
 import jakarta.jms.TemporaryQueue;
 import jakarta.jms.TemporaryTopic;
 import jakarta.jms.Topic;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -68,12 +69,15 @@ final class ServerSession extends JmsSession {
   /** Opens the source of a new consumer. */
   ServerConsumer subscribe(JmsConsumerInfo info) throws JMSException {
     requireSupported(info);
-    SourceRequest.Durable durable =
-        info.isDurable()
-            ? new SourceRequest.Durable(
-                owner.getClientID(), info.getSubscriptionName(), !info.isShared(), true)
+    SourceRequest.Named named =
+        info.isDurable() || info.isShared()
+            ? new SourceRequest.Named(
+                owner.getClientID(), info.getSubscriptionName(), info.isDurable(), info.isShared())
             : null;
-    Reader reader = new Reader(user(), Destinations.placeOf(info.getDestination()), durable);
+    Reader reader =
+        new Reader(
+            SourceRequest.ofConsumer(
+                user(), Destinations.placeOf(info.getDestination()), named, info.getSelector()));
     reader.open();
     ServerConsumer consumer = new ServerConsumer(info, reader);
     consumers.add(consumer);
@@ -88,22 +92,25 @@ final class ServerSession extends JmsSession {
   private void requireSupported(JmsConsumerInfo info) throws JMSException {
     if (info.isDurable() || info.isShared()) {
       requireNot(Type.QUEUE);
-    }
-    if (info.getSelector() != null) {
-      throw Errors.selector();
+      requireName(info.getSubscriptionName());
     }
     if (info.isNoLocal() && info.getDestination().isTopic()) {
-      throw Errors.unsupported("Restante does not support noLocal.");
+      throw Errors.unsupported(
+          "Restante does not support noLocal. Mark your own messages, and exclude them by a selector.");
     }
-    if (info.isShared() && !info.isDurable()) {
-      throw Errors.unsupported("A shared subscription must be durable. It is a consumer group.");
+    requireOwnIfTemporary(info.getDestination());
+  }
+
+  private static void requireName(String subscription) throws JMSException {
+    if (subscription == null || subscription.isEmpty()) {
+      throw Errors.illegal("A durable or shared subscription needs a name.");
     }
-    if (info.isDurable() && Objects.toString(info.getSubscriptionName(), "").isEmpty()) {
-      throw Errors.illegal("A durable subscription needs a name.");
-    }
-    if (info.getDestination().isTemporary() && !owner.hasCreated(info.getDestination())) {
+  }
+
+  private void requireOwnIfTemporary(JmsDestination source) throws JMSException {
+    if (source.isTemporary() && !owner.hasCreated(source)) {
       throw new InvalidDestinationException(
-          "The temporary queue is deleted, or another connection has created it.");
+          "The temporary destination is deleted, or another connection has created it.");
     }
   }
 
@@ -157,27 +164,33 @@ final class ServerSession extends JmsSession {
   @Override
   public TemporaryQueue createTemporaryQueue() throws JMSException {
     requireNot(Type.TOPIC);
-    return owner.createTemporaryQueue();
+    return (TemporaryQueue) owner.createTemporary(false);
   }
 
   @Override
   public TemporaryTopic createTemporaryTopic() throws JMSException {
     requireNot(Type.QUEUE);
-    throw Errors.unsupported("Restante does not support temporary topics. Use a temporary queue.");
+    return (TemporaryTopic) owner.createTemporary(true);
   }
 
   @Override
   public QueueBrowser createBrowser(Queue queue, String selector) throws JMSException {
     requireNot(Type.TOPIC);
     checkDestination(queue);
-    throw Errors.unsupported(
-        "Restante does not support queue browsers. List the messages with GET .../messages over REST.");
+    Place place = Destinations.placeOf(queue);
+    requireOwnIfTemporary(Destinations.of(place));
+    Errors.translated(() -> Registry.engine().requireSelector(selector));
+    return new ServerBrowser(this, queue, SourceRequest.ofBrowser(user(), place, selector));
   }
 
   @Override
   public void unsubscribe(String name) throws JMSException {
     requireNot(Type.QUEUE);
-    throw Errors.unsupported("Restante does not support unsubscribe. Delete the group over REST.");
+    if (name == null || name.isEmpty()) {
+      throw new InvalidDestinationException("The name of the subscription is missing.");
+    }
+    String clientId = owner.getClientID();
+    Errors.translated(() -> Registry.engine().unsubscribe(user(), clientId, name));
   }
 
   @Override

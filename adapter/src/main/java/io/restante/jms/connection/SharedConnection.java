@@ -8,7 +8,6 @@ import org.apache.qpid.jms.JmsConnection;
 import org.apache.qpid.jms.JmsDestination;
 import org.apache.qpid.jms.JmsSession;
 import org.apache.qpid.jms.JmsTemporaryDestination;
-import org.apache.qpid.jms.JmsTemporaryQueue;
 import org.apache.qpid.jms.message.JmsMessageFactory;
 import org.apache.qpid.jms.meta.JmsConnectionId;
 import org.apache.qpid.jms.meta.JmsConnectionInfo;
@@ -77,22 +76,24 @@ public final class SharedConnection extends JmsConnection {
     }
   }
 
-  /** Returns the object for a temporary queue. Its {@code delete} calls the owner. */
-  JmsTemporaryQueue temporaryQueue(String name, ServerConnection owner) throws JMSException {
-    JmsTemporaryQueue queue;
+  /** Returns the object for a temporary queue or topic. Its {@code delete} calls the owner. */
+  JmsTemporaryDestination temporary(String name, boolean isTopic, ServerConnection owner)
+      throws JMSException {
+    JmsTemporaryDestination temporary;
     synchronized (provider) {
-      provider.nameTemporaryQueue(name);
-      queue = (JmsTemporaryQueue) createTemporaryQueue();
+      provider.nameTemporary(name);
+      temporary =
+          (JmsTemporaryDestination) (isTopic ? createTemporaryTopic() : createTemporaryQueue());
     }
-    // This only makes the connection forget the queue.
-    super.deleteTemporaryDestination(queue);
-    queue.getId().setProviderHint(owner);
-    return queue;
+    // This only makes the connection forget the destination.
+    super.deleteTemporaryDestination(temporary);
+    temporary.getId().setProviderHint(owner);
+    return temporary;
   }
 
   @Override
-  protected void deleteTemporaryDestination(JmsTemporaryDestination queue) throws JMSException {
-    ((ServerConnection) queue.getId().getProviderHint()).delete(queue);
+  protected void deleteTemporaryDestination(JmsTemporaryDestination temporary) throws JMSException {
+    ((ServerConnection) temporary.getId().getProviderHint()).delete(temporary);
   }
 
   @Override

@@ -12,11 +12,20 @@ public interface Engine {
   /** Opens a source for one consumer. Creates the resources that are missing. */
   Source open(SourceRequest request);
 
-  /** Creates a temporary queue, and returns its name. */
-  String createTemporaryQueue(String user);
+  /** Requires that a selector is valid. It may be null. */
+  void requireSelector(String selector);
 
-  /** Deletes a temporary queue or group. After a failure, it is deleted when its time is over. */
-  void deleteTemporary(String user, String address);
+  /** Deletes a durable subscription. The client id may be null. */
+  void unsubscribe(String user, String clientId, String name);
+
+  /** Creates a temporary queue or topic. */
+  OwnResource createTemporary(String user, boolean isTopic);
+
+  /**
+   * Deletes a temporary resource, unless it is a group with another consumer. After a failure, it
+   * is deleted when its time is over.
+   */
+  void deleteTemporary(String user, OwnResource resource);
 
   /** Returns how many deliveries all beans together may run. */
   int slots();

@@ -15,7 +15,16 @@ public record Place(String name, Kind kind) {
   public enum Kind {
     QUEUE,
     TOPIC,
-    TEMPORARY_QUEUE
+    TEMPORARY_QUEUE,
+    TEMPORARY_TOPIC;
+
+    public boolean isTopic() {
+      return this == TOPIC || this == TEMPORARY_TOPIC;
+    }
+
+    public boolean isTemporary() {
+      return this == TEMPORARY_QUEUE || this == TEMPORARY_TOPIC;
+    }
   }
 
   /** Removes the prefix that the destinations of WildFly have. */

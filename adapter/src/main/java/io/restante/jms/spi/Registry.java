@@ -14,7 +14,7 @@ public final class Registry {
   private static final Set<Bean> BEANS = ConcurrentHashMap.newKeySet();
 
   /** The keys are weak, so the resources of an owner that is never closed expire. */
-  private static final Map<Object, String> TEMPORARY = new WeakHashMap<>();
+  private static final Map<Object, OwnResource> TEMPORARY = new WeakHashMap<>();
 
   /** A message-driven bean that is active. */
   public interface Bean {
@@ -63,24 +63,24 @@ public final class Registry {
     return BEANS.stream().map(Bean::state).toList();
   }
 
-  /** Lets each engine extend a temporary queue or group, as long as its owner is reachable. */
-  public static synchronized void keep(Object owner, String address) {
-    TEMPORARY.put(owner, address);
+  /** Lets each engine extend a temporary resource, as long as its owner is reachable. */
+  public static synchronized void keep(Object owner, OwnResource resource) {
+    TEMPORARY.put(owner, resource);
   }
 
-  /** Deletes the temporary queue or group of an owner, if it has one. */
+  /** Deletes the temporary resource of an owner, if it has one. */
   public static void deleteTemporary(Object owner, String user) {
-    String address;
+    OwnResource resource;
     synchronized (Registry.class) {
-      address = TEMPORARY.remove(owner);
+      resource = TEMPORARY.remove(owner);
     }
     Engine engine = ENGINE.get();
-    if (address != null && engine != null) {
-      engine.deleteTemporary(user, address);
+    if (resource != null && engine != null) {
+      engine.deleteTemporary(user, resource);
     }
   }
 
-  public static synchronized List<String> temporaryAddresses() {
+  public static synchronized List<OwnResource> temporaryResources() {
     return List.copyOf(TEMPORARY.values());
   }
 }

@@ -9,7 +9,7 @@ public interface Source {
   /** Returns the full address of the queue or group. */
   String address();
 
-  /** Returns true if the source is a temporary group, which the consumer must keep and delete. */
+  /** Returns true if the source is a temporary group, which the consumer must keep and end. */
   boolean isOwnGroup();
 
   /**

@@ -27,8 +27,8 @@ class ActivationTest {
 
     assertThat(activation.destination()).isEqualTo("news");
     assertThat(activation.type()).isEqualTo(Place.Kind.TOPIC);
-    assertThat(activation.durable())
-        .isEqualTo(new SourceRequest.Durable("shop", "billing", false, true));
+    assertThat(activation.request(new Place("news", Place.Kind.TOPIC)).subscription())
+        .isEqualTo(new SourceRequest.Named("shop", "billing", true, true));
     assertThat(activation.slots()).isEqualTo(8);
   }
 

@@ -2,6 +2,8 @@ package io.restante.amqp.adapter;
 
 import io.restante.access.Caller;
 import io.restante.access.service.AccessControl;
+import io.restante.amqp.resource.TemporaryResources;
+import io.restante.body.LargeMessages;
 import io.restante.time.Ticker;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.concurrent.ManagedThreadFactory;
@@ -18,6 +20,8 @@ public class AdapterNode {
   @Inject private Sends sends;
   @Inject private Sources sources;
   @Inject private CallersTransaction transaction;
+  @Inject private TemporaryResources temporary;
+  @Inject private LargeMessages large;
   @Inject private Ticker ticker;
   @Resource private ManagedThreadFactory threads;
 
@@ -37,7 +41,9 @@ public class AdapterNode {
       transaction.prepare();
       running =
           LocalEngine.start(
-              new Services(applications, sends, sources, transaction, ticker), threads);
+              new Services(
+                  applications, sends, sources, transaction, temporary, large.incoming(), ticker),
+              threads);
     }
   }
 

@@ -37,6 +37,7 @@ class Applications {
       List.of(
           grant(Capability.QUEUE_ENQUEUE, "queues/*"),
           grant(Capability.QUEUE_CONSUME, "queues/*"),
+          grant(Capability.QUEUE_READ, "queues/*"),
           grant(Capability.QUEUE_MANAGE, "queues/*"),
           grant(Capability.TOPIC_PUBLISH, "topics/*"),
           grant(Capability.TOPIC_READ, "topics/*"),

@@ -4,17 +4,24 @@ import io.restante.access.Caller;
 import io.restante.amqp.lease.Holder;
 import io.restante.amqp.resource.Addresses;
 import io.restante.amqp.resource.Feed;
+import io.restante.amqp.resource.FeedRequest;
+import io.restante.amqp.resource.TemporaryResources;
+import io.restante.body.Allowance;
+import io.restante.body.LargeMessages;
 import io.restante.database.FailureLog;
 import io.restante.identifier.Address;
 import io.restante.identifier.Identifiers;
 import io.restante.jms.spi.BeanState;
 import io.restante.jms.spi.Engine;
+import io.restante.jms.spi.OwnResource;
 import io.restante.jms.spi.Place;
 import io.restante.jms.spi.Refusal;
 import io.restante.jms.spi.Registry;
 import io.restante.jms.spi.Source;
 import io.restante.jms.spi.SourceRequest;
 import io.restante.resource.Temporary;
+import io.restante.selector.Selector;
+import io.restante.topic.GroupAddress;
 import io.restante.topic.TopicAddress;
 import io.restante.topic.group.administration.Subscription;
 import java.time.Duration;
@@ -22,6 +29,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ThreadFactory;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jboss.logging.Logger;
@@ -68,6 +76,19 @@ final class LocalEngine implements Engine, AdapterNode.Running {
 
   @Override
   public void send(String user, Place target, byte[] message) {
+    if (!LargeMessages.isLarge(message.length)) {
+      sendNow(user, target, message);
+      return;
+    }
+    Allowance.Share memory = Refusals.translated(() -> services.largeSends().await(message.length));
+    try {
+      sendNow(user, target, message);
+    } finally {
+      memory.release();
+    }
+  }
+
+  private void sendNow(String user, Place target, byte[] message) {
     CallersTransaction.State state = services.transaction().state();
     OneItem command =
         call(
@@ -76,11 +97,7 @@ final class LocalEngine implements Engine, AdapterNode.Running {
               OneItem prepared =
                   services
                       .sends()
-                      .prepare(
-                          caller,
-                          addressOf(target),
-                          target.kind() == Place.Kind.TEMPORARY_QUEUE,
-                          message);
+                      .prepare(caller, addressOf(target), target.kind().isTemporary(), message);
               if (state == CallersTransaction.State.NONE) {
                 services.sends().store(prepared);
               }
@@ -101,21 +118,28 @@ final class LocalEngine implements Engine, AdapterNode.Running {
   }
 
   @Override
-  public String createTemporaryQueue(String user) {
-    return call(user, caller -> services.sources().createTemporaryQueue(caller).queue());
+  public void requireSelector(String selector) {
+    var unused = Refusals.translated(() -> Selector.parse(selector));
   }
 
   @Override
-  public void deleteTemporary(String user, String address) {
+  public void unsubscribe(String user, String clientId, String name) {
+    run(user, caller -> services.sources().unsubscribe(caller, clientId, name));
+  }
+
+  @Override
+  public OwnResource createTemporary(String user, boolean isTopic) {
+    Address created = call(user, caller -> services.sources().createTemporary(caller, isTopic));
+    return new OwnResource(Addresses.of(created), null);
+  }
+
+  @Override
+  public void deleteTemporary(String user, OwnResource resource) {
     try {
-      call(
-          user,
-          caller -> {
-            services.sources().delete(caller, Addresses.parse(address, false));
-            return null;
-          });
+      run(user, caller -> services.temporary().end(caller, held(resource)));
     } catch (Refusal refusal) {
-      LOG.debugf("%s is deleted when its time is over. %s", address, refusal.getMessage());
+      LOG.debugf(
+          "%s is deleted when its time is over. %s", resource.address(), refusal.getMessage());
     }
   }
 
@@ -147,30 +171,65 @@ final class LocalEngine implements Engine, AdapterNode.Running {
 
   private OpenSource.Opening opening(Caller caller, SourceRequest request) {
     Sources sources = services.sources();
-    Address source = addressOf(request.place());
-    if (!(source instanceof TopicAddress topic)) {
-      Feed feed =
-          sources.open(caller, source, request.place().kind() == Place.Kind.TEMPORARY_QUEUE);
-      return new OpenSource.Opening(request.user(), caller, feed, false, () -> {});
+    boolean isTemporary = request.place().kind().isTemporary();
+    FeedRequest wanted =
+        new FeedRequest(
+            addressOf(request.place()),
+            Selector.parse(request.selector()).orElse(null),
+            request.browses(),
+            false);
+    if (!(wanted.source() instanceof TopicAddress topic) || request.browses()) {
+      return new OpenSource.Opening(
+          request.user(), caller, sources.open(caller, wanted, isTemporary), false, () -> {});
     }
-    SourceRequest.Durable durable = request.durable();
-    if (durable == null) {
-      Feed feed = sources.subscribe(caller, topic, request.consumerId());
+    sources.ensure(caller, topic, isTemporary);
+    SourceRequest.Named named = request.subscription();
+    if (named == null) {
+      GroupAddress own = new GroupAddress(topic, Temporary.PREFIX + request.consumerId());
+      Feed feed = sources.join(caller, own, wanted.selectorText(), request.consumerId());
       return new OpenSource.Opening(request.user(), caller, feed, true, () -> {});
     }
-    Subscription subscription = new Subscription(topic, durable.clientId(), durable.name());
+    return opening(
+        caller,
+        request,
+        new Subscription(
+            topic, named.clientId(), named.name(), wanted.selectorText(), named.isDurable()));
+  }
+
+  private OpenSource.Opening opening(
+      Caller caller, SourceRequest request, Subscription subscription) {
+    Sources sources = services.sources();
     Object consumer = new Object();
+    sources.enter(consumer, subscription, request.subscription().isShared());
     Runnable leave = sources.leaving(consumer);
     try {
-      Feed feed = sources.subscribe(caller, subscription, consumer, durable.isExclusive());
-      if (durable.replaces()) {
-        sources.deleteEarlier(caller, subscription);
-      }
-      return new OpenSource.Opening(request.user(), caller, feed, false, leave);
+      Feed feed =
+          subscription.isDurable()
+              ? sources.subscribe(caller, subscription, request.isNew())
+              : sources.join(
+                  caller,
+                  subscription.temporaryGroup(),
+                  subscription.selector(),
+                  request.consumerId());
+      return new OpenSource.Opening(request.user(), caller, feed, !subscription.isDurable(), leave);
     } catch (RuntimeException refused) {
       leave.run();
       throw refused;
     }
+  }
+
+  private void run(String user, Consumer<Caller> work) {
+    call(
+        user,
+        caller -> {
+          work.accept(caller);
+          return null;
+        });
+  }
+
+  private static TemporaryResources.Held held(OwnResource resource) {
+    return new TemporaryResources.Held(
+        Addresses.parse(resource.address(), false), resource.consumerId());
   }
 
   private <T> T call(String user, Function<Caller, T> work) {
@@ -178,7 +237,7 @@ final class LocalEngine implements Engine, AdapterNode.Running {
   }
 
   private static Address addressOf(Place place) {
-    return Resources.addressOf(place.name(), place.kind() == Place.Kind.TOPIC);
+    return Resources.addressOf(place.name(), place.kind().isTopic());
   }
 
   /** The first run is soon, because the engine before may have stopped just before its next one. */
@@ -201,8 +260,7 @@ final class LocalEngine implements Engine, AdapterNode.Running {
   }
 
   private void extendTemporary() {
-    Registry.temporaryAddresses()
-        .forEach(address -> services.sources().extend(Addresses.parse(address, false)));
+    Registry.temporaryResources().forEach(resource -> services.temporary().extend(held(resource)));
   }
 
   /** A sender that still names a factory of Artemis fills a queue that no bean reads. */

@@ -1,6 +1,7 @@
 package io.restante.amqp.adapter;
 
 import io.restante.amqp.resource.Addresses;
+import io.restante.amqp.resource.TemporaryResources;
 import io.restante.command.Delegating;
 import io.restante.command.ItemsCommand;
 import io.restante.command.UnitOfWork;
@@ -48,11 +49,11 @@ record OneItem(ItemsCommand<?> command, Address resource, Instant expiresAt, AtC
 
   /**
    * A message may expire before the commit. And an application may close its connection before the
-   * commit, which deletes its temporary queues and groups.
+   * commit, which deletes its temporary resources.
    */
   private boolean isWithoutEffect(RestanteException refusal, Instant now) {
     return refusal instanceof ValidationFailedException invalid
         ? invalid.field().equals("expiresAt") && expiresAt != null && !expiresAt.isAfter(now)
-        : refusal instanceof NotFoundException && Resources.isTemporary(resource);
+        : refusal instanceof NotFoundException && TemporaryResources.hasTemporaryName(resource);
   }
 }

@@ -8,6 +8,7 @@ import io.restante.amqp.lease.Leases;
 import io.restante.amqp.resource.Addresses;
 import io.restante.amqp.resource.Feed;
 import io.restante.amqp.resource.Outgoing;
+import io.restante.body.LargeMessages;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.jms.spi.Delivery;
@@ -20,6 +21,7 @@ import io.restante.time.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -32,7 +34,7 @@ import java.util.function.Function;
 final class OpenSource implements Source, Holder {
 
   /** How much longer than its wait a receive may take. */
-  private static final Duration COMMAND = Duration.ofSeconds(30);
+  private static final Duration COMMAND = Duration.ofSeconds(30).plus(LargeMessages.LONGEST_WAIT);
 
   /** How often a receive looks at a queue or group that is paused. */
   private static final Duration RETRY = Duration.ofSeconds(1);
@@ -82,6 +84,11 @@ final class OpenSource implements Source, Holder {
     }
 
     @Override
+    public void holds(Runnable freeMemory) {
+      var unused = result.whenComplete((page, failure) -> freeMemory.run());
+    }
+
+    @Override
     public void waits(Runnable endOfWait) {
       var unused = result.whenComplete((page, failure) -> endOfWait.run());
     }
@@ -116,7 +123,7 @@ final class OpenSource implements Source, Holder {
               ErrorCode.UNAVAILABLE, "The receive was interrupted, or took too long. Try again."));
     }
     List<HeldMessage> page = Refusals.translated(() -> result(next));
-    if (page.size() > 1) {
+    if (page.size() > 1 && feed.lease().isPresent()) {
       prepareAcknowledgements(page);
     }
     return List.copyOf(page);
@@ -227,14 +234,15 @@ final class OpenSource implements Source, Holder {
   }
 
   private void ask(Feed.Demand demand, CompletableFuture<List<HeldMessage>> result) {
-    Duration lease = feed.lease().orElseThrow();
+    Optional<Duration> lease = feed.lease();
     call(
         () -> feed.next(owner(), demand),
         page -> {
           RestanteException refusal = page.refusal();
           if (refusal == null) {
             onPage(page.result(), result);
-          } else if (refusal.code() == ErrorCode.VALIDATION_FAILED && leases.isShorterThan(lease)) {
+          } else if (refusal.code() == ErrorCode.VALIDATION_FAILED
+              && lease.filter(leases::isShorterThan).isPresent()) {
             ask(demand, result);
           } else if (refusal.code() == ErrorCode.DISPATCH_PAUSED) {
             Duration wait = demand.patience();

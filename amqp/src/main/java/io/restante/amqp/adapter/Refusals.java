@@ -1,7 +1,9 @@
 package io.restante.amqp.adapter;
 
 import io.restante.error.RestanteException;
+import io.restante.error.ValidationFailedException;
 import io.restante.jms.spi.Refusal;
+import io.restante.selector.Selector;
 import java.util.function.Supplier;
 
 /** The errors of the engine, as the adapter takes them. */
@@ -19,7 +21,13 @@ final class Refusals {
   }
 
   static Refusal of(RestanteException refusal) {
-    return new Refusal(refusal.code().name(), refusal.getMessage(), refusal.code().retryable());
+    boolean isOfSelector =
+        refusal instanceof ValidationFailedException invalid
+            && invalid.field().equals(Selector.FIELD);
+    return new Refusal(
+        isOfSelector ? Refusal.INVALID_SELECTOR : refusal.code().name(),
+        refusal.getMessage(),
+        refusal.code().retryable());
   }
 
   static Refusal rolledBack() {

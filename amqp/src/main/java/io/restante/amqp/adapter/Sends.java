@@ -85,7 +85,7 @@ class Sends {
     Item item = Item.of(target, sent, clock.instant(), true);
     if (item.message() != null) {
       return OneItem.ofQueue(
-          queues.sendAtCommit(caller, item.message(), Item.hasDuplicateId(sent)),
+          queues.sendAtCommit(caller, item.message(), item.hasDuplicateId()),
           item.message().expiresAt());
     }
     return OneItem.of(

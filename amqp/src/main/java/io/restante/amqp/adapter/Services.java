@@ -1,5 +1,7 @@
 package io.restante.amqp.adapter;
 
+import io.restante.amqp.resource.TemporaryResources;
+import io.restante.body.Allowance;
 import io.restante.time.Ticker;
 
 /** What the engine uses. */
@@ -8,4 +10,6 @@ record Services(
     Sends sends,
     Sources sources,
     CallersTransaction transaction,
+    TemporaryResources temporary,
+    Allowance largeSends,
     Ticker ticker) {}

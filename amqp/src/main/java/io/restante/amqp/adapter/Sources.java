@@ -5,30 +5,29 @@ import io.restante.access.Capability;
 import io.restante.amqp.Conditions;
 import io.restante.amqp.resource.Addresses;
 import io.restante.amqp.resource.Feed;
+import io.restante.amqp.resource.FeedRequest;
 import io.restante.amqp.resource.Feeds;
 import io.restante.amqp.resource.JmsPolicies;
+import io.restante.amqp.resource.MissingResources;
 import io.restante.amqp.resource.Subscribers;
-import io.restante.database.TransactionRetry;
+import io.restante.amqp.resource.TemporaryResources;
+import io.restante.amqp.resource.Unsubscribes;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.identifier.Address;
+import io.restante.identifier.Identifiers;
 import io.restante.mailbox.MailboxAddress;
-import io.restante.pipeline.Decision;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.service.QueueCommands;
-import io.restante.queue.service.QueueDirectory;
-import io.restante.queue.store.QueueEntry;
 import io.restante.resource.Temporary;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.TopicAddress;
 import io.restante.topic.group.GroupCommands;
 import io.restante.topic.group.administration.Subscription;
-import io.restante.topic.group.administration.TemporaryGroups;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.util.Optional;
 import java.util.UUID;
 
 /** The queues and groups from which applications receive. */
@@ -39,30 +38,29 @@ class Sources {
   @Inject private Resources resources;
   @Inject private Feeds feeds;
   @Inject private Subscribers subscribers;
-  @Inject private TemporaryGroups temporaryGroups;
-  @Inject private QueueDirectory directory;
+  @Inject private Unsubscribes unsubscribes;
+  @Inject private TemporaryResources temporary;
   @Inject private QueueCommands queues;
   @Inject private GroupCommands groups;
-  @Inject private TransactionRetry retry;
 
   /** Opens a queue or a group. */
-  Feed open(Caller caller, Address source, boolean isTemporary) {
+  Feed open(Caller caller, FeedRequest request, boolean isTemporary) {
+    Address source = request.source();
     if (source instanceof MailboxAddress) {
       throw Conditions.unsupported(
           "JMS on the server cannot receive from a mailbox. Use the session bean Mailboxes.");
     }
-    applications.require(
-        caller,
-        source instanceof QueueAddress ? Capability.QUEUE_CONSUME : Capability.GROUP_CONSUME,
-        source);
-    resources.ensure(caller, source, isTemporary);
-    if (!isTemporary && feeds.isTemporary(source)) {
-      throw new RestanteException(
-          ErrorCode.FORBIDDEN,
-          "Only the connection that has created a temporary queue receives from it.");
+    if (source instanceof QueueAddress) {
+      applications.require(
+          caller, request.browses() ? Capability.QUEUE_READ : Capability.QUEUE_CONSUME, source);
+    } else if (request.browses()) {
+      throw Conditions.unsupported("Only a queue has browsers.");
+    } else {
+      applications.require(caller, Capability.GROUP_CONSUME, source);
     }
+    ensure(caller, source, isTemporary);
     try {
-      Feed feed = feeds.open(caller, source, false);
+      Feed feed = feeds.open(caller, request);
       feed.neverLinger();
       return feed;
     } catch (NotFoundException missing) {
@@ -74,31 +72,50 @@ class Sources {
     }
   }
 
+  /** Creates a missing queue or topic. Only the connection of a temporary one names it as such. */
+  void ensure(Caller caller, Address source, boolean isTemporary) {
+    resources.ensure(caller, source, isTemporary);
+    if (!isTemporary && temporary.isTemporary(source)) {
+      throw TemporaryResources.ofAnotherConnection();
+    }
+  }
+
   /**
-   * Opens the group of a durable subscription, until {@link #leaving}.
+   * Notes the consumer of a subscription, until {@link #leaving}.
    *
    * @param consumer keeps the subscription while it is reachable
    */
-  Feed subscribe(Caller caller, Subscription subscription, Object consumer, boolean isExclusive) {
-    resources.ensure(caller, subscription.topic(), false);
-    subscribers.enter(consumer, subscription, isExclusive);
-    return open(
-        caller, subscribers.subscribe(caller, subscription, topic -> JmsPolicies.GROUP), false);
+  void enter(Object consumer, Subscription subscription, boolean isShared) {
+    subscribers.enter(
+        consumer, subscription, isShared ? Subscribers.Sharing.SAME : Subscribers.Sharing.NONE);
   }
 
-  void deleteEarlier(Caller caller, Subscription subscription) {
-    subscribers.deleteEarlier(caller, subscription);
+  /**
+   * Opens the group of a durable subscription.
+   *
+   * @param isNew whether the subscription takes the selector, and loses its groups of other topics
+   */
+  Feed subscribe(Caller caller, Subscription subscription, boolean isNew) {
+    GroupAddress group = subscribers.subscribe(caller, subscription, topic -> JmsPolicies.GROUP);
+    Feed feed = open(caller, new FeedRequest(group, null, false, false), false);
+    if (isNew) {
+      subscribers.replaceSelector(caller, subscription, group);
+      subscribers.deleteEarlier(caller, subscription);
+    }
+    return feed;
   }
 
   /** Opens the temporary group of a subscription that is not durable. */
-  Feed subscribe(Caller caller, TopicAddress topic, UUID consumerId) {
-    GroupAddress group = new GroupAddress(topic, Temporary.PREFIX + consumerId);
-    applications.require(caller, Capability.TOPIC_READ, topic);
+  Feed join(Caller caller, GroupAddress group, String selector, UUID consumerId) {
+    applications.require(caller, Capability.TOPIC_READ, group.topic());
     applications.require(caller, Capability.GROUP_MANAGE, group);
     applications.require(caller, Capability.GROUP_CONSUME, group);
-    resources.ensure(caller, topic, false);
-    retry.run(() -> temporaryGroups.ensure(caller, group, JmsPolicies.GROUP));
-    return open(caller, group, false);
+    temporary.join(caller, group, selector, consumerId);
+    return open(caller, new FeedRequest(group, null, false, false), false);
+  }
+
+  void unsubscribe(Caller caller, String clientId, String name) {
+    unsubscribes.delete(caller, new Unsubscribes.Name(clientId, name, Identifiers.MAIN_DOMAIN));
   }
 
   /** Returns the end of a consumer's subscription. Any thread may run it, also after the stop. */
@@ -113,30 +130,9 @@ class Sources {
         : OneItem.of(groups.acknowledge(caller, (GroupAddress) source, delivery), source);
   }
 
-  QueueAddress createTemporaryQueue(Caller caller) {
-    applications.require(caller, Capability.QUEUE_MANAGE, QueueAddress.of(Temporary.PREFIX));
-    return feeds.createTemporary(caller).address();
-  }
-
-  /** Extends a temporary queue or group, if it still exists. */
-  void extend(Address temporary) {
-    if (temporary instanceof GroupAddress group) {
-      retry.run(() -> temporaryGroups.extend(group));
-    } else {
-      entry(temporary).ifPresent(feeds::extend);
-    }
-  }
-
-  void delete(Caller creator, Address temporary) {
-    if (temporary instanceof GroupAddress group) {
-      retry.run(() -> temporaryGroups.delete(group, creator.principalId()));
-    } else {
-      entry(temporary).ifPresent(queue -> feeds.delete(creator, queue));
-    }
-  }
-
-  private Optional<QueueEntry> entry(Address queue) {
-    return Optional.ofNullable(
-        Decision.from(() -> directory.require((QueueAddress) queue)).result());
+  Address createTemporary(Caller caller, boolean isTopic) {
+    Address any = isTopic ? TopicAddress.of(Temporary.PREFIX) : QueueAddress.of(Temporary.PREFIX);
+    applications.require(caller, MissingResources.manager(any), any);
+    return temporary.create(caller, isTopic).address();
   }
 }

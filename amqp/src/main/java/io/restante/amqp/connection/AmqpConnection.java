@@ -21,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import org.apache.qpid.proton.amqp.Binary;
 import org.apache.qpid.proton.amqp.transport.AmqpError;
 import org.apache.qpid.proton.amqp.transport.ConnectionError;
 import org.apache.qpid.proton.amqp.transport.ErrorCondition;
@@ -87,6 +88,10 @@ public final class AmqpConnection implements Peer {
   private boolean active;
 
   private long lastInput;
+
+  /** When the connection last had no large message to write. */
+  private long withoutLarge;
+
   private volatile long lastProgress;
   private volatile boolean paused;
   private volatile boolean disconnected;
@@ -106,6 +111,26 @@ public final class AmqpConnection implements Peer {
     this.openedAt = host.shared().clock().instant();
     this.begun = now();
     this.lastProgress = begun;
+  }
+
+  private final class Violations implements FrameRules.Listener {
+    @Override
+    public void onConnectionError(ErrorCondition error) {
+      fail(error);
+    }
+
+    /** The session is freed when the client has answered with its own end frame. */
+    @Override
+    public void onSessionError(int channel, ErrorCondition error) {
+      Session session = engine.session(channel);
+      session.setCondition(error);
+      endLinks(link -> link.getSession().equals(session), session::close, () -> {});
+    }
+
+    @Override
+    public void onOutcomes(Binary transaction, long deliveries) {
+      links.expectOutcomes(transaction, deliveries);
+    }
   }
 
   /**
@@ -191,7 +216,7 @@ public final class AmqpConnection implements Peer {
   void start(Optional<String> tokenOfHeader) {
     strand.execute(
         () -> {
-          engine = new Engine(shared().config(), host.container(), this::fail);
+          engine = new Engine(shared().config(), host.container(), new Violations());
           login.offer(engine.sasl(), tokenOfHeader);
           later(TICK, this::tick);
         });
@@ -243,6 +268,9 @@ public final class AmqpConnection implements Peer {
     if (links.written()) {
       write();
     }
+    if (memory.held(Memory.Use.LARGE_LEASED) == 0) {
+      withoutLarge = now();
+    }
     if (disconnected && !holding && input.isEmpty()) {
       end(null, Ending.BROKEN);
     }
@@ -260,6 +288,7 @@ public final class AmqpConnection implements Peer {
     while (hasInput() && isReading() && !holding && hasRoomForAnswers()) {
       try {
         engine.read(input, this::onEvent);
+        links.afterFrame();
       } catch (RuntimeException malformed) {
         LOG.debugf("An AMQP client has sent a malformed frame: %s", malformed.getClass().getName());
         fail(Conditions.of(AmqpError.DECODE_ERROR, "A frame is malformed, or not allowed here."));
@@ -413,7 +442,7 @@ public final class AmqpConnection implements Peer {
     if (engine == null || !active || state == State.CLOSING || state == State.CLOSED) {
       return;
     }
-    for (ByteBuffer bytes = engine.output(); bytes != null; bytes = engine.output()) {
+    for (ByteBuffer bytes = output(); bytes != null; bytes = output()) {
       if (disconnected) {
         // The engine reads the frames after a login only when its answer was taken.
         continue;
@@ -425,10 +454,18 @@ public final class AmqpConnection implements Peer {
       needsRoom |= !memory.mayLease();
       wire.write(bytes);
     }
+    needsRoom |= !memory.mayWrite();
     if (needsRoom && memory.mayLease()) {
       needsRoom = false;
       strand.wake();
     }
+  }
+
+  /**
+   * Returns the next bytes, or null. The rest of a large message follows when the socket has room.
+   */
+  private ByteBuffer output() {
+    return disconnected || memory.mayWrite() ? engine.output() : null;
   }
 
   /**
@@ -486,6 +523,10 @@ public final class AmqpConnection implements Peer {
 
   /** A closed session window is a client's right, as long as the node can afford it. */
   private boolean isStalled() {
+    if (memory.held(Memory.Use.LARGE_LEASED) > 0 && shared().large().outgoing().hasWaiting()) {
+      return isOver(SHORT_STALL, withoutLarge)
+          && (isOver(SHORT_STALL, lastProgress) || isOver(shared().config().idle(), withoutLarge));
+    }
     long unsent = memory.held(Memory.Use.OUTPUT);
     return memory.isShortOfOutput()
         ? unsent + memory.held(Memory.Use.LEASED) > 0 && isOver(SHORT_STALL, lastProgress)

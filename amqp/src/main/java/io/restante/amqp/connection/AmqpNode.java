@@ -9,10 +9,14 @@ import io.restante.amqp.Budget;
 import io.restante.amqp.Memory;
 import io.restante.amqp.link.Shared;
 import io.restante.amqp.resource.Feeds;
+import io.restante.amqp.resource.MissingResources;
 import io.restante.amqp.resource.Subscribers;
 import io.restante.amqp.resource.Targets;
+import io.restante.amqp.resource.TemporaryResources;
+import io.restante.amqp.resource.Unsubscribes;
 import io.restante.audit.AuditEntry;
 import io.restante.audit.AuditTrail;
+import io.restante.body.LargeMessages;
 import io.restante.config.Settings;
 import io.restante.database.Start;
 import io.restante.database.TransactionRetry;
@@ -66,6 +70,10 @@ public class AmqpNode {
   @Inject private Targets targets;
   @Inject private Feeds feeds;
   @Inject private Subscribers subscribers;
+  @Inject private Unsubscribes unsubscribes;
+  @Inject private TemporaryResources temporary;
+  @Inject private MissingResources missing;
+  @Inject private LargeMessages large;
   @Inject private ClientIds clientIds;
   @Inject private Meters meters;
   @Inject private Clock clock;
@@ -89,10 +97,7 @@ public class AmqpNode {
     Memory.OfNode memory = new Memory.OfNode(config.memory());
     Budget transactions = new Budget(config.transactionMemory());
     AmqpMetrics metrics =
-        new AmqpMetrics(
-            meters,
-            connections::size,
-            () -> memory.input().used() + memory.output().used() + transactions.used());
+        new AmqpMetrics(meters, connections::size, () -> memory.used() + transactions.used());
     ThreadPoolExecutor.DiscardPolicy afterStop = new ThreadPoolExecutor.DiscardPolicy();
     threads =
         new ThreadPoolExecutor(
@@ -107,7 +112,19 @@ public class AmqpNode {
     host =
         new Host(
             new Shared(
-                config, targets, feeds, subscribers, rates, metrics, transactions, clock, ticker),
+                config,
+                targets,
+                feeds,
+                subscribers,
+                unsubscribes,
+                temporary,
+                missing,
+                large,
+                rates,
+                metrics,
+                transactions,
+                clock,
+                ticker),
             logins,
             new Admission(config),
             clientIds,

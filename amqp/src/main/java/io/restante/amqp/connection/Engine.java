@@ -4,6 +4,7 @@ import io.restante.amqp.AmqpConfig;
 import io.restante.identifier.UnicodeText;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -15,6 +16,7 @@ import org.apache.qpid.proton.engine.Connection;
 import org.apache.qpid.proton.engine.EndpointState;
 import org.apache.qpid.proton.engine.Event;
 import org.apache.qpid.proton.engine.Sasl;
+import org.apache.qpid.proton.engine.Session;
 import org.apache.qpid.proton.engine.impl.TransportImpl;
 
 /** The engine of proton-j for one connection: bytes in, events and bytes out. */
@@ -37,9 +39,12 @@ final class Engine {
   private final Collector events = Collector.Factory.create();
   private final Echoes echoes = new Echoes(transport);
   private final Sasl sasl;
+  private final FrameRules rules;
+  private final Map<Integer, Session> sessions = new HashMap<>();
 
-  Engine(AmqpConfig config, String container, Consumer<ErrorCondition> onViolation) {
-    transport.setFrameHandler(new FrameRules(transport, echoes, config.sessions(), onViolation));
+  Engine(AmqpConfig config, String container, FrameRules.Listener listener) {
+    rules = new FrameRules(transport, echoes, config.sessions(), listener);
+    transport.setFrameHandler(rules);
     transport.setMaxFrameSize(AmqpConfig.FRAME_BYTES);
     transport.setOutboundFrameSizeLimit(AmqpConfig.FRAME_BYTES);
     // This is also the limit for the frames of SASL. The default of 512 bytes is too small for a
@@ -67,9 +72,19 @@ final class Engine {
     input.pour(transport.tail());
     transport.process();
     for (Event event = events.peek(); event != null; event = events.peek()) {
+      if (event.getType() == Event.Type.SESSION_REMOTE_OPEN) {
+        sessions.put(rules.lastChannel(), event.getSession());
+      } else if (event.getType() == Event.Type.SESSION_REMOTE_CLOSE) {
+        sessions.remove(rules.lastChannel());
+      }
       handler.accept(event);
       events.pop();
     }
+  }
+
+  /** Returns the session that the client has begun on a channel. */
+  Session session(int channel) {
+    return sessions.get(channel);
   }
 
   /** Returns true if the engine has found an error, or a client that is silent. */

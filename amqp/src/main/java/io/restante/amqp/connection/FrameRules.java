@@ -2,24 +2,26 @@ package io.restante.amqp.connection;
 
 import io.restante.amqp.Conditions;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
-import java.util.Set;
-import java.util.function.Consumer;
+import java.util.Objects;
+import org.apache.qpid.proton.amqp.Binary;
 import org.apache.qpid.proton.amqp.Symbol;
 import org.apache.qpid.proton.amqp.UnsignedInteger;
+import org.apache.qpid.proton.amqp.transaction.TransactionalState;
 import org.apache.qpid.proton.amqp.transport.AmqpError;
 import org.apache.qpid.proton.amqp.transport.Attach;
 import org.apache.qpid.proton.amqp.transport.Begin;
 import org.apache.qpid.proton.amqp.transport.Close;
 import org.apache.qpid.proton.amqp.transport.ConnectionError;
 import org.apache.qpid.proton.amqp.transport.Detach;
+import org.apache.qpid.proton.amqp.transport.Disposition;
 import org.apache.qpid.proton.amqp.transport.EmptyFrame;
 import org.apache.qpid.proton.amqp.transport.End;
 import org.apache.qpid.proton.amqp.transport.ErrorCondition;
 import org.apache.qpid.proton.amqp.transport.Flow;
 import org.apache.qpid.proton.amqp.transport.FrameBody;
 import org.apache.qpid.proton.amqp.transport.Open;
+import org.apache.qpid.proton.amqp.transport.Role;
 import org.apache.qpid.proton.amqp.transport.SessionError;
 import org.apache.qpid.proton.amqp.transport.Transfer;
 import org.apache.qpid.proton.engine.TransportException;
@@ -34,32 +36,71 @@ final class FrameRules implements FrameHandler {
   private final TransportImpl engine;
   private final Echoes echoes;
   private final int sessions;
-  private final Consumer<ErrorCondition> onViolation;
+  private final Listener listener;
 
-  /** The handles of the links on each channel that has a session. */
-  private final Map<Integer, Set<UnsignedInteger>> handles = new HashMap<>();
+  /** The session on each channel. */
+  private final Map<Integer, Channel> channels = new HashMap<>();
 
-  private boolean opened;
+  /** The highest channel that the client takes, or -1 before its open frame. */
+  private int channelMax = -1;
 
-  FrameRules(
-      TransportImpl engine, Echoes echoes, int sessions, Consumer<ErrorCondition> onViolation) {
+  private int lastChannel;
+
+  /** Gets what the engine would ignore. */
+  interface Listener {
+    void onConnectionError(ErrorCondition error);
+
+    /** The frames of the session are dropped from now on, up to its end frame. */
+    void onSessionError(int channel, ErrorCondition error);
+
+    /** Announces the outcomes of a disposition frame in a transaction. */
+    void onOutcomes(Binary transaction, long deliveries);
+  }
+
+  private static final class Channel {
+    private final Map<UnsignedInteger, TransferRules> links = new HashMap<>();
+    private final long handleMax;
+    private boolean hasFailed;
+
+    Channel(Begin begin) {
+      handleMax = begin.getHandleMax() == null ? Long.MAX_VALUE : begin.getHandleMax().longValue();
+    }
+  }
+
+  FrameRules(TransportImpl engine, Echoes echoes, int sessions, Listener listener) {
     this.engine = engine;
     this.echoes = echoes;
     this.sessions = sessions;
-    this.onViolation = onViolation;
+    this.listener = listener;
+  }
+
+  /** Returns the channel of the frame whose events the engine has now. */
+  int lastChannel() {
+    return lastChannel;
   }
 
   @Override
   public boolean handleFrame(TransportFrame frame) {
-    ErrorCondition violation =
-        frame.getBody() instanceof EmptyFrame ? null : check(frame.getChannel(), frame.getBody());
-    if (violation == null) {
-      if (frame.getBody() instanceof Flow flow && flow.getEcho()) {
-        echoes.add(frame.getChannel(), flow.getHandle());
-      }
+    FrameBody body = frame.getBody();
+    lastChannel = frame.getChannel();
+    if (body instanceof EmptyFrame) {
       return engine.handleFrame(frame);
     }
-    onViolation.accept(violation);
+    Channel channel = channels.get(lastChannel);
+    if (channel != null && channel.hasFailed && !(body instanceof End || body instanceof Close)) {
+      return false;
+    }
+    ErrorCondition violation = check(body);
+    if (violation == null) {
+      announce(body);
+      return engine.handleFrame(frame);
+    }
+    if (violation.getCondition().equals(SessionError.UNATTACHED_HANDLE)) {
+      channel.hasFailed = true;
+      listener.onSessionError(lastChannel, violation);
+    } else {
+      listener.onConnectionError(violation);
+    }
     return false;
   }
 
@@ -73,35 +114,73 @@ final class FrameRules implements FrameHandler {
     return engine.isHandlingFrames();
   }
 
+  private void announce(FrameBody body) {
+    if (body instanceof Flow flow && flow.getEcho()) {
+      echoes.add(lastChannel, flow.getHandle());
+    } else if (body instanceof Disposition outcomes
+        && outcomes.getRole() == Role.RECEIVER
+        && outcomes.getState() instanceof TransactionalState state
+        && state.getOutcome() != null) {
+      UnsignedInteger last = Objects.requireNonNullElse(outcomes.getLast(), outcomes.getFirst());
+      listener.onOutcomes(state.getTxnId(), last.subtract(outcomes.getFirst()).longValue() + 1);
+    }
+  }
+
   /** Returns the error of a frame, or null. */
-  private ErrorCondition check(int channel, FrameBody body) {
-    if (opened == (body instanceof Open)) {
+  private ErrorCondition check(FrameBody body) {
+    if ((channelMax >= 0) == (body instanceof Open)) {
       return Conditions.of(AmqpError.ILLEGAL_STATE, "A connection begins with one open frame.");
     }
-    opened = true;
-    if (body instanceof Open || body instanceof Close) {
-      return null;
+    String fault = FrameFields.fault(body);
+    if (fault != null) {
+      return Conditions.of(AmqpError.INVALID_FIELD, fault);
     }
-    if (channel < 0 || channel >= sessions) {
+    if (body instanceof Open open) {
+      channelMax =
+          open.getChannelMax() == null ? Integer.MAX_VALUE : open.getChannelMax().intValue();
+      return lastChannel == 0
+          ? null
+          : Conditions.of(ConnectionError.FRAMING_ERROR, "The open frame must be on channel 0.");
+    }
+    if (lastChannel < 0 || lastChannel >= sessions) {
       return Conditions.of(
           ConnectionError.FRAMING_ERROR,
           "A connection may have at most " + sessions + " sessions.");
     }
-    if (body instanceof Begin begin) {
-      boolean isNew =
-          begin.getRemoteChannel() == null && handles.putIfAbsent(channel, new HashSet<>()) == null;
-      return isNew ? null : Conditions.of(AmqpError.ILLEGAL_STATE, "The channel has a session.");
+    if (body instanceof Close) {
+      return null;
     }
-    Set<UnsignedInteger> links =
-        body instanceof End ? handles.remove(channel) : handles.get(channel);
-    return links == null
+    if (body instanceof Begin begin) {
+      return begin(begin);
+    }
+    Channel channel =
+        body instanceof End ? channels.remove(lastChannel) : channels.get(lastChannel);
+    return channel == null
         ? Conditions.of(AmqpError.ILLEGAL_STATE, "The channel has no session.")
-        : checkLink(links, body);
+        : checkLink(channel, body);
   }
 
-  private static ErrorCondition checkLink(Set<UnsignedInteger> links, FrameBody body) {
-    if (body instanceof Attach attach && !links.add(attach.getHandle())) {
-      return Conditions.of(SessionError.HANDLE_IN_USE, "Another link has this handle.");
+  private ErrorCondition begin(Begin begin) {
+    if (begin.getRemoteChannel() != null
+        || channels.putIfAbsent(lastChannel, new Channel(begin)) != null) {
+      return Conditions.of(AmqpError.ILLEGAL_STATE, "The channel has a session.");
+    }
+    return channels.size() - 1 > channelMax
+        ? Conditions.of(
+            ConnectionError.FRAMING_ERROR, "Your channel-max leaves no channel for the answer.")
+        : null;
+  }
+
+  private static ErrorCondition checkLink(Channel channel, FrameBody body) {
+    Map<UnsignedInteger, TransferRules> links = channel.links;
+    if (body instanceof Attach attach) {
+      if (links.putIfAbsent(attach.getHandle(), new TransferRules(attach)) != null) {
+        return Conditions.of(SessionError.HANDLE_IN_USE, "Another link has this handle.");
+      }
+      return links.size() - 1 > channel.handleMax
+          ? Conditions.of(
+              ConnectionError.FRAMING_ERROR, "Your handle-max leaves no handle for the answer.")
+          : null;
     }
     if (body instanceof Flow flow
         && flow.getProperties() != null
@@ -109,12 +188,15 @@ final class FrameRules implements FrameHandler {
       return Conditions.of(
           AmqpError.NOT_IMPLEMENTED, "Transactional acquisition is not supported.");
     }
+    if (body instanceof Transfer transfer && links.containsKey(transfer.getHandle())) {
+      return links.get(transfer.getHandle()).check(transfer);
+    }
     boolean unattached =
-        (body instanceof Detach detach && !links.remove(detach.getHandle()))
-            || (body instanceof Transfer transfer && !links.contains(transfer.getHandle()))
+        body instanceof Transfer
+            || (body instanceof Detach detach && links.remove(detach.getHandle()) == null)
             || (body instanceof Flow flow
                 && flow.getHandle() != null
-                && !links.contains(flow.getHandle()));
+                && !links.containsKey(flow.getHandle()));
     return unattached
         ? Conditions.of(SessionError.UNATTACHED_HANDLE, "No link has this handle.")
         : null;

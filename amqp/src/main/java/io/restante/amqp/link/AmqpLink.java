@@ -55,7 +55,12 @@ abstract class AmqpLink {
   }
 
   final void afterEnd(Runnable task) {
-    afterEnd = task;
+    Runnable earlier = afterEnd;
+    afterEnd =
+        () -> {
+          earlier.run();
+          task.run();
+        };
   }
 
   final boolean hasEnded() {
@@ -108,6 +113,16 @@ abstract class AmqpLink {
       detach(
           Conditions.of(
               new RestanteException(ErrorCode.FORBIDDEN, "The grant for this link has ended.")));
+    }
+  }
+
+  /** Runs a check. Returns its refusal, or null. */
+  static RestanteException refusalOf(Runnable check) {
+    try {
+      check.run();
+      return null;
+    } catch (RuntimeException failure) {
+      return Conditions.refusal(failure);
     }
   }
 

@@ -1,22 +1,17 @@
 package io.restante.amqp.link;
 
-import io.restante.amqp.Conditions;
+import io.restante.access.Capability;
 import io.restante.amqp.resource.Addresses;
 import io.restante.amqp.resource.Feed;
-import io.restante.amqp.resource.JmsPolicies;
-import io.restante.amqp.resource.Subscribers;
+import io.restante.amqp.resource.FeedRequest;
 import io.restante.amqp.resource.Targets;
 import io.restante.error.RestanteException;
 import io.restante.identifier.Address;
 import io.restante.queue.QueueAddress;
 import io.restante.ratelimit.RateLimit;
-import io.restante.topic.GroupAddress;
-import io.restante.topic.GroupSettings;
+import io.restante.selector.Selector;
 import io.restante.topic.TopicAddress;
-import io.restante.topic.WhenFull;
-import io.restante.topic.group.administration.Subscription;
-import java.util.Arrays;
-import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.qpid.proton.amqp.Symbol;
@@ -28,7 +23,6 @@ import org.apache.qpid.proton.amqp.messaging.Released;
 import org.apache.qpid.proton.amqp.messaging.Source;
 import org.apache.qpid.proton.amqp.messaging.Target;
 import org.apache.qpid.proton.amqp.messaging.Terminus;
-import org.apache.qpid.proton.amqp.messaging.TerminusDurability;
 import org.apache.qpid.proton.amqp.transaction.Coordinator;
 import org.apache.qpid.proton.amqp.transaction.TxnCapability;
 import org.apache.qpid.proton.amqp.transport.ReceiverSettleMode;
@@ -39,20 +33,17 @@ import org.apache.qpid.proton.engine.Sender;
 
 /** Answers the attach frames of a connection: checks what a link asks for, and creates it. */
 final class Attachments {
-  private static final Symbol TOPIC = Symbol.valueOf("topic");
-  private static final Symbol TEMPORARY_TOPIC = Symbol.valueOf("temporary-topic");
-  private static final Symbol SHARED = Symbol.valueOf("shared");
-  private static final Symbol GLOBAL = Symbol.valueOf("global");
   private static final Symbol COPY = Symbol.valueOf("copy");
   private static final Symbol MOVE = Symbol.valueOf("move");
-  private static final Symbol NO_LOCAL = Symbol.valueOf("no-local");
   private static final Symbol TOKEN = Symbol.valueOf("restante:token");
 
   private final Peer peer;
   private final Transactions transactions;
-  private final OwnQueues temporary;
+  private final OwnResources temporary;
+  private final Subscriptions subscriptions;
 
-  Attachments(Peer peer, Transactions transactions, OwnQueues temporary) {
+  Attachments(Peer peer, Transactions transactions, OwnResources temporary) {
+    this.subscriptions = new Subscriptions(peer, temporary);
     this.peer = peer;
     this.transactions = transactions;
     this.temporary = temporary;
@@ -66,7 +57,9 @@ final class Attachments {
   AmqpLink attach(Link link) {
     peer.shared().rates().take(RateLimit.READ, peer.caller().principalId());
     if (link instanceof Sender sender) {
-      return consumer(sender);
+      return sender.getRemoteSource() instanceof Source wanted
+          ? consumer(sender, wanted)
+          : subscriptions.unsubscribe(sender);
     }
     Receiver receiver = (Receiver) link;
     receiver.setSource(receiver.getRemoteSource());
@@ -91,161 +84,98 @@ final class Attachments {
   private AmqpLink producer(Receiver receiver) {
     Target wanted = receiver.getRemoteTarget() instanceof Target target ? target : new Target();
     Target answer = new Target();
+    receiver.setTarget(answer);
+    if (!wanted.getDynamic() && Objects.toString(wanted.getAddress(), "").isEmpty()) {
+      answer.setAddress(wanted.getAddress());
+      answer.setCapabilities(wanted.getCapabilities());
+      receiver.setMaxMessageSize(UnsignedLong.valueOf(Targets.LARGEST));
+      return new ProducerLink(peer, receiver, null, transactions, true);
+    }
     return open(
         wanted,
         answer,
-        created -> {
-          boolean anonymous = answer.getAddress() == null || answer.getAddress().isEmpty();
-          Address target =
-              anonymous
-                  ? null
-                  : Addresses.parse(answer.getAddress(), has(wanted.getCapabilities(), TOPIC));
+        target -> {
           Targets targets = peer.shared().targets();
-          if (target != null && !created) {
+          if (!wanted.getDynamic()) {
+            peer.createIfMissing(target, Targets.capability(target));
             targets.require(peer.caller(), target);
           }
-          receiver.setMaxMessageSize(
-              UnsignedLong.valueOf(target == null ? Targets.LARGEST : targets.largest(target)));
-          receiver.setTarget(answer);
-          return new ProducerLink(peer, receiver, target, transactions, !created);
+          receiver.setMaxMessageSize(UnsignedLong.valueOf(targets.largest(target)));
+          return new ProducerLink(peer, receiver, target, transactions, !wanted.getDynamic());
         });
-  }
-
-  private AmqpLink consumer(Sender sender) {
-    if (!(sender.getRemoteSource() instanceof Source wanted)) {
-      throw Conditions.unsupported(
-          "A receiver needs a source. To unsubscribe, delete the group over REST.");
-    }
-    requireNoFilter(wanted);
-    try {
-      return consumer(sender, wanted);
-    } catch (RuntimeException refused) {
-      peer.shared().subscribers().leave(sender);
-      throw refused;
-    }
   }
 
   private AmqpLink consumer(Sender sender, Source wanted) {
-    boolean showsTokens = has(sender.getRemoteDesiredCapabilities(), TOKEN);
+    Selector selector = Termini.selector(wanted);
+    boolean showsTokens = Termini.has(sender.getRemoteDesiredCapabilities(), TOKEN);
     Source answer = new Source();
+    answer.setFilter(selector == null ? null : wanted.getFilter());
     return open(
         wanted,
         answer,
-        created -> {
-          Address source =
-              source(
-                  sender,
-                  wanted,
-                  Addresses.parse(answer.getAddress(), has(wanted.getCapabilities(), TOPIC)));
-          Feed feed = peer.shared().feeds().open(peer.caller(), source, showsTokens);
+        source -> {
+          boolean isTopic = source instanceof TopicAddress;
+          boolean browses =
+              source instanceof QueueAddress && COPY.equals(wanted.getDistributionMode());
+          FeedRequest request = new FeedRequest(source, selector, browses, showsTokens);
+          peer.createIfMissing(
+              source,
+              isTopic
+                  ? Capability.TOPIC_READ
+                  : browses ? Capability.QUEUE_READ : Capability.QUEUE_CONSUME);
           temporary.requireUsable(source);
-          answer.setDistributionMode(feed.lease().isPresent() ? MOVE : COPY);
-          answer.setDefaultOutcome(Released.getInstance());
-          answer.setOutcomes(
-              Accepted.DESCRIPTOR_SYMBOL,
-              Rejected.DESCRIPTOR_SYMBOL,
-              Released.DESCRIPTOR_SYMBOL,
-              Modified.DESCRIPTOR_SYMBOL);
-          sender.setSource(answer);
-          sender.setTarget(sender.getRemoteTarget());
-          sender.setSenderSettleMode(SenderSettleMode.UNSETTLED);
-          sender.setReceiverSettleMode(sender.getRemoteReceiverSettleMode());
-          sender.setOfferedCapabilities(showsTokens ? new Symbol[] {TOKEN} : null);
-          return new ConsumerLink(peer, sender, feed, transactions, showsTokens);
+          Function<Feed, AmqpLink> link = feed -> consumer(sender, answer, request, feed);
+          return isTopic && Subscriptions.isNamed(wanted)
+              ? subscriptions.subscribe(sender, request, link)
+              : link.apply(peer.shared().feeds().open(peer.caller(), request));
         });
   }
 
+  private AmqpLink consumer(Sender sender, Source answer, FeedRequest request, Feed feed) {
+    answer.setDistributionMode(feed.lease().isPresent() ? MOVE : COPY);
+    answer.setDefaultOutcome(Released.getInstance());
+    answer.setOutcomes(
+        Accepted.DESCRIPTOR_SYMBOL,
+        Rejected.DESCRIPTOR_SYMBOL,
+        Released.DESCRIPTOR_SYMBOL,
+        Modified.DESCRIPTOR_SYMBOL);
+    sender.setSource(answer);
+    sender.setTarget(sender.getRemoteTarget());
+    // Only a browser loses nothing with a settled transfer.
+    sender.setSenderSettleMode(
+        request.browses() && sender.getRemoteSenderSettleMode() == SenderSettleMode.SETTLED
+            ? SenderSettleMode.SETTLED
+            : SenderSettleMode.UNSETTLED);
+    sender.setReceiverSettleMode(sender.getRemoteReceiverSettleMode());
+    sender.setOfferedCapabilities(request.showsTokens() ? new Symbol[] {TOKEN} : null);
+    return new ConsumerLink(peer, sender, feed, transactions, request.showsTokens());
+  }
+
   /**
-   * Opens a link, after it has created the temporary queue of a dynamic terminus.
-   *
-   * @param link gets whether a queue was created
+   * Opens a link to the resource of a terminus. A dynamic terminus gets a temporary queue or topic.
    */
-  private AmqpLink open(Terminus wanted, Terminus answer, Function<Boolean, AmqpLink> link) {
+  private AmqpLink open(Terminus wanted, Terminus answer, Function<Address, AmqpLink> link) {
+    Termini.requireValid(wanted);
     answer.setCapabilities(wanted.getCapabilities());
-    if (!wanted.getDynamic()) {
-      answer.setAddress(wanted.getAddress());
-      try {
-        return link.apply(false);
-      } catch (RestanteException refusal) {
-        throw Addresses.named(refusal, Stream.ofNullable(wanted.getAddress()).toList());
-      }
+    if (wanted.getDynamic()) {
+      answer.setDynamic(true);
+      return temporary.create(
+          Termini.isTopic(wanted),
+          created -> {
+            answer.setAddress(
+                created instanceof TopicAddress topic
+                    ? topic.topic()
+                    : ((QueueAddress) created).queue());
+            return link.apply(created);
+          });
     }
-    if (has(wanted.getCapabilities(), TEMPORARY_TOPIC) || has(wanted.getCapabilities(), TOPIC)) {
-      throw Conditions.unsupported("Temporary topics are not supported. Use a temporary queue.");
-    }
-    QueueAddress queue = temporary.create();
-    answer.setDynamic(true);
-    answer.setAddress(queue.queue());
+    answer.setAddress(wanted.getAddress());
     try {
-      AmqpLink opened = link.apply(true);
-      opened.afterEnd(() -> temporary.delete(queue));
-      return opened;
-    } catch (RuntimeException refused) {
-      temporary.delete(queue);
-      throw refused;
+      Address resource = Addresses.parse(wanted.getAddress(), Termini.isTopic(wanted));
+      subscriptions.noteUseOf(resource);
+      return link.apply(resource);
+    } catch (RestanteException refusal) {
+      throw Addresses.named(refusal, Stream.ofNullable(wanted.getAddress()).toList());
     }
-  }
-
-  /** Returns the resource from which a link receives. A durable subscription is a group. */
-  private Address source(Sender sender, Source wanted, Address named) {
-    if (named instanceof QueueAddress && COPY.equals(wanted.getDistributionMode())) {
-      throw Conditions.unsupported(
-          "Queue browsers are not supported. List the messages with GET .../messages over REST.");
-    }
-    if (!(named instanceof TopicAddress topic)) {
-      return named;
-    }
-    if (wanted.getDurable() == null || wanted.getDurable() == TerminusDurability.NONE) {
-      if (has(wanted.getCapabilities(), SHARED)) {
-        throw Conditions.unsupported(
-            "A shared subscription must be durable. It is a consumer group.");
-      }
-      return topic;
-    }
-    // Qpid JMS adds a number to the name of each further link of a shared subscription.
-    String name = sender.getName().replaceFirst("(?s)\\|.*", "");
-    String client = sender.getSession().getConnection().getRemoteContainer();
-    return subscribe(
-        sender,
-        new Subscription(topic, has(wanted.getCapabilities(), GLOBAL) ? null : client, name));
-  }
-
-  private GroupAddress subscribe(Sender sender, Subscription subscription) {
-    Subscribers subscribers = peer.shared().subscribers();
-    boolean isStrict = peer.shared().config().strictIds();
-    if (isStrict) {
-      subscribers.enter(sender, subscription, false);
-    }
-    // The groups of other topics keep the defaults on which released programs rely.
-    GroupAddress group =
-        subscribers.subscribe(
-            peer.caller(),
-            subscription,
-            topic ->
-                topic.whenFull() == WhenFull.DROP_FINISHED
-                    ? JmsPolicies.GROUP
-                    : GroupSettings.DEFAULT);
-    if (isStrict) {
-      // A link that is refused must delete nothing.
-      peer.shared().feeds().open(peer.caller(), group, false);
-      subscribers.deleteEarlier(peer.caller(), subscription);
-    }
-    return group;
-  }
-
-  /** Qpid JMS does not check whether its filter is in force, and would consume all messages. */
-  private static void requireNoFilter(Source wanted) {
-    Map<?, ?> filters = wanted.getFilter();
-    if (filters != null && filters.containsKey(NO_LOCAL)) {
-      throw Conditions.unsupported("noLocal is not supported.");
-    }
-    if (filters != null && !filters.isEmpty()) {
-      throw Conditions.unsupported(
-          "Selectors and filters are not supported. Read a topic through a group with a filter.");
-    }
-  }
-
-  private static boolean has(Symbol[] capabilities, Symbol wanted) {
-    return capabilities != null && Arrays.asList(capabilities).contains(wanted);
   }
 }

@@ -11,14 +11,14 @@ import io.restante.error.RestanteException;
 import io.restante.notification.WaitingClient;
 import io.restante.pipeline.Decision;
 import io.restante.queue.QueueAddress;
+import io.restante.queue.ReceiveRequest;
 import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import org.apache.qpid.proton.amqp.transport.LinkError;
+import org.apache.qpid.proton.amqp.transport.SenderSettleMode;
 import org.apache.qpid.proton.codec.ReadableBuffer;
 import org.apache.qpid.proton.engine.Delivery;
 import org.apache.qpid.proton.engine.Sender;
@@ -33,16 +33,18 @@ final class ConsumerLink extends AmqpLink {
 
   private static final Duration RETRY = Duration.ofSeconds(1);
 
+  /** How often a link without a receive checks its source and its grant. */
+  private static final Duration CHECK = Duration.ofSeconds(2);
+
   private final Sender sender;
   private final Feed feed;
   private final Leases leases;
   private final Unsettled unsettled;
   private final Reserve reserve;
 
-  /** The deliveries that wait for the session window. */
-  private final Deque<Delivery> unwritten = new ArrayDeque<>();
-
-  private long unwrittenBytes;
+  private final Unwritten unwritten;
+  private final Transactions transactions;
+  private long checked;
   private long tags;
   private Receive receive;
   private boolean pausing;
@@ -58,6 +60,9 @@ final class ConsumerLink extends AmqpLink {
     super(peer, sender);
     this.sender = sender;
     this.feed = feed;
+    this.transactions = transactions;
+    this.unwritten = new Unwritten(peer.memory());
+    this.checked = peer.now();
     this.leases = new Leases(peer, feed);
     this.unsettled = new Unsettled(peer, feed, leases, transactions, showsTokens);
     this.reserve = new Reserve(peer, this::releaseReserved);
@@ -67,6 +72,9 @@ final class ConsumerLink extends AmqpLink {
   private final class Receive implements WaitingClient {
     private volatile boolean cancelled;
     private volatile Runnable wake = () -> {};
+
+    /** Null unless the page has a large message. */
+    private volatile Runnable freeLarge;
 
     /** Whether messages beyond the credit go to the reserve. */
     private boolean reserves;
@@ -97,6 +105,19 @@ final class ConsumerLink extends AmqpLink {
       }
     }
 
+    @Override
+    public void holds(Runnable freeMemory) {
+      freeLarge = freeMemory;
+    }
+
+    /** Counts the bytes of its page, or frees them again. A large page has memory of its own. */
+    List<Outgoing> count(List<Outgoing> page, int sign) {
+      long bytes = page.stream().mapToLong(message -> message.sections().capacity()).sum();
+      peer.memory()
+          .add(freeLarge == null ? Memory.Use.LEASED : Memory.Use.LARGE_LEASED, sign * bytes);
+      return page;
+    }
+
     /** The receive ends soon. It still has messages if their lease was under way. */
     void cancel() {
       cancelled = true;
@@ -113,6 +134,11 @@ final class ConsumerLink extends AmqpLink {
   void onFlow() {
     exhausted = false;
     prefetches |= sender.getCredit() > 1;
+    if (sender.getDrain() && transactions.isEmpty()) {
+      // The receiver has taken all its messages. In a transaction, a drain only prepares a
+      // rollback.
+      unsettled.limit().growIfReached();
+    }
     if (receive != null && (sender.getDrain() || sender.getCredit() <= 0)) {
       receive.cancel();
     }
@@ -130,7 +156,10 @@ final class ConsumerLink extends AmqpLink {
       return;
     }
     int wanted =
-        Math.min(Math.min(credit, Unsettled.MOST) + ahead, unsettled.room()) - reserve.size();
+        Math.min(
+            Math.min(Math.min(credit, UnsettledLimit.LEAST) + ahead, unsettled.room())
+                - reserve.size(),
+            ReceiveRequest.MAX_MESSAGES);
     if (wanted <= 0 || pausing) {
       exhausted = sender.getDrain();
     } else if (peer.memory().mayLease()) {
@@ -141,8 +170,9 @@ final class ConsumerLink extends AmqpLink {
           new Feed.Demand(wanted, sender.getDrain() ? Duration.ZERO : patience, next);
       Optional<Duration> lease = feed.lease();
       receive = next;
+      // The page is counted before it waits for the strand, so that other receives see its bytes.
       peer.call(
-          () -> feed.next(peer.caller(), demand).thenApply(this::counted),
+          () -> feed.next(peer.caller(), demand).thenApply(page -> next.count(page, 1)),
           page -> onPage(demand, lease, page));
     }
   }
@@ -150,11 +180,25 @@ final class ConsumerLink extends AmqpLink {
   /** The engine would forget the credit of unwritten deliveries, so a drain ends after them. */
   @Override
   boolean written() {
-    while (!unwritten.isEmpty() && !unwritten.peek().isBuffered()) {
-      unwritten.remove();
-    }
-    countUnwritten(unwritten.stream().mapToLong(Delivery::pending).sum());
+    unwritten.update();
     return isDrained() && unwritten.isEmpty() && !hasEnded() && sender.drained() > 0;
+  }
+
+  /** A link without credit has no receive, which would notice a deleted source or a lost grant. */
+  @Override
+  void tick() {
+    if (sender.getCredit() > 0) {
+      unsettled.limit().growIfStuck();
+    }
+    if (receive == null && peer.isOver(CHECK, checked)) {
+      checked = peer.now();
+      RestanteException refusal =
+          refusalOf(() -> peer.shared().feeds().require(peer.caller(), feed));
+      if (refusal != null
+          && (refusal.code() == ErrorCode.NOT_FOUND || refusal.code() == ErrorCode.FORBIDDEN)) {
+        onRefusal(refusal, Optional.empty());
+      }
+    }
   }
 
   @Override
@@ -166,7 +210,6 @@ final class ConsumerLink extends AmqpLink {
     reserve.releaseAll();
     unsettled.end(ending);
     unwritten.clear();
-    countUnwritten(0);
   }
 
   @Override
@@ -182,7 +225,10 @@ final class ConsumerLink extends AmqpLink {
 
   /** Returns how many messages the link may lease beyond its credit. */
   private int ahead() {
-    return prefetches && !sender.getDrain() && feed.address() instanceof QueueAddress
+    return prefetches
+            && !sender.getDrain()
+            && feed.address() instanceof QueueAddress
+            && feed.lease().isPresent()
         ? reserve.target()
         : 0;
   }
@@ -199,28 +245,29 @@ final class ConsumerLink extends AmqpLink {
     return exhausted && sender.getDrain();
   }
 
-  /** Runs before the page waits for the strand, so that other receives see its bytes. */
-  private List<Outgoing> counted(List<Outgoing> page) {
-    peer.memory().add(Memory.Use.LEASED, bytes(page));
-    return page;
-  }
-
   private void onPage(Feed.Demand demand, Optional<Duration> lease, Decision<List<Outgoing>> page) {
     Receive ended = receive;
     boolean complete = ended.isThere();
     receive = null;
+    checked = peer.now();
+    if (ended.freeLarge != null) {
+      unwritten.holdLarge(ended.freeLarge);
+    }
+    if (hasEnded()) {
+      unwritten.clear();
+    }
     if (page.refusal() != null) {
       onRefusal(page.refusal(), lease);
       return;
     }
-    peer.memory().add(Memory.Use.LEASED, -bytes(page.result()));
+    ended.count(page.result(), -1);
     exhausted = complete && demand.patience().isZero() && page.result().isEmpty();
     for (Outgoing message : page.result()) {
       requireSmallEnough(message);
       boolean keeps = !hasEnded() && !ended.overtaken;
       if (keeps && reserve.isEmpty() && sender.getCredit() > 0) {
         transfer(message);
-      } else if (keeps && (ended.reserves || !reserve.isEmpty())) {
+      } else if (keeps && ended.freeLarge == null && (ended.reserves || !reserve.isEmpty())) {
         reserve.add(message);
       } else {
         leases.release(leases.add(message.token()));
@@ -256,23 +303,15 @@ final class ConsumerLink extends AmqpLink {
 
   private void transfer(Outgoing message) {
     Delivery delivery = sender.delivery(ByteBuffer.allocate(Long.BYTES).putLong(tags++).array());
-    unsettled.add(delivery, message);
     sender.sendNoCopy(ReadableBuffer.ByteBufferReader.wrap(message.sections()));
     sender.advance();
-    unwritten.add(delivery);
-    reserve.countTransfer();
-    countUnwritten(unwrittenBytes + message.sections().capacity());
-    peer.shared().metrics().delivered();
-  }
-
-  private void countUnwritten(long bytes) {
-    if (bytes != unwrittenBytes) {
-      peer.memory().add(Memory.Use.LEASED, bytes - unwrittenBytes);
-      unwrittenBytes = bytes;
+    if (sender.getSenderSettleMode() == SenderSettleMode.SETTLED) {
+      delivery.settle();
+    } else {
+      unsettled.add(delivery, message);
     }
-  }
-
-  private static long bytes(List<Outgoing> page) {
-    return page.stream().mapToLong(message -> message.sections().capacity()).sum();
+    unwritten.add(delivery, message.sections().capacity());
+    reserve.countTransfer();
+    peer.shared().metrics().delivered();
   }
 }

@@ -1,13 +1,12 @@
 package io.restante.amqp.link;
 
 import io.restante.amqp.Conditions;
-import io.restante.amqp.Memory;
-import io.restante.amqp.resource.Targets;
+import io.restante.body.Allowance;
 import io.restante.body.AmqpMessage;
+import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
 import io.restante.pipeline.Decision;
-import java.io.ByteArrayOutputStream;
-import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import org.apache.qpid.proton.amqp.messaging.Rejected;
 import org.apache.qpid.proton.amqp.messaging.Released;
@@ -24,59 +23,72 @@ import org.apache.qpid.proton.engine.Receiver;
 abstract class IncomingLink extends AmqpLink {
   static final int CREDIT = 100;
 
-  /** Clients send one large message at a time. */
-  private static final int MOST_PARTIAL = Targets.LARGEST + Memory.LIMIT;
+  /** How long the rest of a message that is too large may take to continue. */
+  private static final Duration LONGEST_PAUSE = Duration.ofSeconds(1);
 
   private final Receiver receiver;
   private final int largest;
+  private final boolean mayBeLarge;
 
-  /** The first frames of the current message, or null. */
-  private ByteArrayOutputStream parts;
-
-  private long size = -1;
-  private long begun;
+  /** Null between two messages. */
+  private PartialMessage partial;
 
   /**
-   * @param largest the bytes of larger messages are dropped as they arrive
+   * A complete message, or the reason why it cannot be read.
+   *
+   * @param share the memory of a large message, which the link must release; or null
    */
-  IncomingLink(Peer peer, Receiver receiver, int largest) {
+  record Arrived(
+      Delivery delivery, Decision<AmqpMessage> message, int bytes, Allowance.Share share) {}
+
+  /** The last two arguments are those of a {@link PartialMessage}. */
+  IncomingLink(Peer peer, Receiver receiver, int largest, boolean mayBeLarge) {
     super(peer, receiver);
     this.receiver = receiver;
     this.largest = largest;
+    this.mayBeLarge = mayBeLarge;
   }
 
-  /** Takes a complete message, or the reason why it cannot be read. */
-  abstract void onMessage(Delivery delivery, Decision<AmqpMessage> message, int bytes);
+  abstract void onMessage(Arrived arrived);
 
   @Override
   final void onDelivery(Delivery delivery) {
     if (!delivery.equals(receiver.current())) {
       return;
     }
-    if (size < 0) {
+    if (partial == null) {
       if (receiver.getCredit() <= 0) {
         peer.fail(Conditions.of(LinkError.TRANSFER_LIMIT_EXCEEDED, "The link has no credit."));
         return;
       }
-      size = 0;
-      begun = peer.now();
+      partial = new PartialMessage(peer, largest, mayBeLarge);
     }
     byte[] part = new byte[delivery.available()];
     receiver.recv(part, 0, part.length);
-    size += part.length;
     if (delivery.isAborted()) {
       reset();
       delivery.settle();
     } else if (delivery.isPartial()) {
-      keep(part);
+      partial.add(part);
     } else {
       complete(delivery, part);
     }
   }
 
+  /**
+   * A message that is too large is rejected when it is complete, so that the link stays usable. If
+   * it does not end, the link is detached (AMQP 2.7.3).
+   */
   @Override
   void tick() {
-    if (size >= 0 && peer.isOver(peer.shared().config().idle(), begun)) {
+    if (partial == null) {
+      return;
+    }
+    boolean isLate = partial.isOlderThan(peer.shared().config().idle());
+    if (partial.size() > receiver.getMaxMessageSize().longValue()
+        && (isLate || partial.hasPausedFor(LONGEST_PAUSE))) {
+      detach(Conditions.of(LinkError.MESSAGE_SIZE_EXCEEDED, tooLarge()));
+    } else if (isLate) {
       peer.fail(
           Conditions.of(
               AmqpError.RESOURCE_LIMIT_EXCEEDED, "A message has stayed incomplete for too long."));
@@ -101,6 +113,15 @@ abstract class IncomingLink extends AmqpLink {
     delivery.settle();
   }
 
+  /** Rejects a transfer. If the sender does not take this outcome, detaches with the error. */
+  final void reject(Delivery delivery, ErrorCondition error) {
+    if (Termini.takesRejections(receiver)) {
+      answer(delivery, rejected(error));
+    } else {
+      detach(error);
+    }
+  }
+
   static Rejected rejected(ErrorCondition error) {
     Rejected rejected = new Rejected();
     rejected.setError(error);
@@ -117,57 +138,38 @@ abstract class IncomingLink extends AmqpLink {
     }
   }
 
-  private void keep(byte[] part) {
-    if (size > largest) {
-      dropParts();
-      return;
-    }
-    parts = parts == null ? new ByteArrayOutputStream() : parts;
-    parts.writeBytes(part);
-    peer.memory().add(Memory.Use.PARTIAL, part.length);
-    if (peer.memory().held(Memory.Use.PARTIAL) > MOST_PARTIAL) {
-      peer.fail(
-          Conditions.of(
-              AmqpError.RESOURCE_LIMIT_EXCEEDED,
-              "The incomplete messages of a connection may have at most 5 MiB."));
-    }
-  }
-
   private void complete(Delivery delivery, byte[] last) {
-    boolean fits = size <= largest;
-    byte[] bytes = fits && parts != null ? joinedWith(last) : last;
+    byte[] bytes = partial.complete(last).orElse(null);
+    boolean fits = partial.size() <= largest;
+    Allowance.Share share = bytes == null ? null : partial.takeShare();
     reset();
     receiver.advance();
-    onMessage(delivery, Decision.from(() -> read(delivery, fits, bytes)), bytes.length);
+    onMessage(
+        new Arrived(
+            delivery,
+            bytes == null
+                ? Decision.refused(fits ? Allowance.overloaded() : tooLarge())
+                : Decision.from(() -> read(delivery, bytes)),
+            bytes == null ? 0 : bytes.length,
+            share));
   }
 
-  private byte[] joinedWith(byte[] last) {
-    return ByteBuffer.allocate(parts.size() + last.length)
-        .put(parts.toByteArray())
-        .put(last)
-        .array();
-  }
-
-  private AmqpMessage read(Delivery delivery, boolean fits, byte[] bytes) {
-    if (!fits) {
-      throw new ValidationFailedException(
-          "message", "must be at most " + receiver.getMaxMessageSize() + " bytes");
-    }
+  private static AmqpMessage read(Delivery delivery, byte[] bytes) {
     if (delivery.getMessageFormat() != 0) {
       throw Conditions.unsupported("Only the message-format 0 is supported.");
     }
     return AmqpMessage.read(bytes);
   }
 
-  private void reset() {
-    dropParts();
-    size = -1;
+  private RestanteException tooLarge() {
+    return new ValidationFailedException(
+        "message", "must be at most " + receiver.getMaxMessageSize() + " bytes");
   }
 
-  private void dropParts() {
-    if (parts != null) {
-      peer.memory().add(Memory.Use.PARTIAL, -parts.size());
-      parts = null;
+  private void reset() {
+    if (partial != null) {
+      partial.drop();
+      partial = null;
     }
   }
 }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
+import org.apache.qpid.proton.amqp.Binary;
 import org.apache.qpid.proton.amqp.transport.AmqpError;
 import org.apache.qpid.proton.amqp.transport.ConnectionError;
 import org.apache.qpid.proton.engine.Delivery;
@@ -21,7 +22,7 @@ import org.apache.qpid.proton.engine.Sender;
 public final class Links {
   private final Peer peer;
   private final Transactions transactions;
-  private final OwnQueues temporary;
+  private final OwnResources temporary;
   private final Attachments attachments;
 
   /** The links that are attached, or still have commands. */
@@ -30,10 +31,18 @@ public final class Links {
   /** The links of the engine. A refused one stays until the client detaches it. */
   private final Set<Link> endpoints = new HashSet<>();
 
+  /**
+   * The transaction of the current disposition frame, and how many of its deliveries no link has
+   * taken.
+   */
+  private Binary outcomesOf;
+
+  private long missedOutcomes;
+
   public Links(Peer peer) {
     this.peer = peer;
     this.transactions = new Transactions(peer);
-    this.temporary = new OwnQueues(peer);
+    this.temporary = new OwnResources(peer);
     this.attachments = new Attachments(peer, transactions, temporary);
   }
 
@@ -75,10 +84,28 @@ public final class Links {
 
   public void onDelivery(Delivery delivery) {
     if (delivery.getLink().getContext() instanceof AmqpLink attached && !attached.hasEnded()) {
+      missedOutcomes--;
       attached.onDelivery(delivery);
     } else if (delivery.getLink() instanceof Receiver receiver) {
       IncomingLink.drop(receiver, delivery);
     }
+  }
+
+  /** Notes that the current frame has outcomes in a transaction. */
+  public void expectOutcomes(Binary transaction, long deliveries) {
+    outcomesOf = transaction;
+    missedOutcomes = deliveries;
+  }
+
+  /**
+   * To be called after the events of each frame. The engine has forgotten the deliveries of ended
+   * links.
+   */
+  public void afterFrame() {
+    if (outcomesOf != null && missedOutcomes > 0) {
+      transactions.missedOutcome(outcomesOf);
+    }
+    outcomesOf = null;
   }
 
   /** Ends some links. The stage completes when their commands are done. */

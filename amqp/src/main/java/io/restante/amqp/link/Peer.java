@@ -1,8 +1,11 @@
 package io.restante.amqp.link;
 
 import io.restante.access.Caller;
+import io.restante.access.Capability;
 import io.restante.amqp.Memory;
 import io.restante.amqp.lease.Holder;
+import io.restante.identifier.Address;
+import io.restante.ratelimit.RateLimit;
 import org.apache.qpid.proton.amqp.transport.ErrorCondition;
 
 /** The connection of a link. */
@@ -27,5 +30,13 @@ public interface Peer extends Holder {
   @Override
   default long now() {
     return shared().ticker().nanos();
+  }
+
+  /** Creates a missing queue or topic, if the node allows that and the caller has the grants. */
+  default void createIfMissing(Address resource, Capability use) {
+    if (shared().config().autoCreate() && shared().missing().mayCreate(caller(), resource, use)) {
+      shared().rates().take(RateLimit.WRITE, caller().principalId());
+      shared().missing().create(caller(), resource);
+    }
   }
 }

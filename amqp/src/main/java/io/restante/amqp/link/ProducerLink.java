@@ -7,25 +7,33 @@ import io.restante.amqp.lease.Holder;
 import io.restante.amqp.resource.Addresses;
 import io.restante.amqp.resource.Item;
 import io.restante.amqp.resource.Targets;
+import io.restante.body.Allowance;
 import io.restante.body.AmqpMessage;
+import io.restante.body.LargeMessages;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Address;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.pipeline.Decision;
-import io.restante.queue.QueuePolicy;
 import io.restante.ratelimit.RateLimit;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import org.apache.qpid.proton.amqp.Binary;
 import org.apache.qpid.proton.amqp.Symbol;
 import org.apache.qpid.proton.amqp.messaging.Accepted;
 import org.apache.qpid.proton.amqp.transaction.TransactionalState;
+import org.apache.qpid.proton.amqp.transport.ErrorCondition;
 import org.apache.qpid.proton.engine.Delivery;
 import org.apache.qpid.proton.engine.Receiver;
 
@@ -35,7 +43,11 @@ import org.apache.qpid.proton.engine.Receiver;
  */
 final class ProducerLink extends IncomingLink {
   private static final Symbol JMS_DESTINATION = Symbol.valueOf("x-opt-jms-dest");
-  private static final Byte JMS_TOPIC = 1;
+  private static final Symbol DELIVERY_TAG = Symbol.valueOf("delivery-tag");
+
+  /** The values of {@link #JMS_DESTINATION} for a topic and a temporary topic. */
+  private static final Set<Object> JMS_TOPICS = Set.of((byte) 1, (byte) 3);
+
   private static final Duration CHECK = Duration.ofSeconds(10);
 
   /** The memory of a transfer beside its bytes. */
@@ -66,31 +78,42 @@ final class ProducerLink extends IncomingLink {
   /**
    * A transfer that has no answer yet.
    *
+   * @param share null unless the message is large
    * @param mayBeStored whether an earlier command had an unknown outcome
    */
-  private record Sent(Delivery delivery, Item item, int bytes, long arrived, boolean mayBeStored) {
+  private record Sent(
+      Delivery delivery,
+      Item item,
+      int bytes,
+      Allowance.Share share,
+      long arrived,
+      boolean mayBeStored) {
     Sent after(RestanteException failure) {
       return new Sent(
           delivery,
           item,
           bytes,
+          share,
           arrived,
           mayBeStored || failure.code() == ErrorCode.UNKNOWN_OUTCOME);
+    }
+
+    Memory.Use use() {
+      return share == null ? Memory.Use.INPUT : Memory.Use.LARGE_INPUT;
     }
   }
 
   /**
    * @param target null if each message names its own
-   * @param needsGrant false for the link that only holds a temporary queue
+   * @param needsGrant false for the link that only holds a temporary queue or topic
    */
   ProducerLink(
       Peer peer, Receiver receiver, Address target, Transactions transactions, boolean needsGrant) {
     super(
         peer,
         receiver,
-        target == null || target instanceof MailboxAddress
-            ? Targets.LARGEST
-            : QueuePolicy.LARGEST_PAYLOAD);
+        Math.max(LargeMessages.USUAL_BYTES, receiver.getMaxMessageSize().intValue()),
+        !(target instanceof MailboxAddress));
     this.target = target;
     this.transactions = transactions;
     this.needsGrant = needsGrant;
@@ -98,24 +121,37 @@ final class ProducerLink extends IncomingLink {
   }
 
   @Override
-  void onMessage(Delivery delivery, Decision<AmqpMessage> message, int bytes) {
+  void onMessage(Arrived arrived) {
+    Delivery delivery = arrived.delivery();
     peer.shared().rates().takeMore(RateLimit.SUBMIT, peer.owner().principalId(), 1);
     Decision<Item> item =
-        message.then(
-            sent ->
-                Item.of(
-                    target(sent),
-                    sent,
-                    peer.shared().clock().instant(),
-                    peer.shared().config().strictIds()));
+        arrived
+            .message()
+            .then(
+                sent ->
+                    Item.of(
+                        target(sent),
+                        sent,
+                        peer.shared().clock().instant(),
+                        peer.shared().config().strictIds()));
     if (delivery.getRemoteState() instanceof TransactionalState state) {
-      transactions.send(state, delivery, item, bytes);
+      addToTransaction(arrived, state, item.then(this::routable));
     } else if (item.refusal() != null) {
-      reject(delivery, item.refusal());
+      refuse(delivery, item.refusal());
     } else {
-      peer.memory().add(Memory.Use.INPUT, OVERHEAD + bytes);
-      waiting.add(new Sent(delivery, item.result(), OVERHEAD + bytes, peer.now(), false));
+      Sent sent =
+          new Sent(
+              delivery,
+              item.result(),
+              OVERHEAD + arrived.bytes(),
+              arrived.share(),
+              peer.now(),
+              false);
+      peer.memory().add(sent.use(), sent.bytes());
+      waiting.add(sent);
+      return;
     }
+    release(arrived.share());
   }
 
   @Override
@@ -125,8 +161,7 @@ final class ProducerLink extends IncomingLink {
       running = batch.size();
       long begun = peer.now();
       peer.call(
-          () ->
-              peer.shared().targets().send(peer.caller(), batch.stream().map(Sent::item).toList()),
+          () -> send(batch.stream().map(Sent::item).toList()),
           results -> onResults(batch, begun, results));
     }
     replenish(
@@ -167,7 +202,85 @@ final class ProducerLink extends IncomingLink {
     return target != null
         ? target
         : Addresses.parse(
-            sent.properties().getTo(), JMS_TOPIC.equals(sent.annotation(JMS_DESTINATION)));
+            sent.properties().getTo(),
+            Stream.ofNullable(sent.annotation(JMS_DESTINATION)).anyMatch(JMS_TOPICS::contains));
+  }
+
+  private CompletionStage<List<? extends Decision<?>>> send(List<Item> items) {
+    if (target == null && peer.shared().config().autoCreate()) {
+      items.stream().map(Item::target).distinct().forEach(this::createIfMissing);
+    }
+    return peer.shared().targets().send(peer.caller(), items);
+  }
+
+  /** After a failure, the send reports the missing target, for its own messages only. */
+  private void createIfMissing(Address named) {
+    var unused = refusalOf(() -> peer.createIfMissing(named, Targets.capability(named)));
+  }
+
+  /**
+   * Checks the address that a message names itself, because a transaction answers before its
+   * commit.
+   */
+  private Item routable(Item item) {
+    if (target == null) {
+      createIfMissing(item.target());
+      RestanteException refusal =
+          refusalOf(() -> peer.shared().targets().require(peer.caller(), item.target()));
+      if (refusal != null && isOfRouting(refusal)) {
+        throw Addresses.named(refusal, List.of(item.address()));
+      }
+    }
+    return item;
+  }
+
+  private void addToTransaction(Arrived arrived, TransactionalState state, Decision<Item> item) {
+    Delivery delivery = arrived.delivery();
+    Transaction transaction = transactions.find(state.getTxnId()).orElse(null);
+    if (transaction == null) {
+      reject(delivery, Transactions.unknown());
+      return;
+    }
+    RestanteException refusal = transaction.send(item, arrived.bytes());
+    if (refusal != null) {
+      peer.shared().metrics().transfer(AmqpMetrics.Transfer.REJECTED);
+    }
+    // The commit reports the refusal of a settled transfer.
+    if (refusal != null
+        && !delivery.remotelySettled()
+        && !Termini.takesRejections((Receiver) endpoint())) {
+      detach(error(delivery, refusal));
+      return;
+    }
+    TransactionalState answer = new TransactionalState();
+    answer.setTxnId(state.getTxnId());
+    answer.setOutcome(
+        refusal == null ? Accepted.getInstance() : rejected(error(delivery, refusal)));
+    answer(delivery, answer);
+  }
+
+  /** Returns true if a link without a target cannot pass a message to its address. */
+  private boolean isOfRouting(RestanteException refusal) {
+    return target == null
+        && (refusal.code() == ErrorCode.NOT_FOUND || refusal.code() == ErrorCode.FORBIDDEN);
+  }
+
+  /** An error of routing names its transfer (Anonymous Terminus 2.2.2). */
+  private ErrorCondition error(Delivery delivery, RestanteException refusal) {
+    ErrorCondition error = Conditions.of(inAmqpWords(refusal));
+    if (isOfRouting(refusal)) {
+      Map<?, ?> before = error.getInfo();
+      Map<Object, Object> info = new LinkedHashMap<>(before);
+      info.put(DELIVERY_TAG, new Binary(delivery.getTag()));
+      error.setInfo(info);
+    }
+    return error;
+  }
+
+  private static void release(Allowance.Share share) {
+    if (share != null) {
+      share.release();
+    }
   }
 
   /**
@@ -214,7 +327,8 @@ final class ProducerLink extends IncomingLink {
           && !peer.isOver(PATIENCE, sent.arrived())) {
         repeated.addFirst(sent.after(refusal));
       } else {
-        peer.memory().add(Memory.Use.INPUT, -sent.bytes());
+        peer.memory().add(sent.use(), -sent.bytes());
+        release(sent.share());
         answer(refusal == null ? sent : sent.after(refusal), refusal);
       }
     }
@@ -240,7 +354,7 @@ final class ProducerLink extends IncomingLink {
                   ErrorCode.UNKNOWN_OUTCOME,
                   "The database did not confirm a commit. Send the unanswered messages again.")));
     } else {
-      reject(sent.delivery(), Addresses.named(refusal, List.of(sent.item().address())));
+      refuse(sent.delivery(), Addresses.named(refusal, List.of(sent.item().address())));
       detachIfLost(refusal);
     }
   }
@@ -252,13 +366,17 @@ final class ProducerLink extends IncomingLink {
         && item.isExpired(peer.shared().clock().instant());
   }
 
-  private void reject(Delivery delivery, RestanteException refusal) {
+  private void refuse(Delivery delivery, RestanteException refusal) {
     peer.shared()
         .metrics()
         .transfer(
             delivery.remotelySettled() ? AmqpMetrics.Transfer.LOST : AmqpMetrics.Transfer.REJECTED);
     peer.shared().metrics().refused(refusal.code());
-    answer(delivery, rejected(Conditions.of(inAmqpWords(refusal))));
+    if (delivery.remotelySettled() && isOfRouting(refusal)) {
+      detach(error(delivery, refusal));
+    } else {
+      reject(delivery, error(delivery, refusal));
+    }
   }
 
   private static RestanteException inAmqpWords(RestanteException refusal) {

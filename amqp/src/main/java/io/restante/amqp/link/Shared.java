@@ -4,8 +4,12 @@ import io.restante.amqp.AmqpConfig;
 import io.restante.amqp.AmqpMetrics;
 import io.restante.amqp.Budget;
 import io.restante.amqp.resource.Feeds;
+import io.restante.amqp.resource.MissingResources;
 import io.restante.amqp.resource.Subscribers;
 import io.restante.amqp.resource.Targets;
+import io.restante.amqp.resource.TemporaryResources;
+import io.restante.amqp.resource.Unsubscribes;
+import io.restante.body.LargeMessages;
 import io.restante.ratelimit.RateLimits;
 import io.restante.time.Ticker;
 import java.time.Clock;
@@ -20,6 +24,10 @@ public record Shared(
     Targets targets,
     Feeds feeds,
     Subscribers subscribers,
+    Unsubscribes unsubscribes,
+    TemporaryResources temporary,
+    MissingResources missing,
+    LargeMessages large,
     RateLimits rates,
     AmqpMetrics metrics,
     Budget transactionMemory,

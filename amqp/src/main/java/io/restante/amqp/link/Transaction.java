@@ -22,8 +22,13 @@ import org.apache.qpid.proton.amqp.Binary;
  * runs them as one atomic command. So a crash is a rollback, and the leases expire.
  */
 final class Transaction {
-  private static final int MOST_MEMBERS = 100;
-  private static final int MOST_BYTES = 8 << 20;
+  static final int MOST_MEMBERS = 10_000;
+
+  private static final int MOST_BYTES = 64 << 20;
+
+  /** The least memory that a message counts for, because each has objects beside its bytes. */
+  private static final int LEAST_BYTES = 1 << 10;
+
   private static final SecureRandom RANDOM = new SecureRandom();
 
   private final Peer peer;
@@ -46,7 +51,8 @@ final class Transaction {
   }
 
   /** Adds a message. Returns its refusal, or null. */
-  RestanteException send(Decision<Item> item, int size) {
+  RestanteException send(Decision<Item> item, int sent) {
+    int size = Math.max(sent, LEAST_BYTES);
     if (item.refusal() != null) {
       fail(item.refusal());
     } else if (isFull() || bytes + size > MOST_BYTES) {
@@ -104,6 +110,7 @@ final class Transaction {
   void rollBack() {
     dropItems();
     settled.forEach(Unsettled.Message::rolledBack);
+    settled.forEach(Unsettled.Message::submit);
   }
 
   private void attempt(long begun, boolean inDoubt, Consumer<RestanteException> then) {
@@ -149,7 +156,7 @@ final class Transaction {
   private static RestanteException tooLarge() {
     return new RestanteException(
         ErrorCode.RESOURCE_EXHAUSTED,
-        "A transaction may send and acknowledge at most 100 messages, and send 8 MiB. Commit earlier.");
+        "A transaction may send and acknowledge at most 10,000 messages, and send 64 MiB. Commit earlier.");
   }
 
   private static RestanteException inDoubt() {

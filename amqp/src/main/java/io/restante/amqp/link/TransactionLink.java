@@ -1,11 +1,9 @@
 package io.restante.amqp.link;
 
 import io.restante.amqp.Conditions;
-import io.restante.body.AmqpMessage;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
-import io.restante.pipeline.Decision;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -32,14 +30,15 @@ final class TransactionLink extends IncomingLink {
   private int committing;
 
   TransactionLink(Peer peer, Receiver receiver, Transactions transactions) {
-    super(peer, receiver, LARGEST);
+    super(peer, receiver, LARGEST, false);
     this.transactions = transactions;
   }
 
   @Override
-  void onMessage(Delivery delivery, Decision<AmqpMessage> message, int bytes) {
+  void onMessage(Arrived arrived) {
+    Delivery delivery = arrived.delivery();
     try {
-      List<Object> body = message.require().body();
+      List<Object> body = arrived.message().require().body();
       Object request =
           body.size() == 1 && body.get(0) instanceof AmqpValue value ? value.getValue() : null;
       if (request instanceof Declare declare) {
@@ -51,7 +50,7 @@ final class TransactionLink extends IncomingLink {
       }
     } catch (RestanteException refusal) {
       peer.shared().metrics().refused(refusal.code());
-      answer(delivery, rejected(Conditions.of(refusal)));
+      reject(delivery, Conditions.of(refusal));
     }
   }
 
@@ -93,7 +92,7 @@ final class TransactionLink extends IncomingLink {
             ? transactions.discharge(request.getTxnId())
             : Optional.empty();
     if (transaction.isEmpty()) {
-      answer(delivery, rejected(Transactions.unknown()));
+      reject(delivery, Transactions.unknown());
     } else if (Objects.requireNonNullElse(request.getFail(), false)) {
       transactions.rolledBack();
       transaction.get().rollBack();
@@ -116,7 +115,7 @@ final class TransactionLink extends IncomingLink {
       // Clients take each rejection for a rollback, but a lost connection for doubt.
       peer.fail(Conditions.of(ConnectionError.CONNECTION_FORCED, refusal));
     } else {
-      answer(delivery, rejected(rollback(refusal)));
+      reject(delivery, rollback(refusal));
     }
   }
 

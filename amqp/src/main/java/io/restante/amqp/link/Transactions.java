@@ -1,11 +1,8 @@
 package io.restante.amqp.link;
 
-import io.restante.amqp.AmqpMetrics;
 import io.restante.amqp.Conditions;
-import io.restante.amqp.resource.Item;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
-import io.restante.pipeline.Decision;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -14,13 +11,13 @@ import org.apache.qpid.proton.amqp.messaging.Accepted;
 import org.apache.qpid.proton.amqp.transaction.TransactionErrors;
 import org.apache.qpid.proton.amqp.transaction.TransactionalState;
 import org.apache.qpid.proton.amqp.transport.ErrorCondition;
-import org.apache.qpid.proton.engine.Delivery;
 
 /** The open transactions of a connection. Each session can use each of them. */
 final class Transactions {
   private final Peer peer;
   private final Map<Binary, Transaction> open = new HashMap<>();
   private int rollbacks;
+  private boolean hasEndedDeliveries;
 
   Transactions(Peer peer) {
     this.peer = peer;
@@ -54,22 +51,34 @@ final class Transactions {
     return rollbacks;
   }
 
-  /** Adds a transfer to its transaction, and answers it. */
-  void send(TransactionalState state, Delivery delivery, Decision<Item> item, int bytes) {
-    Transaction transaction = open.get(state.getTxnId());
-    if (transaction == null) {
-      IncomingLink.answer(delivery, IncomingLink.rejected(unknown()));
-      return;
+  boolean isEmpty() {
+    return open.isEmpty();
+  }
+
+  Optional<Transaction> find(Binary id) {
+    return Optional.ofNullable(open.get(id));
+  }
+
+  /** Notes that a link has ended with messages that its receiver had not settled. */
+  void endedDeliveries() {
+    hasEndedDeliveries = true;
+  }
+
+  /**
+   * Notes an outcome for a delivery that no link has. If its link has ended, the message is
+   * released already, so the commit must fail (AMQP 4.4.2). Otherwise, a range has only included
+   * settled ones.
+   */
+  void missedOutcome(Binary id) {
+    if (hasEndedDeliveries) {
+      find(id)
+          .ifPresent(
+              transaction ->
+                  transaction.fail(
+                      new RestanteException(
+                          ErrorCode.STALE_LEASE,
+                          "The link of a message had ended before its outcome, so the message was released. Settle it before the detach.")));
     }
-    RestanteException refusal = transaction.send(item, bytes);
-    TransactionalState answer = new TransactionalState();
-    answer.setTxnId(state.getTxnId());
-    answer.setOutcome(
-        refusal == null ? Accepted.getInstance() : IncomingLink.rejected(Conditions.of(refusal)));
-    if (refusal != null) {
-      peer.shared().metrics().transfer(AmqpMetrics.Transfer.REJECTED);
-    }
-    IncomingLink.answer(delivery, answer);
   }
 
   /** Adds the outcome of a receiver to its transaction. */
@@ -77,6 +86,7 @@ final class Transactions {
     Transaction transaction = open.get(state.getTxnId());
     if (transaction == null) {
       message.rolledBack();
+      message.submit();
       peer.fail(unknown());
       return;
     }

@@ -30,12 +30,8 @@ import org.apache.qpid.proton.engine.Delivery;
  * The messages that a receiver has got and not yet finished. Turns its outcomes into settlements.
  */
 final class Unsettled {
-  static final int MOST = 100;
-
-  private static final int MOST_BYTES = 4 << 20;
-
   /** The limit with those that wait for a commit: of their transaction, or of their settlement. */
-  private static final int MOST_LEASES = 1_000;
+  private static final int MOST_LEASES = Transaction.MOST_MEMBERS + 1_000;
 
   private static final int REMEMBERED_RELEASES = 1_000;
 
@@ -49,7 +45,7 @@ final class Unsettled {
   private final boolean showsTokens;
   private final Set<Message> open = new LinkedHashSet<>();
   private final Set<String> released = new LinkedHashSet<>();
-  private long bytes;
+  private final UnsettledLimit limit;
   private boolean ended;
 
   Unsettled(Peer peer, Feed feed, Leases leases, Transactions transactions, boolean showsTokens) {
@@ -58,6 +54,7 @@ final class Unsettled {
     this.leases = leases;
     this.transactions = transactions;
     this.showsTokens = showsTokens;
+    this.limit = new UnsettledLimit(peer);
   }
 
   /** One transferred message. It is the context of its delivery. */
@@ -96,19 +93,25 @@ final class Unsettled {
       if (delivery.remotelySettled() || ended) {
         feed.repeat(position, attempt + 1);
         leases.nack(lease, "ROLLBACK");
-        leases.submit();
         delivery.settle();
       } else {
         keep(this);
       }
     }
+
+    /** Starts the nacks of a rollback. The link may have ended, and then has no further step. */
+    void submit() {
+      leases.submit();
+    }
   }
 
   /** Returns how many more messages the link may lease. */
   int room() {
-    return bytes > MOST_BYTES - Feed.PAGE_BYTES
-        ? 0
-        : Math.min(MOST - open.size(), MOST_LEASES - leases.size());
+    return Math.min(limit.room(), MOST_LEASES - leases.size());
+  }
+
+  UnsettledLimit limit() {
+    return limit;
   }
 
   int size() {
@@ -139,6 +142,9 @@ final class Unsettled {
   /** Only the oldest message was in work. Otherwise one crash would count for 100 messages. */
   void end(Ending ending) {
     ended = true;
+    if (!open.isEmpty() && feed.lease().isPresent()) {
+      transactions.endedDeliveries();
+    }
     boolean inWork = ending == Ending.BROKEN;
     for (Message message : List.copyOf(open)) {
       remove(message);
@@ -153,13 +159,13 @@ final class Unsettled {
 
   private void keep(Message message) {
     open.add(message);
-    bytes += message.size;
+    limit.add(message.size);
     peer.shared().metrics().addUnsettled(1);
   }
 
   private void remove(Message message) {
     open.remove(message);
-    bytes -= message.size;
+    limit.remove(message.size);
     peer.shared().metrics().addUnsettled(-1);
   }
 

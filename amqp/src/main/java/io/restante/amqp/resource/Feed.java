@@ -2,11 +2,11 @@ package io.restante.amqp.resource;
 
 import io.restante.access.Caller;
 import io.restante.access.Capability;
+import io.restante.body.LargeMessages;
 import io.restante.identifier.Address;
 import io.restante.notification.WaitingClient;
 import io.restante.pipeline.Decision;
 import io.restante.queue.DeliverySettlement;
-import io.restante.queue.QueuePolicy;
 import io.restante.queue.Settlement;
 import java.time.Duration;
 import java.util.List;
@@ -15,8 +15,8 @@ import java.util.concurrent.CompletionStage;
 
 /** The source of the messages of one link. A link asks for one page at a time. */
 public interface Feed {
-  /** The most bytes of a page. The largest message or event fits. */
-  int PAGE_BYTES = QueuePolicy.LARGEST_PAYLOAD;
+  /** The most bytes of a page. A larger message comes alone. */
+  int PAGE_BYTES = LargeMessages.USUAL_BYTES;
 
   /** The reason for a message that the receiver cannot take, but has not rejected. */
   String UNDELIVERABLE = "UNDELIVERABLE";

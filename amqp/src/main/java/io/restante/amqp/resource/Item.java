@@ -14,6 +14,7 @@ import io.restante.pipeline.Decision;
 import io.restante.queue.OutgoingMessage;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.Subqueue;
+import io.restante.selector.MessageFields;
 import io.restante.topic.EventDetails;
 import io.restante.topic.OutgoingEvent;
 import io.restante.topic.TopicAddress;
@@ -31,11 +32,14 @@ import org.apache.qpid.proton.amqp.messaging.Properties;
  * A transfer as its service takes it. Exactly one of message, event and envelope is present.
  *
  * @param to the address that the message names itself, or null
+ * @param hasDuplicateId whether the sender has chosen the id, by {@code _AMQ_DUPL_ID}
  */
-public record Item(OutgoingMessage message, OutgoingEvent event, Submission envelope, String to) {
-  /** The application property that has the fairness key. */
-  static final String FAIRNESS_KEY = "restanteFairnessKey";
-
+public record Item(
+    OutgoingMessage message,
+    OutgoingEvent event,
+    Submission envelope,
+    String to,
+    boolean hasDuplicateId) {
   private static final Symbol DELIVERY_TIME = Symbol.valueOf("x-opt-delivery-time");
   private static final Symbol DELIVERY_DELAY = Symbol.valueOf("x-opt-delivery-delay");
   private static final String DEFAULT_TYPE = "message";
@@ -53,23 +57,19 @@ public record Item(OutgoingMessage message, OutgoingEvent event, Submission enve
     Instant notBefore = notBefore(sent, artemis, now);
     String to = sent.properties().getTo();
     if (target instanceof QueueAddress queue) {
-      return new Item(message(queue, id, sent, now, notBefore), null, null, to);
+      return new Item(
+          message(queue, id, sent, now, notBefore), null, null, to, artemis.id() != null);
     }
     if (notBefore != null) {
       throw Conditions.unsupported("Only a queue delays a message. Use a queue or a schedule.");
     }
     if (target instanceof TopicAddress topic) {
-      return new Item(null, event(topic, id, sent), null, to);
+      return new Item(null, event(topic, id, sent), null, to, artemis.id() != null);
     }
     if (target instanceof MailboxAddress mailbox) {
-      return new Item(null, null, envelope(mailbox, id, sent, now), to);
+      return new Item(null, null, envelope(mailbox, id, sent, now), to, artemis.id() != null);
     }
     throw Targets.noTarget();
-  }
-
-  /** Returns true if the sender has chosen the id, by {@code _AMQ_DUPL_ID}. */
-  public static boolean hasDuplicateId(AmqpMessage sent) {
-    return ArtemisProperties.of(sent, true).id() != null;
   }
 
   public Address target() {
@@ -125,12 +125,12 @@ public record Item(OutgoingMessage message, OutgoingEvent event, Submission enve
   /** AMQP has priorities up to 255, of which the higher ones count as 9. */
   private static Subqueue subqueue(AmqpMessage sent) {
     Number priority = sent.header().getPriority();
-    Object key = sent.applicationProperties().get(FAIRNESS_KEY);
+    Object key = sent.applicationProperties().get(MessageFields.FAIRNESS_KEY);
     return Subqueue.of(
         priority == null
             ? null
             : (Integer) Math.min(priority.intValue(), Subqueue.HIGHEST_PRIORITY),
-        key == null ? null : Ids.require(FAIRNESS_KEY, key.toString()));
+        key == null ? null : Ids.require(MessageFields.FAIRNESS_KEY, key.toString()));
   }
 
   private static OutgoingEvent event(TopicAddress topic, String id, AmqpMessage sent) {

@@ -1,5 +1,6 @@
 package io.restante.amqp.resource;
 
+import io.restante.body.LargeMessages;
 import io.restante.queue.QueuePolicy;
 import io.restante.queue.RetryJitter;
 import io.restante.queue.RetryPolicy;
@@ -18,6 +19,9 @@ public final class JmsPolicies {
   /** Subscribers without a group, and readers over REST, have this time for a finished event. */
   private static final int RETAIN_SECONDS = 600;
 
+  /** Two transactions can each receive as many messages as AMQP allows. */
+  private static final int IN_FLIGHT = 20_000;
+
   private static final RetryPolicy AT_ONCE =
       new RetryPolicy(
           0, RetryPolicy.DEFAULT.maxMillis(), RetryPolicy.DEFAULT.factor(), RetryJitter.NONE);
@@ -33,7 +37,7 @@ public final class JmsPolicies {
         ATTEMPTS,
         usual.maxStoredMessages(),
         usual.maxStoredBytes(),
-        usual.maxInFlightMessages(),
+        IN_FLIGHT,
         usual.maxInFlightBytes(),
         usual.maxLeaseSeconds(),
         AT_ONCE.baseMillis(),
@@ -44,14 +48,14 @@ public final class JmsPolicies {
         null,
         usual.ordering(),
         usual.parkedHead(),
-        QueuePolicy.LARGEST_PAYLOAD);
+        LargeMessages.USUAL_BYTES);
   }
 
   private static TopicSettings topic(TopicSettings usual) {
     return new TopicSettings(
         usual.maxEvents(),
         usual.maxBytes(),
-        QueuePolicy.LARGEST_PAYLOAD,
+        LargeMessages.USUAL_BYTES,
         WhenFull.DROP_FINISHED,
         RETAIN_SECONDS,
         usual.pinSeconds(),
@@ -65,7 +69,7 @@ public final class JmsPolicies {
         usual.filter(),
         usual.ordering(),
         usual.parkedHead(),
-        usual.maxWindow(),
+        IN_FLIGHT,
         usual.maxDeadLetters(),
         ATTEMPTS,
         usual.maxLeaseSeconds(),

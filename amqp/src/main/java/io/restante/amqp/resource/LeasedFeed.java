@@ -34,7 +34,7 @@ abstract class LeasedFeed implements Feed {
   }
 
   final ReceiveRequest request(int messages) {
-    return new ReceiveRequest(null, messages, PAGE_BYTES, lease);
+    return new ReceiveRequest(null, messages, PAGE_BYTES, lease).allowingLarger();
   }
 
   /** Returns the token for the annotation of a message, or null. */

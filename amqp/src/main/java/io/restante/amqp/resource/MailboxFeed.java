@@ -32,12 +32,10 @@ final class MailboxFeed extends CursorFeed {
   /** No identifier has this character. */
   private static final char SEPARATOR = ' ';
 
-  private final Feeds.Services services;
   private final MailboxAddress mailbox;
 
   MailboxFeed(Feeds.Services services, MailboxAddress mailbox, long id) {
-    super(services.arrivals(), ResourceKind.MAILBOX.resource(id), 0);
-    this.services = services;
+    super(services, ResourceKind.MAILBOX.resource(id), 0);
     this.mailbox = mailbox;
   }
 
@@ -52,7 +50,7 @@ final class MailboxFeed extends CursorFeed {
   }
 
   @Override
-  Page read(Caller caller, long after, int limit) {
+  Page read(Caller caller, long after, int limit, int memory) {
     long id = services.envelopes().requireReceiver(caller, mailbox);
     requireSame(id);
     SequenceRange range = services.mail().range(id);
@@ -61,12 +59,12 @@ final class MailboxFeed extends CursorFeed {
     long bytes = 0;
     for (PendingEnvelope envelope : page.envelopes()) {
       if (bytes >= PAGE_BYTES) {
-        return new Page(envelopes, envelope.sequence() - 1, true, range.end());
+        return new Page(envelopes, envelope.sequence() - 1, true, range.end(), 0);
       }
       envelopes.add(outgoing(envelope));
       bytes += envelope.body() == null ? 0 : envelope.body().length;
     }
-    return new Page(envelopes, page.position(), page.hasMore(), range.end());
+    return new Page(envelopes, page.position(), page.hasMore(), range.end(), 0);
   }
 
   @Override

@@ -7,12 +7,17 @@ import io.restante.command.Lull;
 import io.restante.idempotency.Answer;
 import io.restante.identifier.Address;
 import io.restante.pipeline.Decision;
-import io.restante.queue.Delivery;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.QueueAddress;
+import io.restante.queue.ReceiveRequest;
 import io.restante.queue.Settlement;
+import io.restante.queue.Subqueue;
+import io.restante.queue.message.ReceivedPage;
+import io.restante.queue.message.TimedDelivery;
+import io.restante.queue.selection.SelectedReceives;
+import io.restante.queue.selection.Selection;
 import io.restante.queue.service.QueueService;
-import io.restante.queue.service.TimedDelivery;
+import io.restante.selector.MessageFields;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,10 +28,15 @@ import java.util.concurrent.CompletionStage;
 final class QueueFeed extends LeasedFeed {
   private final Feeds.Services services;
   private final QueueAddress queue;
+
+  /** Null without a selector. */
+  private final Selection selection;
+
   private Lull lull = new Lull();
 
-  QueueFeed(Feeds.Services services, QueueAddress queue, boolean showsTokens) {
-    super(showsTokens);
+  QueueFeed(Feeds.Services services, QueueAddress queue, FeedRequest request) {
+    super(request.showsTokens());
+    this.selection = request.selector() == null ? null : new Selection(request.selector());
     this.services = services;
     this.queue = queue;
   }
@@ -48,11 +58,20 @@ final class QueueFeed extends LeasedFeed {
 
   @Override
   public CompletionStage<List<Outgoing>> next(Caller caller, Demand demand) {
-    return services
-        .queues()
-        .receiveTimed(
-            caller, queue, request(demand.messages()), demand.patience(), demand.client(), lull)
-        .thenApply(page -> page.stream().map(this::outgoing).toList());
+    ReceiveRequest request = request(demand.messages());
+    CompletionStage<List<TimedDelivery>> deliveries =
+        selection == null
+            ? services
+                .queues()
+                .receiveTimed(caller, queue, request, demand.patience(), demand.client(), lull)
+            : services
+                .selected()
+                .receive(
+                    new SelectedReceives.Asked(caller, queue, request, selection),
+                    demand.patience(),
+                    demand.client())
+                .thenApply(ReceivedPage::timed);
+    return deliveries.thenApply(page -> page.stream().map(this::outgoing).toList());
   }
 
   @Override
@@ -82,19 +101,24 @@ final class QueueFeed extends LeasedFeed {
         .annotate("token", shown(delivery.token()))
         .annotate("redacted", delivery.redacted() == null ? null : true)
         .build(
-            new MessageBody(
-                delivery.payload(), headers(delivery), delivery.contentType(), delivery.amqp()),
+            withFairnessKey(
+                new MessageBody(
+                    delivery.payload(),
+                    delivery.headers(),
+                    delivery.contentType(),
+                    delivery.amqp()),
+                delivery.subqueue()),
             delivery.token(),
             0);
   }
 
   /** Adds the fairness key. A message from an AMQP client has it already. */
-  private static Map<String, String> headers(Delivery delivery) {
-    if (delivery.subqueue().fairnessKey() == null) {
-      return delivery.headers();
+  static MessageBody withFairnessKey(MessageBody body, Subqueue subqueue) {
+    if (subqueue.fairnessKey() == null) {
+      return body;
     }
-    Map<String, String> all = new HashMap<>(delivery.headers());
-    all.put(Item.FAIRNESS_KEY, delivery.subqueue().fairnessKey());
-    return all;
+    Map<String, String> all = new HashMap<>(body.headers());
+    all.put(MessageFields.FAIRNESS_KEY, subqueue.fairnessKey());
+    return new MessageBody(body.payload(), all, body.contentType(), body.amqp());
   }
 }

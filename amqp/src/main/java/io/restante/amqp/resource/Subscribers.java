@@ -10,7 +10,6 @@ import io.restante.error.RestanteException;
 import io.restante.identifier.Identifiers;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.GroupSettings;
-import io.restante.topic.TopicAddress;
 import io.restante.topic.TopicSettings;
 import io.restante.topic.group.GroupService;
 import io.restante.topic.group.administration.GroupAdministration;
@@ -20,11 +19,13 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.Objects;
 import java.util.WeakHashMap;
 import java.util.function.Function;
 
 /**
- * Finds and creates the groups of durable subscriptions, and knows their consumers on this node.
+ * Finds and creates the groups of durable subscriptions, and knows the consumers of all
+ * subscriptions with a name on this node.
  */
 @ApplicationScoped
 public class Subscribers {
@@ -38,23 +39,45 @@ public class Subscribers {
   /** The keys are weak, so a consumer that is never closed does not keep its name for ever. */
   private final Map<Object, Use> active = new WeakHashMap<>();
 
-  private record Use(byte[] mark, TopicAddress topic, boolean isExclusive) {}
+  /** Which other consumers of its subscription a consumer accepts on this node. */
+  public enum Sharing {
+    NONE,
+    /** Those with the same topic and selector. */
+    SAME,
+    /** Also those of other topics, as in the releases without strict ids. */
+    ANY_TOPIC
+  }
+
+  private record Use(byte[] mark, Subscription subscription, Sharing sharing) {
+    boolean accepts(Use other) {
+      if (!Arrays.equals(mark, other.mark)) {
+        return true;
+      }
+      return subscription.topic().equals(other.subscription.topic())
+          ? sharing != Sharing.NONE
+              && Objects.equals(subscription.selector(), other.subscription.selector())
+          : sharing == Sharing.ANY_TOPIC;
+    }
+  }
 
   /**
    * Notes a consumer of a subscription, until {@link #leave}.
    *
-   * @throws RestanteException CONFLICT if the subscription has a consumer for another topic, or one
-   *     of the two must be alone
+   * @throws RestanteException CONFLICT if it and another consumer do not accept each other
    */
-  public synchronized void enter(Object consumer, Subscription subscription, boolean isExclusive) {
-    Use wanted = new Use(subscription.mark(), subscription.topic(), isExclusive);
+  public synchronized void enter(Object consumer, Subscription subscription, Sharing sharing) {
+    Use wanted = new Use(subscription.mark(), subscription, sharing);
     for (Use other : active.values()) {
-      if (Arrays.equals(other.mark(), wanted.mark())
-          && (isExclusive || other.isExclusive() || !other.topic().equals(wanted.topic()))) {
+      if (!wanted.accepts(other) || !other.accepts(wanted)) {
         throw new RestanteException(
             ErrorCode.CONFLICT,
-            "The subscription %s has a consumer of the topic %s. Close that consumer, or choose another name."
-                .formatted(Identifiers.quote(subscription.name()), other.topic().topic()));
+            "The subscription %s has a consumer of the topic %s%s. Close that consumer, or choose another name."
+                .formatted(
+                    Identifiers.quote(subscription.name()),
+                    other.subscription().topic().topic(),
+                    Objects.equals(subscription.selector(), other.subscription().selector())
+                        ? ""
+                        : " with another selector"));
       }
     }
     active.put(consumer, wanted);
@@ -80,6 +103,23 @@ public class Subscribers {
     return mayManage(caller, group) && !groups.exists(group)
         ? retry.call(() -> subscriptions.ensure(caller, subscription, settings))
         : group;
+  }
+
+  /**
+   * Gives a group the selector of its subscription. A subscriber without a selector keeps that of
+   * an administrator's group.
+   */
+  public void replaceSelector(Caller caller, Subscription subscription, GroupAddress group) {
+    if (!Objects.equals(subscription.selector(), groups.settings(group).filter().selector())
+        && (subscription.selector() != null || subscriptions.hasCreated(subscription, group))) {
+      retry.run(() -> administration.replaceSelector(caller, group, subscription.selector()));
+    }
+  }
+
+  /** Returns true if a subscription has a consumer on this node. */
+  synchronized boolean isActive(Subscription subscription) {
+    byte[] mark = subscription.mark();
+    return active.values().stream().anyMatch(use -> Arrays.equals(use.mark(), mark));
   }
 
   /** Deletes the groups that a subscription had for other topics, as far as the caller may. */

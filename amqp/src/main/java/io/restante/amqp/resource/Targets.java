@@ -21,6 +21,7 @@ import io.restante.mailbox.service.EnvelopeService;
 import io.restante.pipeline.Decision;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.QueueAddress;
+import io.restante.queue.QueuePolicy;
 import io.restante.queue.service.QueueDirectory;
 import io.restante.queue.service.QueueService;
 import io.restante.topic.GroupAddress;
@@ -38,8 +39,11 @@ import java.util.concurrent.CompletionStage;
 /** The services that store what senders transfer. */
 @ApplicationScoped
 public class Targets {
-  /** The largest envelope, and room for its properties. No target takes more. */
-  public static final int LARGEST = (4 << 20) + (64 << 10);
+  /** The largest envelope, and room for its properties. */
+  public static final int LARGEST_ENVELOPE = (4 << 20) + (64 << 10);
+
+  /** No target takes more. */
+  public static final int LARGEST = QueuePolicy.LARGEST_PAYLOAD_LIMIT;
 
   private static final int COMMITTED = 200;
   private static final int REFUSED = 409;
@@ -78,7 +82,7 @@ public class Targets {
     }
     return target instanceof TopicAddress topic
         ? topicReader.settings(topicDirectory.require(topic)).payloadLimitBytes()
-        : LARGEST;
+        : LARGEST_ENVELOPE;
   }
 
   /** Stores items that {@linkplain Item#fitsWith fit together}. Each has its own result. */

@@ -12,12 +12,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.amqp.peer.Frames;
 import io.restante.amqp.peer.Mutants;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.qpid.proton.amqp.Binary;
 import org.apache.qpid.proton.amqp.Symbol;
 import org.apache.qpid.proton.amqp.transport.Close;
+import org.apache.qpid.proton.amqp.transport.End;
 import org.apache.qpid.proton.amqp.transport.Flow;
+import org.apache.qpid.proton.amqp.transport.FrameBody;
 import org.apache.qpid.proton.amqp.transport.Role;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
@@ -38,8 +42,43 @@ class FramesTest extends NodeCase {
         violation("a session too many", "amqp:connection:framing-error", frame(256, begin())),
         violation("a channel without a session", "amqp:illegal-state", frame(1, flow(0, 1))),
         violation("a handle in use", "amqp:session:handle-in-use", attach, attach),
+        violation("a second begin", "amqp:illegal-state", frame(0, begin())),
         violation(
-            "an unknown handle", "amqp:session:unattached-handle", frame(0, transfer(7, 0), TEXT)),
+            "a transfer of a receiver",
+            "amqp:not-allowed",
+            frame(0, attach(0, Role.RECEIVER, "orders")),
+            frame(0, transfer(0, 0), TEXT)),
+        violation(
+            "a sender without a delivery count",
+            "amqp:invalid-field",
+            frame(
+                0, with(attach(0, Role.SENDER, "orders"), it -> it.setInitialDeliveryCount(null)))),
+        violation(
+            "credit without a handle",
+            "amqp:invalid-field",
+            frame(0, with(flow(0, 1), it -> it.setHandle(null)))),
+        violation(
+            "a transfer without a tag",
+            "amqp:invalid-field",
+            attach,
+            frame(0, with(transfer(0, 0), it -> it.setDeliveryTag(null)), TEXT)),
+        violation(
+            "a tag of 33 bytes",
+            "amqp:invalid-field",
+            attach,
+            frame(
+                0, with(transfer(0, 0), it -> it.setDeliveryTag(new Binary(new byte[33]))), TEXT)),
+        violation(
+            "two ids for one delivery",
+            "amqp:invalid-field",
+            attach,
+            frame(0, with(transfer(0, 0), it -> it.setMore(true)), TEXT),
+            frame(0, transfer(0, 1), TEXT)),
+        violation(
+            "a transfer that is resumed",
+            "amqp:not-implemented",
+            attach,
+            frame(0, with(transfer(0, 0), it -> it.setResume(true)), TEXT)),
         violation("transactional acquisition", "amqp:not-implemented", attach, frame(0, acquiring)),
         violation(
             "a frame above 64 KiB",
@@ -56,6 +95,30 @@ class FramesTest extends NodeCase {
     peer.write(frames);
 
     assertThat(peer.closeCondition()).isEqualTo(condition);
+  }
+
+  @Test
+  void openFrameMustBeOnChannelZero() {
+    MemoryPeer peer = connect();
+    peer.logIn("PLAIN", "\0user\0" + TOKEN);
+
+    peer.write(Frames.header(), frame(1, Frames.open()));
+
+    assertThat(peer.closeCondition()).isEqualTo("amqp:connection:framing-error");
+  }
+
+  @Test
+  void unknownHandleEndsOnlyItsSession() {
+    for (FrameBody unknown : List.of(flow(7, 1), transfer(7, 0), Frames.detach(7))) {
+      MemoryPeer peer = open();
+
+      peer.send(unknown);
+
+      assertThat(peer.expect(End.class).getError().getCondition().toString())
+          .isEqualTo("amqp:session:unattached-handle");
+      peer.write(frame(0, new End()), frame(0, begin()));
+      peer.sendTo(0, queue.path());
+    }
   }
 
   @Test
@@ -106,5 +169,10 @@ class FramesTest extends NodeCase {
 
   private static Arguments violation(String name, String condition, byte[]... frames) {
     return Arguments.of(Named.of(name, join(frames)), condition);
+  }
+
+  private static <T> T with(T body, Consumer<T> change) {
+    change.accept(body);
+    return body;
   }
 }

@@ -18,7 +18,12 @@ import io.restante.amqp.peer.Frames;
 import io.restante.amqp.resource.Commands;
 import io.restante.amqp.resource.FakeQueue;
 import io.restante.amqp.resource.FakeServices;
+import io.restante.amqp.resource.MissingResources;
 import io.restante.amqp.resource.Subscribers;
+import io.restante.amqp.resource.TemporaryResources;
+import io.restante.amqp.resource.Unsubscribes;
+import io.restante.body.Allowance;
+import io.restante.body.LargeMessages;
 import io.restante.config.Settings;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
@@ -64,6 +69,9 @@ public abstract class NodeCase {
 
   /** Whether the check of a token fails, as it does without a database. */
   protected boolean loginsFail;
+
+  /** The memory for large messages of senders: two of the largest. */
+  protected final Allowance largeInput = new Allowance(32 * MIB, 100, Duration.ofMinutes(5));
 
   private final MeterRegistry registry = new SimpleMeterRegistry();
   private final Set<AmqpConnection> connections = new HashSet<>();
@@ -130,6 +138,11 @@ public abstract class NodeCase {
     assertThat(Stream.of("connections", "memory_bytes", "links", "unsettled").map(this::meter))
         .as("connections, bytes, links and unsettled messages")
         .containsOnly(0L);
+    Allowance.Share all = largeInput.ask(32 * MIB);
+    assertThat(all.granted().toCompletableFuture())
+        .as("all memory for large messages")
+        .isCompleted();
+    all.release();
     assertThat(services.count("LEASED") + services.count("LEASE_EXPIRED"))
         .as("leases that were not settled")
         .isEqualTo(expired);
@@ -147,14 +160,17 @@ public abstract class NodeCase {
     Meters meters = new Meters(registry);
     Memory.OfNode memory = new Memory.OfNode(config.memory());
     Budget transactions = new Budget(config.transactionMemory());
-    Supplier<Number> bytes =
-        () -> memory.input().used() + memory.output().used() + transactions.used();
+    Supplier<Number> bytes = () -> memory.used() + transactions.used();
     return new Host(
         new Shared(
             config,
             services.targets(),
             services.feeds(),
             new Subscribers(),
+            new Unsubscribes(),
+            new TemporaryResources(),
+            new MissingResources(),
+            large(),
             new RateLimits(ofTest, threads.ticker(), meters),
             new AmqpMetrics(meters, connections::size, bytes),
             transactions,
@@ -169,6 +185,15 @@ public abstract class NodeCase {
         "node",
         "test",
         connections::remove);
+  }
+
+  private LargeMessages large() {
+    return new LargeMessages() {
+      @Override
+      public Allowance incoming() {
+        return largeInput;
+      }
+    };
   }
 
   private final class FakeLogins extends Logins {

@@ -129,14 +129,27 @@ class ConsumerLinkTest extends ReceiverCase {
   }
 
   @Test
-  void linkHoldsAHundredMessagesAndADrainReturnsTheOtherCredit() {
-    receive(100);
-    queue.add(1);
+  void receiverThatSettlesNothingGetsAHundredMessagesAtOnceAndAThousandInTheEnd() {
+    queue.add(1_001);
 
-    drain(1_000);
+    attachWith(2_000);
+    assertThat(peer.messageIds()).hasSize(100);
 
-    expectDrained(1_000);
-    assertThat(queue.deliveries("m101")).isZero();
+    peer.stayFor(Duration.ofSeconds(10));
+    assertThat(peer.messageIds()).hasSize(900);
+    drain(2_000);
+    expectDrained(2_000);
+    assertThat(queue.deliveries("m1001")).isZero();
+  }
+
+  @Test
+  void receiverWithoutCreditIsDetachedWhenItsQueueIsDeleted() {
+    attachWith(0);
+
+    queue.delete();
+    peer.stayFor(Duration.ofSeconds(3));
+
+    assertThat(peer.expect(Detach.class).getError()).isNotNull();
   }
 
   @Test

@@ -17,6 +17,7 @@ import org.apache.qpid.proton.amqp.Binary;
 import org.apache.qpid.proton.amqp.messaging.Accepted;
 import org.apache.qpid.proton.amqp.messaging.AmqpValue;
 import org.apache.qpid.proton.amqp.messaging.Outcome;
+import org.apache.qpid.proton.amqp.messaging.Properties;
 import org.apache.qpid.proton.amqp.messaging.Rejected;
 import org.apache.qpid.proton.amqp.transaction.Coordinator;
 import org.apache.qpid.proton.amqp.transaction.Declare;
@@ -178,17 +179,50 @@ class TransactionTest extends ReceiverCase {
   }
 
   @Test
-  void memberAboveAHundredRollsBack() {
+  void memberAboveTenThousandIsRejectedAndRollsBack() {
     accept(true);
-    for (int i = 0; i < 98; i++) {
-      assertThat(send("reply-" + i)).isInstanceOf(Accepted.class);
-    }
+    sendMany(9_998);
 
     assertThat(send("too-many")).isInstanceOf(Rejected.class);
     discharge(false);
 
     assertThat(outcome()).isInstanceOf(Rejected.class);
     assertNothingSentAnd("NACKED ROLLBACK");
+  }
+
+  @Test
+  void tenThousandMembersAreCommitted() {
+    accept(true);
+    sendMany(9_998);
+
+    discharge(false);
+
+    assertThat(outcome()).isInstanceOf(Accepted.class);
+    assertThat(replies.ids()).hasSize(9_999);
+  }
+
+  @Test
+  void outcomeAfterTheDetachOfItsReceiverFailsTheCommit() {
+    peer.send(detach(0));
+    accept(true);
+
+    discharge(false);
+
+    assertThat(outcome()).isInstanceOf(Rejected.class);
+    assertThat(replies.ids()).isEmpty();
+  }
+
+  @Test
+  void unknownAddressOfAMessageIsRejectedAtOnce() {
+    peer.sendTo(3, null);
+    Transfer transfer = peer.nextTransfer(3);
+    transfer.setState(inTransaction());
+    Properties properties = id("lost");
+    properties.setTo(replies.path() + "-unknown");
+
+    peer.send(transfer, properties, TEXT);
+
+    assertThat(((TransactionalState) outcome()).getOutcome()).isInstanceOf(Rejected.class);
   }
 
   @Test
@@ -250,6 +284,14 @@ class TransactionTest extends ReceiverCase {
     transfer.setState(inTransaction());
     peer.send(transfer, id(messageId), TEXT);
     return ((TransactionalState) outcome()).getOutcome();
+  }
+
+  /** Lets time pass, because the rate limit would withhold credit. */
+  private void sendMany(int messages) {
+    for (int i = 0; i < messages; i++) {
+      assertThat(send("reply-" + i)).isInstanceOf(Accepted.class);
+      peer.stayFor(Duration.ofMillis(20));
+    }
   }
 
   private void discharge(boolean rollsBack) {

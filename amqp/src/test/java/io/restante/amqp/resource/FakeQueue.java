@@ -3,6 +3,7 @@ package io.restante.amqp.resource;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
 import io.restante.amqp.ManualThreads;
+import io.restante.body.LargeMessages;
 import io.restante.body.MessageBody;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
@@ -37,6 +38,7 @@ public final class FakeQueue {
   private final Map<String, Stored> messages = new LinkedHashMap<>();
   private final List<CompletableFuture<Void>> waiters = new ArrayList<>();
   private int maxLeaseSeconds = 60;
+  private int payloadLimit = LargeMessages.USUAL_BYTES;
   private int fence;
   private boolean deleted;
   private boolean granted = true;
@@ -115,6 +117,14 @@ public final class FakeQueue {
 
   public void limitLeases(int seconds) {
     maxLeaseSeconds = seconds;
+  }
+
+  public void limitPayloads(int bytes) {
+    payloadLimit = bytes;
+  }
+
+  int payloadLimit() {
+    return payloadLimit;
   }
 
   public void delete() {

@@ -7,8 +7,6 @@ import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Address;
 import io.restante.pipeline.Decision;
 import io.restante.queue.QueueAddress;
-import io.restante.queue.QueuePolicy;
-import io.restante.queue.store.QueueEntry;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +49,7 @@ public final class FakeServices {
 
       @Override
       public int largest(Address target) {
-        return QueuePolicy.LARGEST_PAYLOAD;
+        return find(target).payloadLimit();
       }
 
       @Override
@@ -75,8 +73,8 @@ public final class FakeServices {
   public Feeds feeds() {
     return new Feeds() {
       @Override
-      public Feed open(Caller caller, Address source, boolean showsTokens) {
-        return find(source).feed(showsTokens);
+      public Feed open(Caller caller, FeedRequest request) {
+        return find(request.source()).feed(request.showsTokens());
       }
 
       @Override
@@ -85,13 +83,8 @@ public final class FakeServices {
       }
 
       @Override
-      public QueueEntry createTemporary(Caller caller) {
-        throw new NotFoundException();
-      }
-
-      @Override
-      public boolean isTemporary(Address source) {
-        return false;
+      public void require(Caller caller, Feed feed) {
+        find(feed.address());
       }
     };
   }

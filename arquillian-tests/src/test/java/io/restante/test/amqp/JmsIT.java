@@ -262,24 +262,13 @@ class JmsIT {
   }
 
   @Test
-  void missingFeaturesAreRefusedAndConsumeNothing() {
+  void missingFeaturesAreRefused() {
     RestTopic topic = RestTopic.in(domain, Map.of());
-    queue.enqueue("m1").expect(201);
     try (JMSContext jms = connect(JMSContext.AUTO_ACKNOWLEDGE, "jms.clientID=c")) {
-      Queue orders = jms.createQueue(queue.name());
       Topic news = jms.createTopic(topic.name());
 
-      assertThatThrownBy(() -> jms.createConsumer(orders, "region = 'eu'"))
-          .hasMessageContaining("group with a filter");
-      assertThatThrownBy(() -> jms.createBrowser(orders).getEnumeration())
-          .hasMessageContaining("GET .../messages");
-      assertThatThrownBy(jms::createTemporaryTopic).hasMessageContaining("Use a temporary queue");
       assertThatThrownBy(() -> jms.createConsumer(news, null, true))
           .hasMessageContaining("noLocal");
-      assertThatThrownBy(() -> jms.unsubscribe("s"))
-          .hasMessageContaining("delete the group over REST");
-      assertThatThrownBy(() -> jms.createSharedConsumer(news, "s"))
-          .hasMessageContaining("must be durable");
       assertThatThrownBy(() -> jms.createProducer().setDeliveryDelay(60_000).send(news, "x"))
           .hasMessageContaining("Only a queue delays");
       assertThatThrownBy(() -> jms.createConsumer(jms.createQueue("absent")))
@@ -289,7 +278,6 @@ class JmsIT {
           .isInstanceOf(InvalidDestinationRuntimeException.class)
           .hasMessageContaining("absent\"");
     }
-    assertThat(queue.inspect("m1").json().path("stateVersion").asInt()).isEqualTo(1);
   }
 
   private JMSContext connect(int mode, String... options) {

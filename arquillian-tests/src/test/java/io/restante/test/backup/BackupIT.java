@@ -51,6 +51,8 @@ class BackupIT {
           "apply due transitions of messages",
           "take in messages of applications",
           "delete old receipts",
+          "delete the correlation ids of finished messages",
+          "delete abandoned temporary topics",
           "count the backlogs of queues",
           "delete finished sagas",
           "delete old occurrences and ended schedules",

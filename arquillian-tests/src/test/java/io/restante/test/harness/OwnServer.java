@@ -223,6 +223,7 @@ public final class OwnServer implements AutoCloseable {
 
   /** The configuration of the servers. */
   public static final class Builder {
+    private String heap = "512m";
 
     private final List<String> databaseOptions = new ArrayList<>();
     private final Map<String, String> properties = new LinkedHashMap<>();
@@ -244,6 +245,12 @@ public final class OwnServer implements AutoCloseable {
     /** Adds an option of {@code mariadbd}. */
     public Builder databaseOption(String option) {
       databaseOptions.add(option);
+      return this;
+    }
+
+    /** Sets the heap of each node, such as {@code 1g}. */
+    public Builder heap(String size) {
+      heap = size;
       return this;
     }
 
@@ -322,7 +329,7 @@ public final class OwnServer implements AutoCloseable {
               .environment(
                   "RESTANTE_DB_URL",
                   databaseUrls.getOrDefault(index, databaseUrl.apply(database.jdbcUrl())))
-              .heap("512m");
+              .heap(heap);
       scripts.forEach(node::alsoConfiguredBy);
       properties.forEach(node::property);
       environment.forEach(node::environment);

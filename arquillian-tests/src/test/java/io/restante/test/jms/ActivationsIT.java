@@ -60,7 +60,7 @@ class ActivationsIT {
   @CsvSource({
     "maxSession=many, maxSession",
     "destinationType=jakarta.jms.Mailbox, destinationType",
-    "messageSelector=region = 1, does not support message selectors"
+    "messageSelector=region =, selector is malformed"
   })
   void wrongPropertyFailsTheDeploymentAndIsNamed(String property, String cause) {
     assertThatThrownBy(() -> application.bean(property).deploy()).hasMessageContaining(cause);

@@ -10,7 +10,6 @@ import jakarta.annotation.Resource;
 import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.InvalidDestinationRuntimeException;
-import jakarta.jms.InvalidSelectorRuntimeException;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
@@ -181,15 +180,6 @@ class ConnectionsIT {
               () -> consumer.setMessageListener(message -> {}));
       forbidden.forEach(
           call -> assertThatThrownBy(call).isInstanceOf(jakarta.jms.IllegalStateException.class));
-    }
-  }
-
-  @Test
-  void selectorIsRefusedWithAdvice() {
-    try (JMSContext jms = factory.createContext()) {
-      assertThatThrownBy(() -> jms.createConsumer(jms.createQueue(name), "region = 'eu'"))
-          .isInstanceOf(InvalidSelectorRuntimeException.class)
-          .hasMessageContaining("does not support message selectors");
     }
   }
 

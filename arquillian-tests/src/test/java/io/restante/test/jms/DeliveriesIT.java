@@ -19,6 +19,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -119,6 +120,21 @@ class DeliveriesIT {
     assertThat(queue.path("payloadLimitBytes").asInt()).isEqualTo(1 << 20);
     assertThat(application.listed().path("source").asText()).isEqualTo(application.source().path());
     assertThat(application.listed().path("slots").asInt()).isEqualTo(3);
+  }
+
+  @Test
+  void beanWithASelectorLeavesTheOtherMessages() {
+    application.bean("messageSelector=region = 'eu'").deploy();
+    String other = application.send("other");
+    String text = application.text("mine");
+    Map<String, Object> european = new HashMap<>(Application.body(text));
+    european.put("headers", Map.of("region", "eu"));
+
+    application.source().enqueue("mine", european).expect(201);
+
+    application.awaitState("mine", "ACKED");
+    assertThat(application.rows()).containsExactly(text);
+    assertThat(application.source().state(other)).isEqualTo("READY");
   }
 
   @Test

@@ -8,16 +8,18 @@ import io.restante.test.harness.TestServer;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
+import jakarta.jms.JMSProducer;
 import jakarta.jms.Queue;
 import jakarta.jms.Topic;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.apache.qpid.jms.JmsConnectionFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The rules of JMS for Qpid JMS on the network. */
 @Tag("slow")
-class OverAmqpIT extends JmsRulesContract {
+class OverAmqpIT extends JmsFeaturesContract {
   static JmsConnectionFactory factory(String options) {
     return new JmsConnectionFactory(
         "test", TestServer.adminToken(), "amqp://127.0.0.1:" + TestServer.amqpPort() + options);
@@ -90,5 +92,40 @@ class OverAmqpIT extends JmsRulesContract {
     }
 
     assertThat(messages()).hasSize(2);
+  }
+
+  @Test
+  void transactionSendsAndReceivesThousandsOfMessages() throws JMSException {
+    try (JMSContext jms = transacted()) {
+      Queue queue = queueForMany(jms);
+      JMSProducer producer = jms.createProducer();
+      IntStream.range(0, 10_000).forEach(i -> producer.send(queue, "m" + i));
+      jms.commit();
+
+      assertThat(next(jms.createConsumer(queue), 10_000)).doesNotHaveDuplicates();
+      jms.commit();
+
+      assertThat(admin().get(queuePath()).text("storedMessages")).isEqualTo("0");
+    }
+  }
+
+  @Test
+  void clientAcknowledgesAThousandMessagesAtOnce() throws JMSException {
+    try (JMSContext sender = transacted();
+        JMSContext jms = factory("").createContext(JMSContext.CLIENT_ACKNOWLEDGE)) {
+      Queue queue = queueForMany(jms);
+      IntStream.range(0, 1_000).forEach(i -> sender.createProducer().send(queue, "m" + i));
+      sender.commit();
+
+      assertThat(next(jms.createConsumer(queue), 1_000)).doesNotHaveDuplicates();
+      jms.acknowledge();
+
+      await().until(() -> admin().get(queuePath()).text("storedMessages").equals("0"));
+    }
+  }
+
+  private Queue queueForMany(JMSContext jms) {
+    admin().put(queuePath(), Map.of("maxInFlightMessages", 20_000)).expect(201);
+    return jms.createQueue(name);
   }
 }

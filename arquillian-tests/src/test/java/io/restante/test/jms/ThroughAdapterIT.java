@@ -2,6 +2,7 @@ package io.restante.test.jms;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.restante.test.harness.RestClient;
 import jakarta.annotation.Resource;
@@ -14,6 +15,7 @@ import jakarta.jms.Topic;
 import jakarta.servlet.ServletContextListener;
 import jakarta.servlet.annotation.WebListener;
 import jakarta.transaction.UserTransaction;
+import java.util.stream.IntStream;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
 import org.jboss.arquillian.container.test.api.Deployment;
@@ -27,7 +29,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** The rules of JMS for an application on the server. */
 @Tag("slow")
 @ExtendWith(ArquillianExtension.class)
-class ThroughAdapterIT extends JmsRulesContract {
+class ThroughAdapterIT extends JmsFeaturesContract {
   @Resource(lookup = "java:/restante/ConnectionFactory")
   private ConnectionFactory factory;
 
@@ -47,7 +49,7 @@ class ThroughAdapterIT extends JmsRulesContract {
 
   @Deployment
   static WebArchive deployment() {
-    return Inside.archive(ThroughAdapterIT.class, JmsRulesContract.class)
+    return Inside.archive(ThroughAdapterIT.class, JmsRulesContract.class, JmsFeaturesContract.class)
         .setManifest(new StringAsset("Dependencies: io.restante.jms\n"));
   }
 
@@ -122,6 +124,24 @@ class ThroughAdapterIT extends JmsRulesContract {
       jms.createDurableConsumer(jms.createTopic(name + "-next"), name);
 
       admin().get(topicPath() + "/groups/shop." + name).expect(404);
+    }
+  }
+
+  @Test
+  void transactionSendsAndReceivesHundredsOfMessages() throws Exception {
+    try (JMSContext jms = connect(null)) {
+      Queue queue = queue(jms);
+      transaction.begin();
+      IntStream.range(0, 1_200).forEach(i -> jms.createProducer().send(queue, "m" + i));
+      transaction.commit();
+
+      transaction.begin();
+      assertThat(next(jms.createConsumer(queue), 1_200)).doesNotHaveDuplicates();
+      transaction.commit();
+
+      await()
+          .pollInSameThread()
+          .until(() -> admin().get(queuePath()).text("storedMessages").equals("0"));
     }
   }
 }

@@ -32,6 +32,15 @@ import org.junit.jupiter.api.Test;
  */
 class ResourceActionsIT extends BrowserCase {
   @Test
+  void groupShowsItsSelectorAsText() {
+    RestTopic topic = RestTopic.in(domain, Map.of());
+    String selector = "region = '<b>eu</b>'";
+    RestGroup group = RestGroup.of(topic, Map.of("filter", Map.of("selector", selector)));
+
+    open("topics/" + topic.name() + "/groups/" + group.name()).shows("Selector").shows(selector);
+  }
+
+  @Test
   void topicAndGroupAreManaged() {
     RestTopic topic = RestTopic.named(domain, "prices");
     RestGroup group = RestGroup.named(topic, "billing");

@@ -155,6 +155,22 @@ class QueuesBeanIT {
   }
 
   @Test
+  void selectorLeasesInTheTransactionOfItsCaller() throws Exception {
+    String other = enqueued();
+    String id = id();
+    queues.enqueue(
+        producer(), new OutgoingMessage(queue, id, "1", Map.of("region", "eu"), null, null, null));
+    ReceiveRequest european = ReceiveRequest.of(10).withSelector("region = 'eu'");
+    transaction.begin();
+    assertThat(queues.receive(consumer(), queue, european))
+        .map(Delivery::messageId)
+        .containsExactly(id);
+    transaction.rollback();
+
+    assertThat(receive(10)).map(Delivery::messageId).containsExactly(other, id);
+  }
+
+  @Test
   void newMessageAndAcknowledgementAreCommittedTogether() throws Exception {
     enqueued();
     Delivery question = receive(1).get(0);

@@ -70,6 +70,10 @@ final class StoredRows {
         "INSERT INTO push SELECT NULL, id, NULL, 'x', 1, 'PAYLOAD', 1, 1, 'r', 1, created_at, NULL,"
             + " created_at, 1, 'TIMEOUT', '9000-01-01', NULL FROM queue WHERE id = ?",
         queueId);
+    Rows.change(
+        "INSERT INTO topic_consumer SELECT id, 'c1' FROM topic_group WHERE topic_id = ?", topicId);
+    Rows.change("INSERT INTO queue_correlation VALUES (?, 1, 'hash')", queueId);
+    Rows.change("INSERT INTO queue_correlation_end VALUES (?, 1, 'probe')", queueId);
     // Other applications fill the inbox, in transactions of their own.
     Rows.change(
         "INSERT INTO inbox (domain, scope, message_id, message_type, message_version,"
@@ -146,7 +150,7 @@ final class StoredRows {
       case "outbox" -> "subject_type = 'queue' AND subject_id = " + queueId;
       case "push", "subqueue", "subqueue_place" -> "queue_id = " + queueId;
       case "queue_message" -> "state = 2 AND queue_id = " + queueId;
-      case "topic_delivery", "topic_failure", "topic_busy_key", "topic_receipt" ->
+      case "topic_delivery", "topic_failure", "topic_busy_key", "topic_receipt", "topic_consumer" ->
           "group_id = (SELECT id FROM topic_group WHERE topic_id = %d)".formatted(topicId);
       default -> {
         if (table.startsWith("topic_")) {

@@ -14,6 +14,7 @@ import io.restante.ctl.terminal.Input;
 import io.restante.ctl.terminal.Json;
 import io.restante.ctl.terminal.Terminal;
 import io.restante.identifier.Times;
+import io.restante.queue.QueuePolicy;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -36,7 +37,7 @@ import picocli.CommandLine.Parameters;
     })
 final class SendCommand implements Action {
   /** The largest envelope. The server has lower limits for the other kinds. */
-  private static final int LARGEST_BODY = 4 << 20;
+  private static final int LARGEST_BODY = QueuePolicy.LARGEST_PAYLOAD_LIMIT;
 
   @Parameters(
       index = "0",

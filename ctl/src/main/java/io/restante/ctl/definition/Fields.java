@@ -37,7 +37,12 @@ final class Fields {
       object(new Fields().add(setOf(TEXT), "fields headers").all);
 
   private static final Shape FILTER =
-      object(new Fields().add(setOf(TEXT), "types keys").add(mapOf(setOf(TEXT)), "headers").all);
+      object(
+          new Fields()
+              .add(setOf(TEXT), "types keys")
+              .add(TEXT, "selector")
+              .add(mapOf(setOf(TEXT)), "headers")
+              .all);
 
   private static final Shape PLACE =
       object(new Fields().add(LONG, "after").add(TIME, "time").add(NAME, "group").all);

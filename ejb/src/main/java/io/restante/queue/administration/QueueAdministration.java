@@ -66,7 +66,7 @@ public class QueueAdministration {
   /**
    * Creates or changes a queue.
    *
-   * <p>If a change lowers {@code maxInFlightBytes} below 1 MiB, the size of the largest body, and
+   * <p>If a change lowers {@code maxInFlightBytes} below 15 MiB, the size of the largest body, and
    * below the stored bytes, it reads the rows of all unfinished messages. During this time, the
    * queue is locked: a quarter of a second for 100,000 messages. A change of {@code
    * maxInFlightPerKey} reads all its subqueues.
@@ -250,6 +250,7 @@ public class QueueAdministration {
   /** A node of an earlier build would ignore these limits, or could not read them. */
   private void requireKnownLimits(QueuePolicy policy) {
     wide.requireRetryDelay(policy.retry().baseMillis());
+    wide.requirePayloadLimit(policy.payloadLimitBytes());
     if (policy.maxInFlightPerKey() != null || policy.maxLeasesPerSecond() != null) {
       wide.requireSubqueues("maxInFlightPerKey and maxLeasesPerSecond");
     }

@@ -1,6 +1,7 @@
 package io.restante.queue.service;
 
 import io.restante.body.EncryptedBody;
+import io.restante.body.LargeMessages;
 import io.restante.command.ItemOrder;
 import io.restante.command.ItemsCommand;
 import io.restante.command.UnitOfWork;
@@ -98,6 +99,12 @@ record EnqueueCommand(
   @Override
   public RequestSize size() {
     return new RequestSize(items.size(), items.stream().mapToLong(Item::memory).sum());
+  }
+
+  @Override
+  public boolean isLarge() {
+    return items.stream()
+        .anyMatch(item -> item.isUndecided() && LargeMessages.isLarge(item.terms().bytes()));
   }
 
   @Override

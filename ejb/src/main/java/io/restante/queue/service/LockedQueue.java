@@ -187,10 +187,31 @@ public final class LockedQueue {
 
   /** Applies due transitions, and stores the messages that the first receive can lease. */
   void beginReceiving() {
+    bringUpToDate();
+    receiving = true;
+  }
+
+  /** Applies due transitions, and stores the changes that decide which messages can be leased. */
+  void bringUpToDate() {
     sweep(SWEEP);
     updateHeads();
     changes.writeDeliverable();
-    receiving = true;
+  }
+
+  /** Returns true if the limit of its fairness key allows the lease of a message. */
+  boolean hasRoomForKeyOf(QueueMessage message) {
+    hasNewMessages |= subqueues.apply();
+    return subqueues.hasRoomFor(message.subqueue());
+  }
+
+  /**
+   * Moves the start of receives behind all messages. Otherwise, in a queue that only has consumers
+   * with selectors, the first receive without one would read each finished message.
+   */
+  void passUnreadIfNoneWaits() {
+    if (modified && counters.waitingMessages() == 0) {
+      counters.readAll();
+    }
   }
 
   /** Returns true if a receive has begun to lease messages. */
@@ -513,7 +534,8 @@ public final class LockedQueue {
       failures.delete(entry.id(), after.sequence());
     }
     memory.change(after);
-    if (before.state() == MessageState.READY && before.subqueue().isPlain() && !receiving) {
+    if ((before.state() == MessageState.READY && before.subqueue().isPlain() && !receiving)
+        || index.isUnread(after)) {
       memory.forgetUnread();
     }
     hasNewMessages |= index.change(before, after);

@@ -345,6 +345,11 @@ public final class LockedQueues implements Participant {
         queue, first -> new QueueReceives(first, stores, changes, bodies));
   }
 
+  /** Returns a new receive with a selector. */
+  SelectedLeases selectedLeases(LockedQueue queue) {
+    return new SelectedLeases(queue, stores, changes, bodies);
+  }
+
   StoredReceives storedReceives() {
     return storedReceives;
   }

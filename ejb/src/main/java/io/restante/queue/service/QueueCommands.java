@@ -101,7 +101,7 @@ public class QueueCommands {
    */
   public AtCommit sendAtCommit(Caller caller, OutgoingMessage message, boolean hasChosenId) {
     EnqueueCommand command = enqueue(caller, List.of(Decision.of(message)), Optional.empty());
-    command.refusals().forEach(Decision::require);
+    command.requireNotRefused();
     EnqueueCommand.Item item = command.items().get(0);
     return new AtCommit.Send(
         item.queue(),
@@ -116,16 +116,9 @@ public class QueueCommands {
       Caller caller, QueueAddress address, DeliverySettlement delivery) {
     SettleCommand command =
         settle(caller, address, Settlement.ACK, List.of(Decision.of(delivery)), Optional.empty());
-    command.refusals().forEach(Decision::require);
+    command.requireNotRefused();
     DeliveryTokens.Content token = command.items().get(0).token();
     return new AtCommit.Ack(command.queue(), command, token.message(), token.fence());
-  }
-
-  /** Returns a command that acknowledges a delivery. */
-  public ItemsCommand<MessageState> acknowledge(
-      Caller caller, QueueAddress address, DeliverySettlement delivery) {
-    return settle(
-        caller, address, Settlement.ACK, List.of(Decision.of(delivery)), Optional.empty());
   }
 
   /**
@@ -158,7 +151,11 @@ public class QueueCommands {
         replay);
   }
 
-  ReceiveCommand receive(Caller caller, QueueAddress queue, ReceiveRequest request, boolean waits) {
+  /**
+   * Returns a command that leases messages. With a selector, the caller must add the candidates.
+   */
+  public ReceiveCommand receive(
+      Caller caller, QueueAddress queue, ReceiveRequest request, boolean waits) {
     QueueEntry entry = requireConsumer(caller, queue);
     Protection hidden =
         protectedContent.hiddenFrom(caller, queue, entry.protection(), request.complete());
@@ -197,7 +194,8 @@ public class QueueCommands {
   }
 
   /** Returns the deliveries for the consumer, with their tokens. */
-  DeliveryPage<Delivery> deliveries(ReceiveCommand command, ReceiveCommand.Received received) {
+  public DeliveryPage<Delivery> deliveries(
+      ReceiveCommand command, ReceiveCommand.Received received) {
     return DeliveryPage.of(
         received.leased().stream()
             .map(leased -> delivery(received.queue(), command, leased))

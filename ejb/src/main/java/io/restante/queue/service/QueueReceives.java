@@ -10,6 +10,7 @@ import io.restante.queue.QueuePolicy;
 import io.restante.queue.ReceiveRequest;
 import io.restante.queue.message.Leased;
 import io.restante.queue.message.MessageKey;
+import io.restante.queue.message.PageLimit;
 import io.restante.queue.message.QueueCounterRow;
 import io.restante.queue.message.QueueMessage;
 import io.restante.queue.message.SearchStarts;
@@ -42,13 +43,29 @@ final class QueueReceives {
    *
    * @param postponed whether it got nothing because the transaction has no more memory for bodies
    * @param unfinished whether it got nothing because it had to set aside too many messages
-   * @param neededBytes the size of the first message, if it got nothing because it is too large
+   * @param neededBytes the size of the first message, if it got nothing because it is too large. If
+   *     the page is also postponed, only the memory for this message is missing
+   * @param gone the candidates of a selector that can never be leased again
    */
-  record Page(List<Leased> leased, boolean postponed, boolean unfinished, Integer neededBytes) {
-    static final Page POSTPONED = new Page(List.of(), true, false, null);
+  record Page(
+      List<Leased> leased,
+      boolean postponed,
+      boolean unfinished,
+      Integer neededBytes,
+      List<Long> gone) {
+    static final Page POSTPONED = new Page(List.of(), true, false, null, List.of());
 
     static Page of(List<Leased> leased) {
-      return new Page(leased, false, false, null);
+      return new Page(leased, false, false, null, List.of());
+    }
+
+    /** Returns the result of a receive whose first message does not fit. */
+    static Page needing(int bytes, PageLimit limit) {
+      return new Page(List.of(), limit.lacksMemoryFor(bytes), false, bytes, List.of());
+    }
+
+    Page withGone(List<Long> sequences) {
+      return new Page(leased, postponed, unfinished, neededBytes, sequences);
     }
   }
 
@@ -81,7 +98,8 @@ final class QueueReceives {
    *
    * @throws MissingKeyException if this node lacks the key of the first message
    */
-  Page receive(ReceiveRequest request, String holder, boolean forwards) {
+  Page receive(PageLimit limit, String holder, boolean forwards) {
+    ReceiveRequest request = limit.request();
     queue.requireRunning();
     QueuePolicy policy = queue.policy();
     Duration length = policy.requireLease(request.leaseWithin(policy.maxLeaseSeconds()));
@@ -93,7 +111,9 @@ final class QueueReceives {
     }
     List<Leased> leased = new ArrayList<>();
     long bytes = 0;
-    while (leased.size() < request.maxMessages() && plain.maySetAside()) {
+    while (leased.size() < request.maxMessages()
+        && bytes <= request.maxBytes()
+        && plain.maySetAside()) {
       Amount wanted = new Amount(request.maxMessages() - leased.size(), request.maxBytes() - bytes);
       long byRate = queue.rate().free(queue.now());
       Amount room =
@@ -108,11 +128,11 @@ final class QueueReceives {
         queue.applyDueTransition(message);
         continue;
       }
-      if (leased.isEmpty() && message.bytes() > request.maxBytes()) {
-        return new Page(leased, false, false, message.bytes());
+      if (leased.isEmpty() && !limit.fits(0, message.bytes())) {
+        return Page.needing(message.bytes(), limit);
       }
       if (byRate == 0
-          || message.bytes() > wanted.bytes()
+          || !limit.fits(bytes, message.bytes())
           || !counters.hasRoomInFlight(message.bytes(), policy)) {
         break;
       }
@@ -137,7 +157,7 @@ final class QueueReceives {
         queue.parkDamaged(message);
       }
     }
-    return new Page(leased, false, leased.isEmpty() && !plain.maySetAside(), null);
+    return new Page(leased, false, leased.isEmpty() && !plain.maySetAside(), null, List.of());
   }
 
   private void beginFirstReceive() {

@@ -7,6 +7,7 @@ import io.restante.command.Lull;
 import io.restante.idempotency.Answer;
 import io.restante.idempotency.Replay;
 import io.restante.notification.Arrivals;
+import io.restante.notification.LargeReceives;
 import io.restante.notification.LongPolls;
 import io.restante.notification.WaitingClient;
 import io.restante.pipeline.Decision;
@@ -20,21 +21,22 @@ import io.restante.queue.QueueAddress;
 import io.restante.queue.QueuePolicy;
 import io.restante.queue.ReceiveRequest;
 import io.restante.queue.Settlement;
-import io.restante.queue.message.Leased;
 import io.restante.queue.message.MessageBusyException;
+import io.restante.queue.message.ReceivedPage;
+import io.restante.queue.message.TimedDelivery;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.concurrent.ManagedExecutorService;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * The operations on messages for remote callers. Each write is a command of the {@link CommandBus},
@@ -53,6 +55,7 @@ public class QueueService {
   @Inject private QueueReader reader;
   @Inject private CommandBus bus;
   @Inject private Arrivals arrivals;
+  @Inject private LargeReceives large;
   @Inject private Clock clock;
 
   @Resource private ManagedExecutorService executor;
@@ -90,7 +93,7 @@ public class QueueService {
       Duration wait,
       WaitingClient client) {
     return poll(new Poll(caller, queue, request, System.nanoTime() + wait.toNanos(), client, null))
-        .thenApply(Page::deliveries);
+        .thenApply(ReceivedPage::deliveries);
   }
 
   /** Leases messages as {@link #receive} does, and returns them with their times. */
@@ -102,7 +105,7 @@ public class QueueService {
       WaitingClient client,
       Lull lull) {
     return poll(new Poll(caller, queue, request, System.nanoTime() + wait.toNanos(), client, lull))
-        .thenApply(Page::timed);
+        .thenApply(ReceivedPage::timed);
   }
 
   /** Returns the policy of a queue. The caller checks the grant. */
@@ -177,62 +180,83 @@ public class QueueService {
     }
   }
 
-  /** The deliveries of a receive, and their messages in the same order. */
-  private record Page(DeliveryPage<Delivery> deliveries, List<Leased> leased) {
-    List<TimedDelivery> timed() {
-      List<TimedDelivery> timed = new ArrayList<>();
-      for (Leased next : leased) {
-        timed.add(
-            new TimedDelivery(
-                deliveries.deliveries().get(timed.size()),
-                next.message().sequence(),
-                next.message().enqueuedAt(),
-                next.message().expiresAt()));
-      }
-      return timed;
+  /** A receive, and what it has got. */
+  public record Attempt(ReceiveCommand command, ReceiveCommand.Received received)
+      implements LargeReceives.Result {
+    @Override
+    public int neededMemory() {
+      return received.neededMemory(command.request());
+    }
+
+    @Override
+    public boolean hasMessages() {
+      return !received.leased().isEmpty();
     }
   }
 
-  private Page page(ReceiveCommand command, ReceiveCommand.Received received) {
-    return new Page(commands.deliveries(command, received), received.leased());
+  /**
+   * Runs a receive once. If it meets a large message, it waits for memory, and runs again.
+   *
+   * @param again returns the same command after a new check of the grants
+   * @param lull null for a single request
+   */
+  public CompletionStage<Attempt> attempt(
+      ReceiveCommand command, Supplier<ReceiveCommand> again, WaitingClient client, Lull lull) {
+    return run(command.forClient(client::isThere, 0), lull)
+        .thenCompose(
+            first ->
+                large.orAgain(
+                    first,
+                    client,
+                    memory -> run(again.get().forClient(client::isThere, memory), null)));
   }
 
-  private CompletionStage<Page> poll(Poll poll) {
-    Duration left = poll.left();
+  public ReceivedPage page(Attempt attempt) {
+    return new ReceivedPage(
+        commands.deliveries(attempt.command(), attempt.received()), attempt.received().leased());
+  }
+
+  private CompletionStage<Attempt> run(ReceiveCommand command, Lull lull) {
+    return bus.run(command, lull).thenApply(answer -> new Attempt(command, answer.outcome()));
+  }
+
+  private CompletionStage<ReceivedPage> poll(Poll poll) {
+    boolean waits = !poll.left().isZero();
     poll.client().authenticate();
     if (!poll.client().isThere()) {
-      return CompletableFuture.completedStage(new Page(DeliveryPage.of(List.of()), List.of()));
+      return CompletableFuture.completedStage(ReceivedPage.EMPTY);
     }
-    ReceiveCommand command =
-        commands
-            .receive(poll.caller(), poll.queue(), poll.request(), !left.isZero())
-            .forClient(poll.client()::isThere);
-    if (left.isZero()) {
-      return bus.run(command)
+    Supplier<ReceiveCommand> checked =
+        () -> commands.receive(poll.caller(), poll.queue(), poll.request(), waits);
+    ReceiveCommand command = checked.get();
+    if (!waits) {
+      return attempt(command, checked, poll.client(), null)
           .thenCompose(
-              answer ->
-                  answer.outcome().postponed()
+              attempt ->
+                  attempt.received().postponed()
                       ? repeatNow(poll)
-                      : CompletableFuture.completedStage(page(command, answer.outcome())));
+                      : CompletableFuture.completedStage(page(attempt)));
     }
     Arrivals.Waiter waiter = arrivals.listen(command.queue().resource());
-    return bus.run(command, poll.lull())
+    return attempt(command, checked, poll.client(), poll.lull())
         .whenComplete(
-            (answer, failure) -> {
-              leaveUnlessEmpty(waiter, answer);
+            (attempt, failure) -> {
+              if (attempt == null || attempt.hasMessages()) {
+                waiter.leave();
+              }
               if (poll.lull() != null) {
-                poll.lull().setEmpty(answer != null && answer.outcome().tookLast());
+                poll.lull().setEmpty(attempt != null && attempt.received().tookLast());
               }
             })
         .thenCompose(
-            answer -> {
-              if (answer.outcome().postponed()) {
+            attempt -> {
+              if (attempt.received().postponed()) {
                 waiter.leave();
                 return repeatNow(poll);
               }
-              return answer.outcome().leased().isEmpty()
-                  ? repeatAfterArrival(poll, waiter, answer.outcome())
-                  : CompletableFuture.completedStage(page(command, answer.outcome()));
+              return attempt.hasMessages()
+                  ? CompletableFuture.completedStage(page(attempt))
+                  : repeatAfterArrival(poll, waiter, attempt.received());
             });
   }
 
@@ -240,26 +264,19 @@ public class QueueService {
    * Repeats the receive behind the requests that wait now. The last transaction had no more memory
    * for bodies.
    */
-  private CompletionStage<Page> repeatNow(Poll poll) {
+  private CompletionStage<ReceivedPage> repeatNow(Poll poll) {
     return CompletableFuture.completedStage(poll)
         .thenComposeAsync(this::poll, poll.client().executor(executor))
         .exceptionallyCompose(LongPolls::unavailableIfStopping);
   }
 
-  private CompletionStage<Page> repeatAfterArrival(
+  private CompletionStage<ReceivedPage> repeatAfterArrival(
       Poll poll, Arrivals.Waiter waiter, ReceiveCommand.Received received) {
     poll.client().waits(waiter::complete);
     return waiter
         .await(received.arrivals(), received.pause(clock.instant(), poll.left()))
         .thenComposeAsync(nothing -> poll(poll), poll.client().executor(executor))
         .exceptionallyCompose(LongPolls::unavailableIfStopping);
-  }
-
-  private static void leaveUnlessEmpty(
-      Arrivals.Waiter waiter, Answer<ReceiveCommand.Received> answer) {
-    if (answer == null || !answer.outcome().leased().isEmpty()) {
-      waiter.leave();
-    }
   }
 
   private static String resource(List<Decision<OutgoingMessage>> messages) {

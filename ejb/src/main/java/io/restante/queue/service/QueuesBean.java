@@ -24,6 +24,7 @@ import io.restante.queue.Settlement;
 import io.restante.queue.administration.QueueAdministration;
 import io.restante.queue.commit.QueuesAtCommit;
 import io.restante.queue.intake.AtCommit;
+import io.restante.queue.selection.SelectedReceives;
 import jakarta.annotation.Resource;
 import jakarta.ejb.SessionContext;
 import jakarta.ejb.Stateless;
@@ -49,6 +50,7 @@ public class QueuesBean implements Queues {
   @Inject private TransactionRetry retry;
   @Inject private QueueAdministration administration;
   @Inject private QueuesAtCommit atCommit;
+  @Inject private SelectedReceives selected;
   @Resource private SessionContext context;
 
   @Override
@@ -91,6 +93,9 @@ public class QueuesBean implements Queues {
   @Override
   public DeliveryPage<Delivery> receivePage(
       Caller caller, QueueAddress queue, ReceiveRequest request) {
+    if (request.selector() != null) {
+      return selected.receiveWithCaller(caller, queue, request);
+    }
     ReceiveCommand command = commands.receive(caller, queue, request, false);
     return commands.deliveries(command, run(command));
   }

@@ -8,7 +8,9 @@ import io.restante.idempotency.StoredReceive;
 import io.restante.notification.Arrivals;
 import io.restante.pipeline.RequestSize;
 import io.restante.queue.ReceiveRequest;
+import io.restante.queue.message.Candidates;
 import io.restante.queue.message.Leased;
+import io.restante.queue.message.PageLimit;
 import io.restante.queue.store.MessageBodies;
 import io.restante.queue.store.QueueEntry;
 import io.restante.resource.ResourceId;
@@ -26,6 +28,8 @@ import java.util.function.BooleanSupplier;
  * @param forwards whether the caller is the forward of the queue
  * @param hidden the protected parts that the caller must not get
  * @param present returns false if the client has disconnected. Then no message is leased
+ * @param memory see {@link PageLimit}
+ * @param candidates null unless the request has a selector
  */
 public record ReceiveCommand(
     QueueEntry queue,
@@ -34,7 +38,9 @@ public record ReceiveCommand(
     boolean waits,
     boolean forwards,
     Protection hidden,
-    BooleanSupplier present)
+    BooleanSupplier present,
+    int memory,
+    Candidates candidates)
     implements Command<ReceiveCommand.Received> {
 
   ReceiveCommand(
@@ -43,17 +49,24 @@ public record ReceiveCommand(
       ReceiveRequest request,
       boolean waits,
       Protection hidden) {
-    this(queue, principalId, request, waits, false, hidden, () -> true);
+    this(queue, principalId, request, waits, false, hidden, () -> true, PageLimit.OWN_MEMORY, null);
   }
 
   /** Returns the receive of a forward. The caller checks the grants. */
   public static ReceiveCommand ofForward(QueueEntry queue, Caller runsAs, ReceiveRequest request) {
     return new ReceiveCommand(
-        queue, runsAs.principalId(), request, true, true, Protection.NONE, () -> true);
+        queue, runsAs.principalId(), request, true, true, Protection.NONE, () -> true, 0, null);
   }
 
-  ReceiveCommand forClient(BooleanSupplier isPresent) {
-    return new ReceiveCommand(queue, principalId, request, waits, forwards, hidden, isPresent);
+  /** Returns this receive for a client that may disconnect, and has memory for some bytes. */
+  public ReceiveCommand forClient(BooleanSupplier isPresent, int bytes) {
+    return new ReceiveCommand(
+        queue, principalId, request, waits, forwards, hidden, isPresent, bytes, candidates);
+  }
+
+  public ReceiveCommand among(Candidates found) {
+    return new ReceiveCommand(
+        queue, principalId, request, waits, forwards, hidden, present, memory, found);
   }
 
   /**
@@ -86,6 +99,23 @@ public record ReceiveCommand(
       return page.postponed();
     }
 
+    /** Returns the memory without which the receive has got nothing, or 0. */
+    public int neededMemory(ReceiveRequest request) {
+      return page.postponed() && page.neededBytes() != null
+          ? PageLimit.memoryFor(request, page.neededBytes())
+          : 0;
+    }
+
+    /** Returns true if the first message is larger than the request allows. */
+    public boolean isTooLarge() {
+      return !page.postponed() && page.neededBytes() != null;
+    }
+
+    /** Returns the candidates that can never be leased again. */
+    public List<Long> gone() {
+      return page.gone();
+    }
+
     /**
      * Returns how long to wait for new messages: until the next transition is due, or for the
      * longest time.
@@ -98,7 +128,7 @@ public record ReceiveCommand(
 
   @Override
   public Phase phase() {
-    return Phase.RECEIVE;
+    return candidates == null ? Phase.RECEIVE : Phase.SELECT;
   }
 
   @Override
@@ -115,6 +145,15 @@ public record ReceiveCommand(
     return new RequestSize(request.maxMessages(), 0);
   }
 
+  @Override
+  public boolean isLarge() {
+    return limit().isLarge();
+  }
+
+  private PageLimit limit() {
+    return new PageLimit(request, memory);
+  }
+
   /** Returns where the deliveries are kept for retries, or nothing if the request has no id. */
   private Optional<StoredReceive.Key> key() {
     return StoredReceive.Key.of(queue.id(), principalId, request.requestId());
@@ -124,7 +163,11 @@ public record ReceiveCommand(
   public void announce(UnitOfWork work) {
     LockedQueues queues = LockedQueues.of(work);
     queues.expect(queue);
-    queues.expectReceive(queue, request, key());
+    if (candidates == null) {
+      queues.expectReceive(queue, request, key());
+    } else {
+      key().ifPresent(queues.storedReceives()::expect);
+    }
   }
 
   @Override
@@ -148,7 +191,7 @@ public record ReceiveCommand(
     QueueReceives.Page page =
         earlier.isPresent()
             ? receives.repeat(earlier.get().leasesFor(request.fingerprint()))
-            : queues.decide(() -> receives.receive(request, principalId, forwards));
+            : queues.decide(() -> lease(queues, locked));
     if (page.postponed()) {
       return new Received(current, page, null, 0, limit, false);
     }
@@ -160,6 +203,14 @@ public record ReceiveCommand(
       key().map(key -> stored(key, page, locked.now())).ifPresent(queues.storedReceives()::add);
     }
     return new Received(current, page, null, 0, limit, locked.counters().waitingMessages() == 0);
+  }
+
+  private QueueReceives.Page lease(LockedQueues queues, LockedQueue locked) {
+    return candidates == null
+        ? queues.receives(locked).receive(limit(), principalId, forwards)
+        : queues
+            .selectedLeases(locked)
+            .receive(new SelectedLeases.Wanted(candidates, limit(), principalId));
   }
 
   private static Instant next(LockedQueue locked, QueueReceives.Page page) {

@@ -2,6 +2,7 @@ package io.restante.queue.store;
 
 import io.restante.body.EncryptedBody;
 import io.restante.body.MessageBody;
+import io.restante.body.MessageHead;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.keys.KeyedDigest;
@@ -88,6 +89,12 @@ public class MessageEncryption {
    */
   public Optional<MessageBody> decrypt(long queueId, String messageId, EncryptedBody encrypted) {
     return encrypted.decrypt(keys, purpose(queueId, messageId)).map(MessageBody::ofBytes);
+  }
+
+  /** Returns the head of a message, or nothing if it is damaged or this node lacks its key. */
+  public Optional<MessageHead> head(QueueMessage message, EncryptedBody encrypted) {
+    return keys.decrypt(encrypted.bytes(), purpose(message.key().queueId(), message.messageId()))
+        .map(clear -> MessageHead.ofBytes(clear, 0));
   }
 
   /**

@@ -90,10 +90,14 @@ public final class MessageIndex {
       changes.delete(MessagePlace.of(before));
     }
     boolean ready = plain && after.state() == MessageState.READY && !strict;
-    if (ready || after.state() == MessageState.DEAD_LETTERED) {
+    // A selector may have leased the message before the other receives have come to it.
+    boolean unread = isUnread(after);
+    if ((ready && !unread) || after.state() == MessageState.DEAD_LETTERED) {
       changes.insert(MessagePlace.of(after));
     }
-    if (ready) {
+    if (unread) {
+      starts.includeUnread(after.sequence());
+    } else if (ready) {
       starts.includeReady(after.place());
     }
     updateKey(before, after);
@@ -127,8 +131,8 @@ public final class MessageIndex {
     return found;
   }
 
-  /** Returns true if a message is leased in the order of arrival, as it has never changed. */
-  private boolean isUnread(QueueMessage message) {
+  /** Returns true if a message is leased in the order of arrival, and so has no place. */
+  public boolean isUnread(QueueMessage message) {
     return !strict
         && message.subqueue().isPlain()
         && message.state() == MessageState.READY

@@ -8,6 +8,7 @@ import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Table {@code queue_message} in pages, by sequence.
@@ -42,6 +43,15 @@ public class MessageListStore {
       MessageStore.messages(
           UNFINISHED + " WHERE b.queue_id = ? AND b.sequence > ? ORDER BY b.sequence LIMIT ?");
 
+  private static final Sql UNFINISHED_UP_TO =
+      MessageStore.messages(
+          UNFINISHED
+              + " WHERE b.queue_id = ? AND b.sequence > ? AND b.sequence <= ? ORDER BY b.sequence LIMIT ?");
+
+  private static final Sql LAST =
+      MessageStore.messages(
+          MESSAGES + " WHERE m.queue_id = ? ORDER BY m.queue_id DESC, m.sequence DESC LIMIT 1");
+
   private static final Sql PAGE_OF_FILTER =
       MessageStore.messages(
           MESSAGES
@@ -63,7 +73,14 @@ public class MessageListStore {
    * @param end the search has looked at all messages up to this sequence
    * @param complete whether there are no more messages
    */
-  public record Found(List<QueueMessage> messages, long end, boolean complete) {}
+  public record Found(List<QueueMessage> messages, long end, boolean complete) {
+    /** Returns the result of a statement that reads at most {@code limit} rows up to a sequence. */
+    public static Found of(List<QueueMessage> ascending, int limit, long last) {
+      boolean isComplete = ascending.size() < limit;
+      return new Found(
+          ascending, isComplete ? last : ascending.get(limit - 1).sequence(), isComplete);
+    }
+  }
 
   private record Window(Long end, int rows) {
     private static Sql of(String table) {
@@ -86,6 +103,20 @@ public class MessageListStore {
   /** Returns unfinished messages by ascending sequence. Leaves out those without a body. */
   public List<QueueMessage> unfinished(long queueId, long after, int limit) {
     return PAGE_OF_UNFINISHED.list(entities, MessageStore::message, queueId, after, limit);
+  }
+
+  /** Returns the first unfinished messages of a range of sequences. */
+  public Found unfinishedUpTo(long queueId, long after, long last, int limit) {
+    List<QueueMessage> found =
+        after >= last
+            ? List.of()
+            : UNFINISHED_UP_TO.list(entities, MessageStore::message, queueId, after, last, limit);
+    return Found.of(found, limit, last);
+  }
+
+  /** Returns the message with the highest sequence. */
+  public Optional<QueueMessage> last(long queueId) {
+    return LAST.list(entities, MessageStore::message, queueId).stream().findFirst();
   }
 
   /** Searches messages by ascending sequence. */

@@ -63,7 +63,8 @@ public class MessageStore {
       Sql.columns("m", COLUMN_NAMES)
           + ", m.forward_fence, m.finished_by, m.priority, m.fairness_key, m.marked_at";
 
-  private static final String KEYS =
+  /** The table {@code k} of the keys in one JSON parameter. */
+  public static final String KEYS =
       """
       JSON_TABLE(?, '$[*]' COLUMNS (
         queue_id BIGINT PATH '$[0]', sequence BIGINT PATH '$[1]')) k

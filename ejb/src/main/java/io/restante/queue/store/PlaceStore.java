@@ -2,6 +2,7 @@ package io.restante.queue.store;
 
 import io.restante.database.BulkInsert;
 import io.restante.database.JsonList;
+import io.restante.database.Row;
 import io.restante.database.Sql;
 import io.restante.queue.message.QueueMessage;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -10,6 +11,7 @@ import jakarta.persistence.PersistenceContext;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Tables {@code queue_place} (clustered by queue, state and place) and {@code queue_order}
@@ -68,6 +70,16 @@ public class PlaceStore {
             WHERE m.state = 1 AND p.sequence IS NULL
           """);
 
+  private static final Sql HEADS =
+      new Sql(
+          """
+          SELECT (SELECT o.sequence FROM queue_order o FORCE INDEX (PRIMARY)
+            WHERE o.queue_id = ? AND o.ordering_key = k.ordering_key
+            ORDER BY o.queue_id, o.ordering_key, o.place LIMIT 1)
+          FROM JSON_TABLE(?, '$[*]' COLUMNS (
+            ordering_key VARCHAR(128) CHARACTER SET ascii COLLATE ascii_nopad_bin PATH '$')) k
+          """);
+
   private static final Sql HEAD =
       MessageStore.messages(
           "queue_order o FORCE INDEX (PRIMARY) STRAIGHT_JOIN queue_message m FORCE INDEX (PRIMARY)"
@@ -114,6 +126,16 @@ public class PlaceStore {
         JsonList.of(orderingKeys, (key, json) -> json.write(key)),
         queueId,
         queueId);
+  }
+
+  /** Returns the sequences of the first messages of ordering keys. */
+  public Set<Long> heads(long queueId, Collection<String> orderingKeys) {
+    return Set.copyOf(
+        HEADS.list(
+            entities,
+            Row::number,
+            queueId,
+            JsonList.of(orderingKeys, (key, json) -> json.write(key))));
   }
 
   /** Returns the first message of an ordering key. */

@@ -241,7 +241,7 @@ public class Queue {
     policy().requireChangeable(wanted, counters.isEmpty());
     long limit = wanted.maxInFlightBytes();
     if (limit < maxInFlightBytes
-        && limit < Math.min(QueuePolicy.LARGEST_PAYLOAD, counters.storedBytes())) {
+        && limit < Math.min(QueuePolicy.LARGEST_PAYLOAD_LIMIT, counters.storedBytes())) {
       requireDeliverable(largest.getAsInt(), limit);
     }
     apply(wanted);

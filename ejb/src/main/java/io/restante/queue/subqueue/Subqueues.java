@@ -105,6 +105,15 @@ public final class Subqueues implements MessageIndex.Others {
     return more;
   }
 
+  /** Returns true if one more message of a key may be leased. All changes must be applied. */
+  public boolean hasRoomFor(Subqueue name) {
+    if (name.fairnessKey() == null || limit == Long.MAX_VALUE) {
+      return true;
+    }
+    readKeys(List.of(name));
+    return known.ofKey(name).stream().mapToLong(SubqueueRow::inFlight).sum() < limit;
+  }
+
   /** Writes the changed rows, and their summary into the counters. */
   public void write() {
     if (changed.isEmpty() && !plainTurnChanged) {

@@ -122,6 +122,7 @@ public class TopicAdministration {
 
   /** Returns settings that all nodes can read. */
   private TopicSettings readable(TopicSettings settings) {
+    wide.requirePayloadLimit(settings.payloadLimitBytes());
     if (settings.whenFull() == WhenFull.DROP_FINISHED) {
       wide.requireJms("Topics with DROP_FINISHED");
     }

@@ -4,6 +4,7 @@ import io.restante.database.BoundedSweep;
 import io.restante.job.MaintenanceTask;
 import io.restante.notification.ArrivalNumber;
 import io.restante.resource.ResourceKind;
+import io.restante.resource.Temporary;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import java.util.List;
@@ -46,5 +47,10 @@ class TopicTasks {
   MaintenanceTask warn(PinWarnings warnings) {
     return MaintenanceTask.at("8/10", "warn of groups that may lose events", warnings::refresh)
         .alsoInAPause();
+  }
+
+  @Produces
+  MaintenanceTask deleteAbandonedTopics(TemporaryTopics topics) {
+    return Temporary.task("delete abandoned temporary topics", topics::deleteAbandoned);
   }
 }

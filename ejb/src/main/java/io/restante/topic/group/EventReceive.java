@@ -3,8 +3,10 @@ package io.restante.topic.group;
 import io.restante.error.ErrorCode;
 import io.restante.keys.MissingKeyException;
 import io.restante.queue.ReceiveRequest;
+import io.restante.queue.message.PageLimit;
 import io.restante.topic.group.store.EventRun;
 import io.restante.topic.group.store.UnfinishedEvent;
+import io.restante.topic.store.EventSelection;
 import io.restante.topic.store.StoredEvent;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,10 +24,14 @@ final class EventReceive {
   private static final int MAX_EXAMINED = 10_000;
   private static final int EXAMINED_AT_ONCE = 1_000;
 
+  /** The most events of a receive if a selector decrypts them. */
+  private static final int MAX_DECRYPTED = 1_000;
+
   private final LockedGroups groups;
   private final LockedGroup group;
   private final String holder;
   private final ReceiveRequest request;
+  private final PageLimit pageLimit;
   private final Duration lease;
   private final List<LeasedEvent> leased = new ArrayList<>();
 
@@ -34,6 +40,7 @@ final class EventReceive {
 
   private long bytes;
   private int examined;
+  private long decrypted;
   private boolean ended;
   private boolean postponed;
   private Integer neededBytes;
@@ -41,11 +48,12 @@ final class EventReceive {
   /** Whether a forced purge has removed an event during this receive. */
   private boolean lost;
 
-  EventReceive(LockedGroups groups, LockedGroup group, String holder, ReceiveRequest request) {
+  EventReceive(LockedGroups groups, LockedGroup group, String holder, PageLimit pageLimit) {
+    this.pageLimit = pageLimit;
     this.groups = groups;
     this.group = group;
     this.holder = holder;
-    this.request = request;
+    this.request = pageLimit.request();
     this.lease =
         group.settings().requireLease(request.leaseWithin(group.settings().maxLeaseSeconds()));
   }
@@ -56,7 +64,8 @@ final class EventReceive {
    * @param postponed whether it got nothing because the transaction has no more memory for events.
    *     The caller must repeat the receive
    * @param hasMore whether another receive may find events that this one has not examined
-   * @param neededBytes the size of the first event, if it got nothing because it is too large
+   * @param neededBytes the size of the first event, if it got nothing because it is too large. If
+   *     the page is also postponed, only the memory for this event is missing
    */
   record Page(List<LeasedEvent> leased, boolean postponed, boolean hasMore, Integer neededBytes) {
 
@@ -72,10 +81,8 @@ final class EventReceive {
     chooseAvailable();
     leaseChosen();
     int limit = request.maxMessages() - leased.size();
-    while (wantsNewEvent()
-        && group.window().issued() + 1 < group.topicEnd()
-        && examined < MAX_EXAMINED) {
-      chooseNew(groups.cache().next(group, limit));
+    while (wantsNewEvent() && group.window().issued() + 1 < group.topicEnd() && mayExamine()) {
+      chooseNew(groups.cache().next(group, limit), limit);
       leaseChosen();
       limit = Math.min(4 * limit, EXAMINED_AT_ONCE);
     }
@@ -83,13 +90,19 @@ final class EventReceive {
       group.events().join(leased);
     }
     if (postponed && leased.isEmpty()) {
-      return Page.POSTPONED;
+      return new Page(List.of(), true, true, neededBytes);
     }
     return new Page(
         leased,
         false,
-        !ended && (examined >= MAX_EXAMINED || !group.events().knowsAllDue()),
+        !ended && (!mayExamine() || !group.events().knowsAllDue()),
         leased.isEmpty() ? neededBytes : null);
+  }
+
+  private boolean mayExamine() {
+    return group.selection().hasSelector()
+        ? examined < MAX_DECRYPTED && decrypted < EventSelection.BYTES
+        : examined < MAX_EXAMINED;
   }
 
   private boolean wantsNewEvent() {
@@ -124,18 +137,17 @@ final class EventReceive {
   }
 
   /** Examines events, and chooses those that the filter selects and whose keys are free. */
-  private void chooseNew(EventRun run) {
+  private void chooseNew(EventRun run, int limit) {
     long issued = group.window().issued();
     boolean nextIsUnseen = run.end() <= issued + 1;
     if (nextIsUnseen || (run.hasGaps() && group.hasLostEventsNow())) {
       ended = true;
       return;
     }
-    List<StoredEvent> selected =
-        run.events().stream()
-            .filter(event -> event.position() > issued && group.selects(event))
-            .toList();
-    examined += run.events().size();
+    List<StoredEvent> unexamined =
+        run.events().stream().filter(event -> event.position() > issued).toList();
+    EventSelection.Part part = decideFirst(unexamined, limit);
+    List<StoredEvent> selected = part.selected();
     KeyOrder order = group.order();
     order.read(selected);
     for (StoredEvent event : selected) {
@@ -152,18 +164,48 @@ final class EventReceive {
         group.take(event);
       }
     }
-    group.examine(run.end() - 1);
+    group.examine(
+        part.decided() == unexamined.size()
+            ? run.end() - 1
+            : unexamined.get(part.decided()).position() - 1);
+  }
+
+  /** Applies the filter to all events, or to as many as the limits for a selector allow. */
+  private EventSelection.Part decideFirst(List<StoredEvent> events, int limit) {
+    int most =
+        group.selection().hasSelector() ? Math.min(limit, MAX_DECRYPTED - examined) : events.size();
+    try {
+      EventSelection.Part part =
+          group
+              .selection()
+              .first(
+                  events.subList(0, Math.min(most, events.size())),
+                  EventSelection.BYTES - decrypted);
+      examined += part.decided();
+      decrypted += part.bytes();
+      return part;
+    } catch (MissingKeyException missing) {
+      if (leased.isEmpty()) {
+        throw missing;
+      }
+      ended = true;
+      return new EventSelection.Part(List.of(), 0, 0);
+    }
   }
 
   /** Counts the bytes of an event. If it exceeds the response or the memory, ends the receive. */
   private boolean fits(StoredEvent event) {
-    bytes += event.bytes();
-    boolean tooLarge = bytes > request.maxBytes();
-    if (event.bytes() > request.maxBytes()) {
-      neededBytes = event.bytes();
+    if (pageLimit.fits(bytes, event.bytes())) {
+      postponed = !groups.cache().reserve(event.bytes());
+      ended = postponed;
+    } else {
+      ended = true;
+      if (!pageLimit.fits(0, event.bytes())) {
+        neededBytes = event.bytes();
+        postponed = pageLimit.lacksMemoryFor(event.bytes());
+      }
     }
-    postponed = !tooLarge && !groups.cache().reserve(event.bytes());
-    ended = tooLarge || postponed;
+    bytes += event.bytes();
     return !ended;
   }
 

@@ -4,6 +4,7 @@ import io.restante.topic.EventFilter;
 import io.restante.topic.group.store.EventRun;
 import io.restante.topic.group.store.GroupProgress;
 import io.restante.topic.store.StoredEvent;
+import java.util.function.Predicate;
 
 /**
  * Consecutive events that a filter excludes. They were examined without a lock, for many groups at
@@ -27,9 +28,15 @@ public record Excluded(EventFilter filter, long after, StoredEvent last) {
   }
 
   /**
-   * Extends the range up to the next event that the filter selects, if the run overlaps its end.
+   * Extends the range up to the next event that the filter may select, if the run overlaps its end.
+   * Ignores the selector, which needs the contents.
    */
   public Excluded extend(EventRun run) {
+    return extend(run, event -> event.matches(filter));
+  }
+
+  /** Extends the range up to the next event that is selected, if the run overlaps its end. */
+  public Excluded extend(EventRun run, Predicate<StoredEvent> isSelected) {
     if (run.first() > through() || covers(run)) {
       return this;
     }
@@ -41,7 +48,7 @@ public record Excluded(EventFilter filter, long after, StoredEvent last) {
         after,
         run.events().stream()
             .filter(event -> event.position() > through())
-            .takeWhile(event -> !event.matches(filter))
+            .takeWhile(isSelected.negate())
             .reduce((earlier, later) -> later)
             .orElse(last));
   }

@@ -14,6 +14,7 @@ import io.restante.queue.DeliverySettlement;
 import io.restante.queue.MessageState;
 import io.restante.queue.ReceiveRequest;
 import io.restante.queue.Settlement;
+import io.restante.queue.message.PageLimit;
 import io.restante.topic.EventDelivery;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.group.store.GroupEntry;
@@ -88,11 +89,22 @@ public class GroupCommands {
       BooleanSupplier present,
       Excluded excluded) {
     GroupEntry group = requireConsumer(caller, address);
+    if (request.selector() != null) {
+      throw new ValidationFailedException(
+          "selector", "must be absent for a group. Set its filter.selector instead");
+    }
     Protection protection = topics.require(address.topic()).protection();
     Protection hidden =
         protectedContent.hiddenFrom(caller, address.topic(), protection, request.complete());
     return new ReceiveEventsCommand(
-        group, caller.principalId(), request, hidden, waits, present, excluded);
+        group,
+        caller.principalId(),
+        request,
+        hidden,
+        waits,
+        present,
+        excluded,
+        PageLimit.OWN_MEMORY);
   }
 
   /** Returns the token for all deliveries of a receive, or null if it has none. */

@@ -1,7 +1,9 @@
 package io.restante.topic.group;
 
+import io.restante.body.PageMemory;
 import io.restante.error.NotFoundException;
 import io.restante.idempotency.StoredReceiveStore;
+import io.restante.topic.EventFilter;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.GroupSettings;
 import io.restante.topic.group.store.EventRun;
@@ -9,7 +11,10 @@ import io.restante.topic.group.store.GroupEntry;
 import io.restante.topic.group.store.GroupStore;
 import io.restante.topic.group.store.StoredGroup;
 import io.restante.topic.group.store.UnfinishedStore;
+import io.restante.topic.store.EventEncryption;
+import io.restante.topic.store.EventSelection;
 import io.restante.topic.store.EventStore;
+import io.restante.topic.store.StoredEvent;
 import io.restante.topic.store.TopicCounters;
 import io.restante.topic.store.TopicStore;
 import jakarta.ejb.Stateless;
@@ -21,6 +26,8 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** A reader of groups that takes no locks. It sees only what is committed. */
 @Stateless
@@ -32,6 +39,8 @@ public class GroupReader {
   @Inject private StoredReceiveStore.OfGroups receives;
   @Inject private TopicStore topics;
   @Inject private EventStore events;
+  @Inject private EventEncryption encryption;
+  @Inject private PageMemory memory;
   @Inject private Clock clock;
 
   public Optional<GroupEntry> find(GroupAddress address) {
@@ -67,6 +76,37 @@ public class GroupReader {
     EventRun run =
         EventRun.read(events, new EventStore.Range(topicId, first, end, null, null), limit);
     return new EventRun(topicId, position, run.end(), run.events());
+  }
+
+  /**
+   * Extends a range over a run, also past the events that a selector excludes. It decrypts a
+   * limited number of bytes. It ignores a selector that names a protected header, because the
+   * checkpoint would show each administrator of the group which event matches.
+   */
+  public Excluded extend(Excluded excluded, EventRun run) {
+    EventFilter filter = excluded.filter();
+    if (filter.selector() == null
+        || excluded.covers(run)
+        || run.first() > excluded.through()
+        || topics
+            .topic(run.topicId())
+            .filter(topic -> !EventSelection.reads(filter, topic.protection()))
+            .isEmpty()) {
+      return excluded.extend(run);
+    }
+    List<StoredEvent> next =
+        run.events().stream().filter(event -> event.position() > excluded.through()).toList();
+    EventSelection.Part part =
+        memory.read(
+            PageMemory.LARGEST_PAGE,
+            () ->
+                new EventSelection(filter, events, encryption)
+                    .first(next, PageMemory.LARGEST_PAGE));
+    long last = next.get(part.decided() - 1).position();
+    Set<Long> selected =
+        part.selected().stream().map(StoredEvent::position).collect(Collectors.toSet());
+    return excluded.extend(
+        run, event -> event.position() > last || selected.contains(event.position()));
   }
 
   /** Deletes up to {@code limit} old stored receives. Returns how many. */

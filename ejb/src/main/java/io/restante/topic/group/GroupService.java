@@ -7,6 +7,7 @@ import io.restante.command.CommandTransaction;
 import io.restante.idempotency.Answer;
 import io.restante.idempotency.Replay;
 import io.restante.notification.Arrivals;
+import io.restante.notification.LargeReceives;
 import io.restante.notification.LongPolls;
 import io.restante.notification.WaitingClient;
 import io.restante.pipeline.Decision;
@@ -15,6 +16,7 @@ import io.restante.queue.DeliverySettlement;
 import io.restante.queue.MessageState;
 import io.restante.queue.ReceiveRequest;
 import io.restante.queue.Settlement;
+import io.restante.queue.message.PageLimit;
 import io.restante.topic.EventDelivery;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.GroupSettings;
@@ -29,6 +31,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 
 /**
  * The operations of consumers of a group. A remote caller is answered after the commit of a shared
@@ -36,11 +39,15 @@ import java.util.concurrent.CompletionStage;
  */
 @ApplicationScoped
 public class GroupService {
+  /** A receive examines events for a selector for this long, even if its wait is shorter. */
+  private static final Duration LONGEST_SEARCH = Duration.ofSeconds(20);
+
   @Inject private GroupCommands commands;
   @Inject private GroupDirectory directory;
   @Inject private GroupReader reader;
   @Inject private CommandBus bus;
   @Inject private Arrivals arrivals;
+  @Inject private LargeReceives large;
   @Inject private SelectedArrivals selected;
   @Inject private CommandTransaction transaction;
   @Inject private Clock clock;
@@ -63,6 +70,31 @@ public class GroupService {
       WaitingClient client) {
     Duration left() {
       return Duration.ofNanos(Math.max(0, deadline - System.nanoTime()));
+    }
+
+    /** Returns true if a receive that has got nothing must continue although its wait is over. */
+    boolean continuesAfter(ReceiveEventsCommand.Received received) {
+      return received.page().postponed()
+          || (received.hasSelector()
+              && received.page().hasMore()
+              && System.nanoTime() - deadline < LONGEST_SEARCH.toNanos());
+    }
+  }
+
+  /** A receive, and what it has got. */
+  private record Attempt(ReceiveEventsCommand command, ReceiveEventsCommand.Received received)
+      implements LargeReceives.Result {
+    @Override
+    public int neededMemory() {
+      EventReceive.Page page = received.page();
+      return page.postponed() && page.neededBytes() != null
+          ? PageLimit.memoryFor(command.request(), page.neededBytes())
+          : 0;
+    }
+
+    @Override
+    public boolean hasMessages() {
+      return !received.page().leased().isEmpty();
     }
   }
 
@@ -148,16 +180,28 @@ public class GroupService {
     if (!poll.client().isThere()) {
       return CompletableFuture.completedStage(new Deliveries(DeliveryPage.of(List.of()), null));
     }
-    ReceiveEventsCommand command =
-        commands.receive(
-            poll.caller(), poll.group(), poll.request(), waits, poll.client()::isThere, excluded);
-    Listeners listeners = new Listeners(command.group());
-    return CompletableFuture.completedStage(command)
-        .thenCompose(bus::run)
+    Supplier<ReceiveEventsCommand> checked =
+        () ->
+            commands.receive(
+                poll.caller(),
+                poll.group(),
+                poll.request(),
+                waits,
+                poll.client()::isThere,
+                excluded);
+    ReceiveEventsCommand first = checked.get().withMemory(0);
+    Listeners listeners = new Listeners(first.group());
+    return CompletableFuture.completedStage(first)
+        .thenCompose(this::run)
         .thenCompose(
-            answer -> {
-              ReceiveEventsCommand.Received received = answer.outcome();
-              if (!received.page().leased().isEmpty() || !(waits || received.page().postponed())) {
+            attempt ->
+                large.orAgain(
+                    attempt, poll.client(), memory -> run(checked.get().withMemory(memory))))
+        .thenCompose(
+            attempt -> {
+              ReceiveEventsCommand command = attempt.command();
+              ReceiveEventsCommand.Received received = attempt.received();
+              if (attempt.hasMessages() || !(waits || poll.continuesAfter(received))) {
                 return CompletableFuture.completedStage(
                     new Deliveries(
                         commands.deliveries(command, received),
@@ -171,6 +215,10 @@ public class GroupService {
                   .exceptionallyCompose(LongPolls::unavailableIfStopping);
             })
         .whenComplete((deliveries, failure) -> listeners.leave());
+  }
+
+  private CompletionStage<Attempt> run(ReceiveEventsCommand command) {
+    return bus.run(command).thenApply(answer -> new Attempt(command, answer.outcome()));
   }
 
   /** New events arrive in the topic. Events that can be leased again arrive in the group. */

@@ -4,6 +4,7 @@ import io.restante.topic.GroupSettings;
 import io.restante.topic.group.store.BusyKey;
 import io.restante.topic.group.store.StoredGroup;
 import io.restante.topic.group.store.UnfinishedEvent;
+import io.restante.topic.store.EventSelection;
 import io.restante.topic.store.EventStore;
 import io.restante.topic.store.StoredEvent;
 import java.util.Collection;
@@ -29,10 +30,12 @@ final class KeyOrder {
   private final long groupId;
   private final long topicId;
   private final GroupSettings settings;
+  private final EventSelection selection;
   private final Map<String, BusyKey> known = new HashMap<>();
   private final Map<String, BusyKey> changed = new TreeMap<>();
 
-  KeyOrder(GroupStores stores, StoredGroup group) {
+  KeyOrder(GroupStores stores, StoredGroup group, EventSelection selection) {
+    this.selection = selection;
     this.stores = stores;
     this.groupId = group.progress().groupId();
     this.topicId = group.progress().topicId();
@@ -121,8 +124,7 @@ final class KeyOrder {
               .events()
               .withoutBodies(
                   new EventStore.Range(topicId, after + 1, issued + 1, null, key.key()), limit);
-      Optional<StoredEvent> next =
-          events.stream().filter(event -> event.matches(settings.filter())).findFirst();
+      Optional<StoredEvent> next = selection.selected(events, 1).stream().findFirst();
       if (next.isPresent() || events.size() < limit) {
         return next;
       }

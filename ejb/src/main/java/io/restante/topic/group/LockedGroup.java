@@ -17,6 +17,7 @@ import io.restante.topic.group.store.GroupProgress.Pause;
 import io.restante.topic.group.store.StoredGroup;
 import io.restante.topic.group.store.UnfinishedEvent;
 import io.restante.topic.group.store.Window;
+import io.restante.topic.store.EventSelection;
 import io.restante.topic.store.StoredEvent;
 import java.time.Duration;
 import java.time.Instant;
@@ -44,6 +45,7 @@ public final class LockedGroup {
   private final Instant now;
   private final KnownEvents events;
   private final KeyOrder order;
+  private final EventSelection selection;
   private final FailureChanges failures;
 
   private Pause pause;
@@ -64,7 +66,8 @@ public final class LockedGroup {
     this.settings = stored.group().settings();
     this.now = now;
     this.events = new KnownEvents(stored.progress(), now);
-    this.order = new KeyOrder(stores, stored);
+    this.selection = new EventSelection(settings.filter(), stores.events(), stores.encryption());
+    this.order = new KeyOrder(stores, stored, selection);
     restore(stored.progress());
   }
 
@@ -154,8 +157,8 @@ public final class LockedGroup {
     return window.room(settings.maxWindow()) > 0;
   }
 
-  boolean selects(StoredEvent event) {
-    return event.matches(settings.filter());
+  EventSelection selection() {
+    return selection;
   }
 
   /** Returns true if a forced cut has removed needed events, also since the group was locked. */
@@ -330,8 +333,8 @@ public final class LockedGroup {
   public int replay(List<StoredEvent> wanted) {
     order.read(wanted);
     List<StoredEvent> finished =
-        wanted.stream()
-            .filter(event -> event.position() <= window.issued() && selects(event))
+        selection.selected(wanted, wanted.size()).stream()
+            .filter(event -> event.position() <= window.issued())
             .filter(event -> events.find(event.position()) == null && !order.passesOver(event))
             .toList();
     for (StoredEvent event : finished) {

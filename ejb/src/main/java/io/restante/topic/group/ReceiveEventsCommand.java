@@ -8,11 +8,13 @@ import io.restante.error.RestanteException;
 import io.restante.idempotency.StoredReceive;
 import io.restante.pipeline.RequestSize;
 import io.restante.queue.ReceiveRequest;
+import io.restante.queue.message.PageLimit;
 import io.restante.resource.ResourceId;
 import io.restante.topic.PublishedEvent;
 import io.restante.topic.group.store.GroupEntry;
 import io.restante.topic.group.store.GroupProgress;
 import io.restante.topic.group.store.UnfinishedEvent;
+import io.restante.topic.store.EventSelection;
 import io.restante.topic.store.StoredEvent;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -30,6 +32,7 @@ import java.util.stream.Collectors;
  * @param waits whether the caller waits if there are no events
  * @param present returns false if the client has disconnected. Then no event is leased
  * @param excluded events that were examined while the caller waited, or null
+ * @param memory see {@link PageLimit}
  */
 record ReceiveEventsCommand(
     GroupEntry group,
@@ -38,7 +41,8 @@ record ReceiveEventsCommand(
     Protection hidden,
     boolean waits,
     BooleanSupplier present,
-    Excluded excluded)
+    Excluded excluded,
+    int memory)
     implements Command<ReceiveEventsCommand.Received> {
   /**
    * The result of a receive.
@@ -53,7 +57,18 @@ record ReceiveEventsCommand(
       GroupProgress progress,
       Instant nextDue,
       Excluded examined,
-      int maxLeaseSeconds) {}
+      int maxLeaseSeconds,
+      boolean hasSelector) {}
+
+  ReceiveEventsCommand withMemory(int bytes) {
+    return new ReceiveEventsCommand(
+        group, principalId, request, hidden, waits, present, excluded, bytes);
+  }
+
+  @Override
+  public boolean isLarge() {
+    return new PageLimit(request, memory).isLarge();
+  }
 
   @Override
   public Phase phase() {
@@ -82,6 +97,11 @@ record ReceiveEventsCommand(
     if (!present.getAsBoolean()) {
       return received(groups, locked, EventReceive.Page.of(List.of()));
     }
+    if (EventSelection.reads(locked.settings().filter(), hidden)) {
+      throw new RestanteException(
+          ErrorCode.FORBIDDEN,
+          "The selector of the group names a protected header. You need the capability protected:read.");
+    }
     Optional<StoredReceive> earlier = key().flatMap(groups.storedReceives()::find);
     if (earlier.isPresent()) {
       return received(groups, locked, repeat(groups, locked, earlier.get()));
@@ -90,7 +110,8 @@ record ReceiveEventsCommand(
     if (excluded != null) {
       groups.skip(locked, excluded);
     }
-    EventReceive.Page page = new EventReceive(groups, locked, principalId, request).run();
+    EventReceive.Page page =
+        new EventReceive(groups, locked, principalId, new PageLimit(request, memory)).run();
     if (!page.leased().isEmpty()) {
       key().map(key -> stored(key, page, locked.now())).ifPresent(groups.storedReceives()::add);
     }
@@ -105,7 +126,8 @@ record ReceiveEventsCommand(
         progress,
         page.leased().isEmpty() && waits ? groups.nextDue(locked).orElse(null) : null,
         atEnd ? Excluded.none(progress, locked.settings().filter()) : null,
-        locked.settings().maxLeaseSeconds());
+        locked.settings().maxLeaseSeconds(),
+        locked.selection().hasSelector());
   }
 
   /** Returns the deliveries of an earlier receive again. */

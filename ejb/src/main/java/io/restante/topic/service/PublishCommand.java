@@ -1,5 +1,6 @@
 package io.restante.topic.service;
 
+import io.restante.body.LargeMessages;
 import io.restante.command.ItemOrder;
 import io.restante.command.ItemsCommand;
 import io.restante.command.UnitOfWork;
@@ -43,6 +44,11 @@ record PublishCommand(
     return new RequestSize(
         items.size(),
         drafts().stream().mapToLong(event -> OVERHEAD + event.body().bytes().length).sum());
+  }
+
+  @Override
+  public boolean isLarge() {
+    return drafts().stream().anyMatch(event -> LargeMessages.isLarge(event.bytes()));
   }
 
   @Override

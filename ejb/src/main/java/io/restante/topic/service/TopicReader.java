@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 
 /**
@@ -89,6 +90,20 @@ public class TopicReader {
    * removed since then, as long as their rows exist.
    */
   public EventPage pageAsOf(TopicCounters topic, EventQuery query, int maxBytes) {
+    return pageAsOf(topic, query, maxBytes, bytes -> true);
+  }
+
+  /**
+   * Returns the events after a position, as {@link #page} does.
+   *
+   * @param mayRead gets the size of the first event. If it refuses, the page is empty and has more
+   */
+  public EventPage pageIf(TopicEntry entry, EventQuery query, int maxBytes, IntPredicate mayRead) {
+    return pageAsOf(counters(entry.id()), query, maxBytes, mayRead);
+  }
+
+  private EventPage pageAsOf(
+      TopicCounters topic, EventQuery query, int maxBytes, IntPredicate mayRead) {
     long id = topic.topicId();
     topic.requireGeneration(query.expectedGeneration());
     long first = first(topic, query);
@@ -101,6 +116,15 @@ public class TopicReader {
       throw unseen(id, first);
     }
     List<EventStore.Found> found = slice.found();
+    if (!found.isEmpty() && !mayRead.test(found.get(0).event().bytes())) {
+      return new EventPage(
+          List.of(),
+          first - 1,
+          true,
+          topic.firstPosition(),
+          topic.nextPosition() - 1,
+          topic.generation());
+    }
     List<PublishedEvent> taken =
         decrypt(id, cut(found.subList(0, Math.min(found.size(), query.limit())), maxBytes));
     long position =

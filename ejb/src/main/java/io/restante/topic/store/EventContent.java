@@ -3,6 +3,7 @@ package io.restante.topic.store;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.restante.body.MessageBody;
+import io.restante.body.MessageHead;
 import io.restante.topic.EventDetails;
 import io.restante.topic.OutgoingEvent;
 import java.nio.ByteBuffer;
@@ -38,10 +39,20 @@ public record EventContent(EventDetails details, MessageBody message, String ori
     return event.originalForm() != null && of(event).lines().length > Short.MAX_VALUE;
   }
 
+  static MessageHead headOf(byte[] bytes) {
+    ByteBuffer content = ByteBuffer.wrap(bytes);
+    int length = lengthOfLines(content);
+    return MessageHead.ofBytes(bytes, content.position() + length);
+  }
+
+  private static int lengthOfLines(ByteBuffer content) {
+    int length = content.getShort();
+    return length == LONG_LENGTH ? content.getInt() : length;
+  }
+
   static EventContent ofBytes(byte[] bytes) {
     ByteBuffer content = ByteBuffer.wrap(bytes);
-    int length = content.getShort();
-    length = length == LONG_LENGTH ? content.getInt() : length;
+    int length = lengthOfLines(content);
     MessageBody message =
         MessageBody.ofBytes(Arrays.copyOfRange(bytes, content.position() + length, bytes.length));
     if (length == 0) {

@@ -3,10 +3,12 @@ package io.restante.topic.store;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.restante.body.EncryptedBody;
+import io.restante.body.MessageHead;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.keys.KeyedDigest;
 import io.restante.keys.Keys;
+import io.restante.queue.QueuePolicy;
 import io.restante.topic.OutgoingEvent;
 import io.restante.topic.PublishedEvent;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -36,7 +38,8 @@ public class EventEncryption {
    * An event without its content, and the content as it is stored.
    *
    * @param bytes the size of payload and headers, as limits count it. If the original form is
-   *     larger, it is its size
+   *     larger, it is its size. If both together exceed the greatest limit, it is their sum,
+   *     because one row has both
    */
   public record Encrypted(int bytes, KeyedDigest digest, EncryptedBody body) {}
 
@@ -46,7 +49,9 @@ public class EventEncryption {
     byte[] bytes = content.bytes(message);
     int form = event.originalForm() == null ? 0 : event.originalForm().getBytes(UTF_8).length;
     return new Encrypted(
-        Math.max(message.length, form),
+        form > 0 && bytes.length > QueuePolicy.LARGEST_PAYLOAD_LIMIT
+            ? bytes.length
+            : Math.max(message.length, form),
         keys.shortDigest(
             Keys.purpose(
                 "event " + topicId + ' ',
@@ -105,6 +110,17 @@ public class EventEncryption {
         null,
         content.message().contentType(),
         content.message().amqp());
+  }
+
+  /**
+   * Returns the head of an event, or nothing if its content is missing or damaged.
+   *
+   * @throws io.restante.keys.MissingKeyException if this node lacks its key
+   */
+  Optional<MessageHead> head(StoredEvent event, EncryptedBody body) {
+    return Optional.ofNullable(body)
+        .flatMap(found -> found.decrypt(keys, purpose(event.topicId(), event.eventId())))
+        .map(EventContent::headOf);
   }
 
   /** Returns the content encrypted with the current key, or nothing if it is damaged. */

@@ -39,10 +39,10 @@ class QueueTest {
     counters.store(90);
     queue.change(policy(90), counters, QueueTest::notLookedUp);
     queue.change(policy(90), counters, QueueTest::notLookedUp);
-    queue.change(policy(5L << 20), counters, QueueTest::notLookedUp);
-    counters.store(3 << 20);
-    queue.change(policy(2L << 20), counters, QueueTest::notLookedUp);
-    assertThat(queue.policy().maxInFlightBytes()).isEqualTo(2 << 20);
+    queue.change(policy(50L << 20), counters, QueueTest::notLookedUp);
+    counters.store(30 << 20);
+    queue.change(policy(20L << 20), counters, QueueTest::notLookedUp);
+    assertThat(queue.policy().maxInFlightBytes()).isEqualTo(20 << 20);
   }
 
   private static int notLookedUp() {

@@ -38,14 +38,14 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Consumes(MediaType.APPLICATION_JSON)
 @Tag(name = "Atomic commands")
 public class AtomicResource {
-  private static final int LIMIT = 8 << 20;
+  private static final int LIMIT = 32 << 20;
 
   @Inject private AtomicService commands;
   @Inject private Idempotency idempotency;
   @Inject private RateLimits limits;
 
   @POST
-  @BodyLimit(LIMIT)
+  @BodyLimit(value = LIMIT, large = BodyLimit.Large.IN_A_BATCH)
   @Extension(
       name = OpenApiRefusals.ALSO,
       value =

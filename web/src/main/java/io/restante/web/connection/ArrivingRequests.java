@@ -70,7 +70,7 @@ final class ArrivingRequests implements HttpHandler {
     }
   }
 
-  private static boolean mayHaveBody(HttpServerExchange exchange) {
+  static boolean mayHaveBody(HttpServerExchange exchange) {
     long length = exchange.getRequestContentLength();
     return exchange.getRequestHeaders().contains(Headers.AUTHORIZATION)
         ? length <= LONGEST

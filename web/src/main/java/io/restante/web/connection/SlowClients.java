@@ -8,6 +8,7 @@ import io.undertow.servlet.api.DeploymentInfo;
 import io.undertow.servlet.handlers.ServletRequestContext;
 import io.undertow.util.AttachmentKey;
 import jakarta.servlet.ServletContext;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntConsumer;
@@ -18,6 +19,9 @@ import java.util.function.Supplier;
  * it in {@code META-INF/services}.
  */
 public final class SlowClients implements ServletExtension {
+
+  /** A batch up to this size does not wait for the memory for large messages. */
+  public static final int USUAL_BATCH = 8 << 20;
 
   /** Slow clients can use an eighth of the heap. */
   private static final int SHARE = 8;
@@ -30,13 +34,14 @@ public final class SlowClients implements ServletExtension {
     ClientMemory memory = new ClientMemory(Runtime.getRuntime().maxMemory() / SHARE);
     deployment.addInitialHandlerChainWrapper(
         next ->
-            new ArrivingRequests(
-                exchange -> {
-                  exchange.putAttachment(MEMORY, memory);
-                  DepartingResponse.prepare(exchange, memory);
-                  next.handleRequest(exchange);
-                },
-                memory));
+            new LargeRequests(
+                new ArrivingRequests(
+                    exchange -> {
+                      exchange.putAttachment(MEMORY, memory);
+                      DepartingResponse.prepare(exchange, memory);
+                      next.handleRequest(exchange);
+                    },
+                    memory)));
   }
 
   /**
@@ -47,6 +52,22 @@ public final class SlowClients implements ServletExtension {
   public static Supplier<CompletionStage<Void>> whenSent() {
     HttpServerExchange exchange = ServletRequestContext.requireCurrent().getExchange();
     return () -> DepartingResponse.sent(exchange);
+  }
+
+  /**
+   * Completes when the current request is answered, and the connection has accepted the response or
+   * is closed.
+   */
+  public static CompletionStage<Void> whenAnswered() {
+    CompletableFuture<Void> answered = new CompletableFuture<>();
+    ServletRequestContext.requireCurrent()
+        .getExchange()
+        .addExchangeCompleteListener(
+            (exchange, next) -> {
+              DepartingResponse.sent(exchange).thenRun(() -> answered.complete(null));
+              next.proceed();
+            });
+    return answered;
   }
 
   /**

@@ -53,7 +53,7 @@ public final class Json {
   /** Up to this depth, the parser can skip a payload that is too deep, and read the next item. */
   private static final int MAX_DEPTH = 1_000;
 
-  private static final int MAX_TEXT = 8 << 20;
+  private static final int MAX_TEXT = 32 << 20;
 
   private static final int SHORT_TEXT = 16 << 10;
 

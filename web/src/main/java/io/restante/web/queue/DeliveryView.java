@@ -61,13 +61,15 @@ public record DeliveryView(
    *     request had none
    * @param neededBytes the size of the next message, if it is larger than {@code maxBytes}
    * @param leaseSeconds the length of the leases, if the default was shortened
+   * @param cursor for the next request with the same selector
    */
   @Schema(name = "ReceivedMessages")
   public record Received(
       List<SettleView.Item> acks,
       List<DeliveryView> deliveries,
       Integer neededBytes,
-      Integer leaseSeconds) {}
+      Integer leaseSeconds,
+      String cursor) {}
 
   /** The outcome of a lane. */
   @Schema(name = "LaneOutcome")

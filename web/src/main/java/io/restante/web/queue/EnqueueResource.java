@@ -46,7 +46,7 @@ public class EnqueueResource {
   @Inject private Idempotency idempotency;
 
   @POST
-  @BodyLimit(SINGLE_LIMIT)
+  @BodyLimit(value = SINGLE_LIMIT, large = BodyLimit.Large.IF_THE_PATH_ALLOWS)
   @Limited(RateLimit.SUBMIT)
   @Extension(name = OpenApiRefusals.ALSO, value = "CONFLICT RESOURCE_EXHAUSTED")
   @Operation(

@@ -9,7 +9,6 @@ import io.restante.queue.service.QueueService;
 import io.restante.ratelimit.RateLimit;
 import io.restante.web.call.Call;
 import io.restante.web.error.ProblemMapper;
-import io.restante.web.request.ClientPresence;
 import io.restante.web.request.Limited;
 import io.restante.web.request.RequestFacts;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -39,6 +38,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Tag(name = "Messages")
 public class ReceiveLanesResource {
   @Inject private QueueService queues;
+  @Inject private Receives receives;
 
   @POST
   @Limited(RateLimit.READ)
@@ -52,7 +52,8 @@ public class ReceiveLanesResource {
       @BeanParam Call call, ReceiveLanesRequest request) {
     requireNoKey(call.facts());
     return next(
-        new Lanes(call.facts(), request.toAsked(call.domain()), ClientPresence.current()),
+        new Lanes(
+            call.facts(), request.toAsked(call.domain()), receives.client(Duration.ZERO, null)),
         List.of());
   }
 
@@ -69,17 +70,20 @@ public class ReceiveLanesResource {
 
   /** The lanes of a request, and its client. */
   private record Lanes(
-      RequestFacts facts, List<ReceiveLanesRequest.Asked> asked, ClientPresence client) {}
+      RequestFacts facts, List<ReceiveLanesRequest.Asked> asked, Receives.Client client) {}
 
   /**
    * Receives the next lane. If the outcome of a lane is unknown, or the client has disconnected,
-   * the remaining lanes are not attempted.
+   * the remaining lanes are not attempted. Nor are they after a large message, because they could
+   * wait for the memory that this request holds.
    */
   private CompletionStage<DeliveryView.Lanes> next(Lanes lanes, List<DeliveryView.Lane> done) {
     if (done.size() == lanes.asked().size()) {
       return CompletableFuture.completedStage(new DeliveryView.Lanes(done));
     }
-    if (isOver(done) || (!done.isEmpty() && !lanes.client().isThere())) {
+    if (isOver(done)
+        || lanes.client().holdsMemory()
+        || (!done.isEmpty() && !lanes.client().isThere())) {
       return next(lanes, with(done, DeliveryView.Lane.notAttempted(name(lanes, done))));
     }
     ReceiveLanesRequest.Asked lane = lanes.asked().get(done.size());
@@ -116,11 +120,7 @@ public class ReceiveLanesResource {
       Lanes lanes, ReceiveLanesRequest.Asked lane) {
     try {
       return queues.receive(
-          lanes.facts().caller(),
-          lane.queue(),
-          lane.request(),
-          Duration.ZERO,
-          lanes.client()::isThere);
+          lanes.facts().caller(), lane.queue(), lane.request(), Duration.ZERO, lanes.client());
     } catch (RuntimeException failure) {
       return CompletableFuture.failedStage(failure);
     }

@@ -3,6 +3,7 @@ package io.restante.web.queue;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.ReceiveRequest;
 import io.restante.queue.Settlement;
+import io.restante.queue.selection.SelectedReceives;
 import io.restante.queue.service.QueueService;
 import io.restante.ratelimit.RateLimit;
 import io.restante.web.call.QueueCall;
@@ -34,6 +35,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Tag(name = "Messages")
 public class ReceiveResource {
   @Inject private QueueService queues;
+  @Inject private SelectedReceives selected;
   @Inject private Receives receives;
 
   @POST
@@ -48,7 +50,8 @@ public class ReceiveResource {
       description =
           "Leases the next messages to the caller. If the queue has none, the request waits up to"
               + " `waitSeconds`. Acknowledges the deliveries in `ack` first. Safe to repeat with a"
-              + " `requestId`, which returns the same deliveries. An `Idempotency-Key` is refused.")
+              + " `requestId`, which returns the same deliveries. An `Idempotency-Key` is refused."
+              + " With a `selector`, send the `cursor` of each response in the next request.")
   @APIResponse(
       responseCode = "200",
       description = "The deliveries, and the results of the acknowledgements",
@@ -61,9 +64,16 @@ public class ReceiveResource {
         call,
         body,
         (acks, replay) -> queues.settle(call.caller(), queue, Settlement.ACK, acks, replay),
-        (wait, client) -> queues.receive(call.caller(), queue, request, wait, client),
+        (wait, client) ->
+            request.selector() == null
+                ? queues.receive(call.caller(), queue, request, wait, client)
+                : selected.receive(call.caller(), queue, request, wait, client),
         (acks, page) ->
             new DeliveryView.Received(
-                acks, DeliveryView.of(page.deliveries()), page.neededBytes(), page.leaseSeconds()));
+                acks,
+                DeliveryView.of(page.deliveries()),
+                page.neededBytes(),
+                page.leaseSeconds(),
+                page.cursor()));
   }
 }

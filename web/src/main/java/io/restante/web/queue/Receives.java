@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.restante.error.ValidationFailedException;
 import io.restante.notification.WaitingClient;
 import io.restante.web.call.Call;
+import io.restante.web.connection.SlowClients;
 import io.restante.web.error.Problem;
 import io.restante.web.error.ProblemMapper;
 import io.restante.web.request.Authentication;
@@ -91,20 +92,45 @@ public class Receives {
     return ProblemMapper.response(problem, new Refused(acks, problem)).build();
   }
 
-  private WaitingClient client(Duration wait, String authorization) {
-    ClientPresence presence = ClientPresence.current();
-    return new WaitingClient() {
-      @Override
-      public void authenticate() {
-        if (!wait.isZero()) {
-          authentication.caller(authorization);
-        }
-      }
+  /** Returns the client of the current request. */
+  Client client(Duration wait, String authorization) {
+    return new Client(wait, authorization);
+  }
 
-      @Override
-      public boolean isThere() {
-        return presence.isThere();
+  /** The client of one request. */
+  final class Client implements WaitingClient {
+    private final ClientPresence presence = ClientPresence.current();
+    private final CompletionStage<Void> answered = SlowClients.whenAnswered();
+    private final Duration wait;
+    private final String authorization;
+    private volatile boolean holdsMemory;
+
+    private Client(Duration wait, String authorization) {
+      this.wait = wait;
+      this.authorization = authorization;
+    }
+
+    @Override
+    public void authenticate() {
+      if (!wait.isZero()) {
+        authentication.caller(authorization);
       }
-    };
+    }
+
+    @Override
+    public boolean isThere() {
+      return presence.isThere();
+    }
+
+    @Override
+    public void holds(Runnable freeMemory) {
+      holdsMemory = true;
+      answered.thenRun(freeMemory);
+    }
+
+    /** Returns true if the response has a large message. Its memory is free after the response. */
+    boolean holdsMemory() {
+      return holdsMemory;
+    }
   }
 }

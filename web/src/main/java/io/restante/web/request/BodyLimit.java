@@ -12,4 +12,18 @@ public @interface BodyLimit {
   int DEFAULT = 64 << 10;
 
   int value();
+
+  /** Whether the body may have a message above 1 MiB. */
+  Large large() default Large.NEVER;
+
+  /** The routes that take large messages. */
+  enum Large {
+    NEVER,
+    /**
+     * The queue or topic of the path may allow one. The limit of the body then follows its limit.
+     */
+    IF_THE_PATH_ALLOWS,
+    /** The body names its targets, and the limit has room for one. */
+    IN_A_BATCH
+  }
 }

@@ -4,6 +4,7 @@ import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.web.connection.SlowClients;
 import jakarta.annotation.Priority;
+import jakarta.inject.Inject;
 import jakarta.ws.rs.Priorities;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerRequestFilter;
@@ -15,6 +16,7 @@ import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Method;
+import java.util.function.LongConsumer;
 
 /**
  * The filter that refuses request bodies that are larger than their route allows. If the header
@@ -25,22 +27,55 @@ import java.lang.reflect.Method;
 @Priority(Priorities.USER)
 public class BodyLimitFilter implements ContainerRequestFilter {
   @Context private ResourceInfo route;
+  @Inject private LargeBodies large;
 
   @Override
   public void filter(ContainerRequestContext request) {
     SlowClients.requireBody();
-    long limit = limitOf(route.getResourceMethod());
     String length = request.getHeaderString(HttpHeaders.CONTENT_LENGTH);
-    if (length != null && isAbove(length, limit)) {
-      throw tooLarge(limit);
-    }
+    String encoding = request.getHeaderString(HttpHeaders.CONTENT_ENCODING);
+    long announced = length == null ? 0 : parse(length);
+    Limit limit = new Limit(route.getResourceMethod(), encoding == null ? announced : 0);
+    limit.accept(announced);
     if (request.getEntityStream() != null) {
       InputStream body = new LimitedStream(request.getEntityStream(), limit);
-      String encoding = request.getHeaderString(HttpHeaders.CONTENT_ENCODING);
       request.setEntityStream(
           encoding == null || EmptyBodyFilter.isEmpty(request)
               ? body
               : new LimitedStream(UnpackedBody.of(body, encoding), limit));
+    }
+  }
+
+  /** The limit of one request. A body of the usual size needs no look at its target. */
+  private final class Limit implements LongConsumer {
+    private final long announced;
+    private final BodyLimit.Large kind;
+    private long largest;
+
+    /** A body up to this size needs no further check. */
+    private long checked;
+
+    /** The announced size is 0 if it is unknown. */
+    Limit(Method route, long announced) {
+      BodyLimit declared = route.getAnnotation(BodyLimit.class);
+      this.announced = announced;
+      this.kind = declared == null ? BodyLimit.Large.NEVER : declared.large();
+      this.largest = limitOf(route);
+      this.checked = kind == BodyLimit.Large.IN_A_BATCH ? SlowClients.USUAL_BATCH : largest;
+    }
+
+    @Override
+    public void accept(long bytes) {
+      if (bytes <= checked) {
+        return;
+      }
+      if (kind == BodyLimit.Large.IF_THE_PATH_ALLOWS) {
+        largest =
+            Math.max(largest, large.limitOfTarget(RequestFacts.of(RequestFacts.currentRequest())));
+      }
+      require(bytes, largest);
+      large.reserve(announced > 0 ? announced : largest);
+      checked = largest;
     }
   }
 
@@ -52,28 +87,30 @@ public class BodyLimitFilter implements ContainerRequestFilter {
 
   /** Returns a body with a lower limit than that of its route. */
   public static InputStream limit(InputStream body, long limit) {
-    return new LimitedStream(body, limit);
+    return new LimitedStream(body, bytes -> require(bytes, limit));
   }
 
-  private static boolean isAbove(String length, long limit) {
+  private static long parse(String length) {
     try {
-      return Long.parseLong(length) > limit;
+      return Long.parseLong(length);
     } catch (NumberFormatException e) {
-      return true;
+      return Long.MAX_VALUE;
     }
   }
 
-  private static RestanteException tooLarge(long limit) {
-    return new RestanteException(
-        ErrorCode.PAYLOAD_TOO_LARGE,
-        "The request body is larger than " + limit + " bytes, the limit of this path.");
+  private static void require(long bytes, long limit) {
+    if (bytes > limit) {
+      throw new RestanteException(
+          ErrorCode.PAYLOAD_TOO_LARGE,
+          "The request body is larger than " + limit + " bytes, the limit of this path.");
+    }
   }
 
   private static final class LimitedStream extends FilterInputStream {
-    private final long limit;
+    private final LongConsumer limit;
     private long read;
 
-    LimitedStream(InputStream stream, long limit) {
+    LimitedStream(InputStream stream, LongConsumer limit) {
       super(stream);
       this.limit = limit;
     }
@@ -101,9 +138,7 @@ public class BodyLimitFilter implements ContainerRequestFilter {
 
     private void count(int bytes) {
       read += bytes;
-      if (read > limit) {
-        throw tooLarge(limit);
-      }
+      limit.accept(read);
     }
   }
 }

@@ -30,7 +30,7 @@ public class PublishBatchResource {
   @Inject private BatchPublisher batches;
 
   @POST
-  @BodyLimit(BatchPublisher.BODY_LIMIT)
+  @BodyLimit(value = BatchPublisher.BODY_LIMIT, large = BodyLimit.Large.IN_A_BATCH)
   @Limited(RateLimit.SUBMIT)
   @Operation(
       operationId = "publishEvents",

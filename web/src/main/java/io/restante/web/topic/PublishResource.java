@@ -68,7 +68,7 @@ public class PublishResource {
   /** Accepts every media type, because the data of a CloudEvent in the binary form can have any. */
   @POST
   @Consumes(MediaType.WILDCARD)
-  @BodyLimit(SINGLE_LIMIT)
+  @BodyLimit(value = SINGLE_LIMIT, large = BodyLimit.Large.IF_THE_PATH_ALLOWS)
   @Limited(RateLimit.SUBMIT)
   @Extension(
       name = OpenApiRefusals.ALSO,
@@ -122,7 +122,7 @@ public class PublishResource {
   /** Has its own limit for the body. In OpenAPI, it is a part of {@link #publish}. */
   @POST
   @Consumes(CloudEvent.BATCH)
-  @BodyLimit(BatchPublisher.BODY_LIMIT)
+  @BodyLimit(value = BatchPublisher.BODY_LIMIT, large = BodyLimit.Large.IN_A_BATCH)
   @Limited(RateLimit.SUBMIT)
   @Operation(hidden = true)
   public CompletionStage<Response> publishBatch(

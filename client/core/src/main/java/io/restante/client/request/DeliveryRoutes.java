@@ -40,7 +40,9 @@ public final class DeliveryRoutes {
         .body(
             JsonObject.of("requestId", request.requestId())
                 .with(limitField, request.maxMessages())
-                .with("maxBytes", request.maxBytes())
+                .with("maxBytes", maxBytes(request))
+                .with("selector", request.selector())
+                .with("cursor", request.cursor())
                 .with("leaseSeconds", leaseSeconds(request))
                 .with("waitSeconds", wait.toSeconds())
                 .with("complete", request.complete() ? true : null)
@@ -63,7 +65,20 @@ public final class DeliveryRoutes {
     return new DeliveryPage<>(
         answer.objects("deliveries", delivery),
         answer.integer("neededBytes"),
-        answer.integer("leaseSeconds"));
+        answer.integer("leaseSeconds"),
+        answer.text("cursor"));
+  }
+
+  /**
+   * Returns null if a larger message may come alone, which REST allows only with the default.
+   *
+   * @throws IllegalArgumentException if the request allows that with another limit
+   */
+  static Integer maxBytes(ReceiveRequest request) {
+    if (request.allowsLarger() && request.maxBytes() != ReceiveRequest.DEFAULT_BYTES) {
+      throw new IllegalArgumentException("Over REST, allowingLarger() needs the default maxBytes.");
+    }
+    return request.allowsLarger() ? null : (Integer) request.maxBytes();
   }
 
   /** Returns null for the default, so that the server can shorten it. */

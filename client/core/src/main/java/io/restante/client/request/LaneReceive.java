@@ -39,11 +39,15 @@ record LaneReceive(Map<QueueAddress, ReceiveRequest> lanes, String key) {
 
   private JsonObject lane(QueueAddress queue) {
     ReceiveRequest request = lanes.get(queue);
+    if (request.selector() != null) {
+      throw new IllegalArgumentException(
+          "A receive from several queues takes no selector. Receive from each queue alone.");
+    }
     String derived = UUID.nameUUIDFromBytes((key + '/' + queue.queue()).getBytes(UTF_8)).toString();
     return JsonObject.of("queue", queue.queue())
         .with("requestId", Objects.requireNonNullElse(request.requestId(), derived))
         .with("maxMessages", request.maxMessages())
-        .with("maxBytes", request.maxBytes())
+        .with("maxBytes", DeliveryRoutes.maxBytes(request))
         .with("complete", request.complete() ? true : null)
         .with("leaseSeconds", DeliveryRoutes.leaseSeconds(request));
   }

@@ -85,7 +85,8 @@ final class SettingsJson {
   private static JsonObject json(EventFilter filter) {
     return JsonObject.of("types", filter.types())
         .with("keys", filter.keys())
-        .with("headers", filter.headers());
+        .with("headers", filter.headers())
+        .with("selector", filter.selector());
   }
 
   /** Returns a string for either end of the topic, and otherwise an object. */
@@ -170,6 +171,7 @@ final class SettingsJson {
     return new EventFilter(
         json.texts("types"),
         json.texts("keys"),
-        headers.names().stream().collect(Collectors.toMap(name -> name, headers::texts)));
+        headers.names().stream().collect(Collectors.toMap(name -> name, headers::texts)),
+        json.text("selector"));
   }
 }

@@ -41,6 +41,15 @@ final class Receiver {
 
   private final Leases leases;
   private final boolean acceptsRedacted;
+
+  /** Null for all messages. */
+  private final String selector;
+
+  private String cursor;
+
+  /** Rises for one receive if the next message is larger. */
+  private int maxBytes = MAX_BYTES;
+
   private Deadline olderNode = Deadline.in(Duration.ZERO);
   private ReceiveRequest unanswered;
   private long askedNanos;
@@ -58,6 +67,7 @@ final class Receiver {
     this.leaseDuration = settings.leaseDuration();
     this.leases = leases;
     this.acceptsRedacted = settings.acceptsRedacted();
+    this.selector = settings.selector();
   }
 
   /**
@@ -70,7 +80,9 @@ final class Receiver {
     }
     ReceiveRequest request =
         new ReceiveRequest(
-            UUID.randomUUID().toString(), leases.awaitRoom(), MAX_BYTES, leaseDuration);
+                UUID.randomUUID().toString(), leases.awaitRoom(), maxBytes, leaseDuration)
+            .withSelector(selector)
+            .withCursor(cursor);
     askedNanos = System.nanoTime();
     List<Leases.Decision> acks = leases.take(Settlement.ACK);
     return send(request, acks.isEmpty() ? wait : Duration.ZERO, acks);
@@ -107,6 +119,11 @@ final class Receiver {
       } else if (failure instanceof RequestRejectedException rejected
           && ID_IS_USED.contains(rejected.codeName())) {
         unanswered = null;
+      } else if (failure instanceof RequestRejectedException rejected
+          && String.valueOf(rejected.detail()).startsWith("cursor ")) {
+        // The key of the cursor was removed. No request with this cursor has leased anything.
+        unanswered = null;
+        cursor = null;
       }
       throw failure;
     }
@@ -130,6 +147,13 @@ final class Receiver {
   private List<Leased> deliveries(Response answer) {
     JsonObject body = answer.body();
     List<JsonObject> deliveries = body.objects("deliveries");
+    cursor = body.text("cursor");
+    Integer needed = body.integer("neededBytes");
+    maxBytes = needed == null ? MAX_BYTES : Math.max(MAX_BYTES, needed);
+    if (needed != null) {
+      // A request with this id would never get the message.
+      unanswered = null;
+    }
     if (deliveries.isEmpty()) {
       return List.of();
     }

@@ -35,6 +35,7 @@ public final class WorkerBuilder<T> {
   private Duration handlerTimeout = Duration.ofHours(1);
   private Executor executor;
   private boolean acceptsRedacted;
+  private String selector;
   private Function<Throwable, String> nackReason = failure -> null;
   private Function<Throwable, String> nackDetail = Throwable::toString;
 
@@ -58,7 +59,8 @@ public final class WorkerBuilder<T> {
       Executor executor,
       Function<Throwable, String> nackReason,
       Function<Throwable, String> nackDetail,
-      boolean acceptsRedacted) {}
+      boolean acceptsRedacted,
+      String selector) {}
 
   private WorkerBuilder(WorkerContext context, Source<T> source) {
     this.context = context;
@@ -201,6 +203,15 @@ public final class WorkerBuilder<T> {
     return this;
   }
 
+  /**
+   * Lets the worker of a queue get only the messages that match a selector, such as {@code region =
+   * 'eu'}. The others stay in the queue. A group has its selector in its filter.
+   */
+  public WorkerBuilder<T> selector(String condition) {
+    selector = Objects.requireNonNull(condition);
+    return this;
+  }
+
   /** Starts a worker, and does not wait for the server. */
   public Worker start() {
     return new LeaseWorker<>(
@@ -218,7 +229,8 @@ public final class WorkerBuilder<T> {
                 executor,
                 nackReason,
                 nackDetail,
-                acceptsRedacted))
+                acceptsRedacted,
+                selector))
         .start();
   }
 

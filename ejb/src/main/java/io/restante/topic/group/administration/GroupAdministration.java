@@ -43,6 +43,7 @@ import jakarta.inject.Inject;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
@@ -57,6 +58,7 @@ public class GroupAdministration {
   @Inject private DeadEventStore dead;
   @Inject private GroupRestart restart;
   @Inject private GroupReplay replay;
+  @Inject private GroupSelectors selectors;
   @Inject private GroupDiagnosis diagnosis;
   @Inject private ResourceLists lists;
   @Inject private TopicStore topics;
@@ -90,7 +92,11 @@ public class GroupAdministration {
     TopicCounters topic = lockTopic(address);
     Optional<GroupEntry> present = store.find(address);
     if (present.isPresent()) {
-      change(present.get(), topic, settings, expectedGeneration);
+      change(
+          present.get(),
+          topic,
+          earlier -> usable(caller, address, earlier, settings),
+          expectedGeneration);
       record(caller, "group.change", address);
       return Change.existing(state(address));
     }
@@ -102,7 +108,10 @@ public class GroupAdministration {
     Instant now = clock.instant();
     Group group =
         new Group(
-            topic.topicId(), address.group(), readable(settings.apply(GroupSettings.DEFAULT)), now);
+            topic.topicId(),
+            address.group(),
+            usable(caller, address, GroupSettings.DEFAULT, settings),
+            now);
     long checkpoint = place(address, topic, start == null ? GroupStart.BEGINNING : start);
     topics.requireFilterable(topic.topicId(), group.settings().filter(), checkpoint);
     store.add(group, checkpoint, now);
@@ -111,8 +120,16 @@ public class GroupAdministration {
     return Change.created(state(address));
   }
 
-  /** Returns settings that all nodes can read. */
-  private GroupSettings readable(GroupSettings settings) {
+  /** Returns changed settings, if all nodes can read them and the caller may set them. */
+  private GroupSettings usable(
+      Caller caller,
+      GroupAddress address,
+      GroupSettings before,
+      UnaryOperator<GroupSettings> change) {
+    GroupSettings settings = change.apply(before);
+    if (!settings.filter().equals(before.filter())) {
+      selectors.requireUsable(caller, address.topic(), settings.filter());
+    }
     wide.require(null, settings.filter().stems().toArray(String[]::new));
     wide.requireRetryDelay(settings.retry().baseMillis());
     return settings;
@@ -136,7 +153,7 @@ public class GroupAdministration {
     StoredGroup locked = lock(entry);
     GroupProgress progress = locked.progress();
     Group group = store.group(entry.id()).orElseThrow(NotFoundException::new);
-    GroupSettings wanted = readable(settings.apply(group.settings()));
+    GroupSettings wanted = settings.apply(group.settings());
     // A retry changes nothing, and succeeds although the first request raised the generation.
     if (expectedGeneration != null && !wanted.equals(group.settings())) {
       requireGeneration(progress, expectedGeneration);
@@ -163,6 +180,28 @@ public class GroupAdministration {
       store.save(List.of(progress.withPause(progress.pause())));
     }
     group.apply(wanted);
+  }
+
+  /**
+   * Replaces the selector of a group for the events that it has not examined. Unlike a change of
+   * the filter by {@link #put}, this keeps its leases, and delivers no finished event again.
+   */
+  public void replaceSelector(Caller caller, GroupAddress address, String selector) {
+    requireManager(caller, address);
+    GroupEntry entry = require(address);
+    GroupProgress progress = lock(entry).progress();
+    Group group = store.group(entry.id()).orElseThrow(NotFoundException::new);
+    if (!Objects.equals(selector, group.settings().filter().selector())) {
+      group.apply(
+          usable(
+              caller,
+              address,
+              group.settings(),
+              present -> present.withFilter(present.filter().withSelector(selector))));
+      // Notifies the consumers that wait.
+      store.save(List.of(progress.withPause(progress.pause())));
+      audit.record(entry(caller, "group.change", address).withDetail("selector"));
+    }
   }
 
   /** Returns the committed state of a group. Reads outside the caller's transaction. */
@@ -242,7 +281,9 @@ public class GroupAdministration {
     selection.validate();
     TopicCounters topic = lockTopic(address);
     GroupEntry entry = require(address);
-    Replayed replayed = replay.run(topic, entry, lock(entry), selection);
+    StoredGroup locked = lock(entry);
+    selectors.requireVisible(caller, address.topic(), locked.group().settings().filter());
+    Replayed replayed = replay.run(topic, entry, locked, selection);
     audit.record(
         entry(caller, "group.replay", address).withDetail(replayed.replayed() + " events"));
     return replayed;
@@ -252,7 +293,9 @@ public class GroupAdministration {
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
   public EventStatus status(Caller caller, GroupAddress address, long position) {
     requireManager(caller, address);
-    return diagnosis.status(store.read(require(address).id()), position);
+    StoredGroup group = store.read(require(address).id());
+    selectors.requireVisible(caller, address.topic(), group.group().settings().filter());
+    return diagnosis.status(group, position);
   }
 
   /** Deletes a group with its dead letters. */

@@ -17,6 +17,8 @@ import io.restante.topic.group.store.GroupProgress;
 import io.restante.topic.group.store.StoredGroup;
 import io.restante.topic.group.store.UnfinishedEvent;
 import io.restante.topic.group.store.UnfinishedStore;
+import io.restante.topic.store.EventEncryption;
+import io.restante.topic.store.EventSelection;
 import io.restante.topic.store.EventStore;
 import io.restante.topic.store.EventTotals;
 import io.restante.topic.store.StoredEvent;
@@ -46,6 +48,7 @@ class GroupDiagnosis {
   @Inject private BusyKeyStore keys;
   @Inject private DeadEventStore dead;
   @Inject private EventStore events;
+  @Inject private EventEncryption encryption;
   @Inject private TopicStore topics;
   @Inject private Clock clock;
 
@@ -70,7 +73,10 @@ class GroupDiagnosis {
         neededBytes(stored));
   }
 
-  /** Returns the size of the next event, or null if there is none among the next 100. */
+  /**
+   * Returns the size of the next event, or null if there is none among the next 100. With a
+   * selector, only an event that comes again counts.
+   */
   private Integer neededBytes(StoredGroup stored) {
     GroupProgress progress = stored.progress();
     Optional<StoredEvent> again =
@@ -82,6 +88,9 @@ class GroupDiagnosis {
         new EventStore.Range(
             progress.topicId(), progress.window().issued() + 1, stored.nextPosition(), null, null);
     EventFilter filter = stored.group().settings().filter();
+    if (filter.selector() != null) {
+      return again.map(StoredEvent::bytes).orElse(null);
+    }
     return again
         .or(
             () ->
@@ -200,7 +209,9 @@ class GroupDiagnosis {
     if (position > progress.window().issued()) {
       return EventStatus.of(position, EventState.NEW);
     }
-    if (!event.matches(stored.group().settings().filter())) {
+    if (new EventSelection(stored.group().settings().filter(), events, encryption)
+        .selected(List.of(event), 1)
+        .isEmpty()) {
       return EventStatus.of(position, EventState.FILTERED);
     }
     return key(progress.groupId(), event.key())

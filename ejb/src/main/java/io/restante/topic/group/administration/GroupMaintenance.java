@@ -4,6 +4,7 @@ import io.restante.command.Command;
 import io.restante.command.CommandBus;
 import io.restante.database.BoundedSweep;
 import io.restante.idempotency.Answer;
+import io.restante.pipeline.Decision;
 import io.restante.topic.group.Excluded;
 import io.restante.topic.group.GroupChange;
 import io.restante.topic.group.GroupReader;
@@ -17,6 +18,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.jboss.logging.Logger;
@@ -97,7 +99,7 @@ class GroupMaintenance {
     for (int read = 0; read < READS; read++) {
       int limit = read == 0 ? 2 : EVENTS;
       EventRun run = reader.eventsFrom(place.topicId(), position, limit);
-      excluded.replaceAll((id, events) -> events.extend(run));
+      excluded.replaceAll((id, events) -> extend(events, run));
       if (run.events().size() < limit
           || excluded.values().stream().noneMatch(events -> events.covers(run))) {
         break;
@@ -105,6 +107,14 @@ class GroupMaintenance {
       position = run.end() - 1;
     }
     return excluded;
+  }
+
+  /** If this node lacks a key or memory for the events, the next run tries again. */
+  private Excluded extend(Excluded events, EventRun run) {
+    return events.filter().selector() == null
+        ? events.extend(run)
+        : Objects.requireNonNullElse(
+            Decision.from(() -> reader.extend(events, run)).result(), events);
   }
 
   private <T> CompletableFuture<T> run(Command<T> command, T ifFailed) {

@@ -3,29 +3,43 @@ package io.restante.topic.group.administration;
 import io.restante.body.JmsNames;
 import io.restante.identifier.Identifiers;
 import io.restante.keys.Sha256;
+import io.restante.resource.Temporary;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.TopicAddress;
 import java.util.Optional;
 
 /**
- * A durable subscription of JMS. Its client id and its name identify it in a domain.
+ * A subscription of JMS that has a name. Its client id and its name identify it in a domain.
  *
  * @param clientId null if all clients share the subscription
+ * @param selector null for all events
+ * @param isDurable false for a shared subscription that ends with its last consumer
  */
-public record Subscription(TopicAddress topic, String clientId, String name) {
+public record Subscription(
+    TopicAddress topic, String clientId, String name, String selector, boolean isDurable) {
 
   /** Returns the identity as it is stored. It does not depend on the name of the topic. */
   public byte[] mark() {
-    return Sha256.of(
-        topic.domain()
-            + (clientId == null ? " " : " " + clientId.length() + ":" + clientId)
-            + "/"
-            + name);
+    return Sha256.of((isDurable ? "" : "/") + topic.domain() + afterDomain(clientId, name));
+  }
+
+  /** Returns the text that follows the name of the domain in the mark. */
+  static String afterDomain(String clientId, String name) {
+    return (clientId == null ? " " : " " + clientId.length() + ":" + clientId) + "/" + name;
+  }
+
+  static String usualName(String clientId, String name) {
+    return clientId == null ? name : clientId + "." + name;
+  }
+
+  /** Returns the group of a subscription that is not durable. */
+  public GroupAddress temporaryGroup() {
+    return uniqueGroup(Temporary.PREFIX);
   }
 
   /** Returns the group with the usual name, if that is valid. Another subscription may have it. */
   Optional<GroupAddress> usualGroup() {
-    String usual = usualName();
+    String usual = usualName(clientId, name);
     return Identifiers.isValid(usual)
             && usual.length() <= GroupAddress.LONGEST_NAME
             && !usual.matches("[.]{1,2}")
@@ -35,10 +49,12 @@ public record Subscription(TopicAddress topic, String clientId, String name) {
 
   /** Returns the group with a name that no other subscription has. */
   GroupAddress uniqueGroup() {
-    return new GroupAddress(topic, JmsNames.hashed(usualName(), mark(), GroupAddress.LONGEST_NAME));
+    return uniqueGroup("");
   }
 
-  private String usualName() {
-    return clientId == null ? name : clientId + "." + name;
+  private GroupAddress uniqueGroup(String prefix) {
+    return new GroupAddress(
+        topic,
+        JmsNames.hashed(prefix + usualName(clientId, name), mark(), GroupAddress.LONGEST_NAME));
   }
 }

@@ -1,9 +1,13 @@
 package io.restante.topic.group.administration;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.restante.access.Caller;
 import io.restante.database.Row;
 import io.restante.database.Sql;
 import io.restante.error.NotFoundException;
+import io.restante.identifier.Identifiers;
+import io.restante.topic.EventFilter;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.GroupSettings;
 import io.restante.topic.GroupStart;
@@ -35,6 +39,17 @@ public class SubscriptionGroups {
       new Sql("SELECT g.id FROM topic_group g WHERE g.id = ? AND g.subscription <> ?");
   private static final Sql MARKED =
       new Sql("SELECT g.id FROM topic_group g WHERE g.subscription = ?");
+  private static final Sql MARKED_IN_ANY_DOMAIN =
+      new Sql(
+          "SELECT g.id FROM domain d STRAIGHT_JOIN topic_group g FORCE INDEX (topic_group_subscription)"
+              + " ON g.subscription = UNHEX(SHA2(CONCAT(CAST(d.name AS BINARY), ?), 256))");
+
+  /** No index begins with the name. But only an unsubscribe without a marked group reads this. */
+  private static final Sql UNMARKED =
+      new Sql(
+          "SELECT g.id FROM topic_group g WHERE g.name = ? AND g.subscription IS NULL"
+              + " AND g.temporary_until IS NULL LIMIT 1000");
+
   private static final Sql MARK = new Sql("UPDATE topic_group SET subscription = ? WHERE id = ?");
 
   @PersistenceContext private EntityManager entities;
@@ -67,7 +82,14 @@ public class SubscriptionGroups {
     GroupAddress address = addressOf(subscription);
     if (store.find(address).isEmpty()) {
       administration.put(
-          caller, address, usual -> settings.apply(topic.settings()), GroupStart.END, null);
+          caller,
+          address,
+          usual ->
+              settings
+                  .apply(topic.settings())
+                  .withFilter(EventFilter.ALL.withSelector(subscription.selector())),
+          GroupStart.END,
+          null);
       MARK.execute(entities, subscription.mark(), store.find(address).orElseThrow().id());
     }
     return address;
@@ -76,13 +98,38 @@ public class SubscriptionGroups {
   /** Returns the groups that the subscription has created for other topics. Takes no lock. */
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
   public List<GroupAddress> ofOtherTopics(Subscription subscription) {
-    List<Long> ids = MARKED.list(entities, Row::number, (Object) subscription.mark());
+    return addresses(MARKED.list(entities, Row::number, (Object) subscription.mark())).stream()
+        .filter(group -> !group.topic().equals(subscription.topic()))
+        .toList();
+  }
+
+  /** Returns the groups that a durable subscription has created, in all domains. Takes no lock. */
+  @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
+  public List<GroupAddress> createdBy(String clientId, String name) {
+    byte[] afterDomain = Subscription.afterDomain(clientId, name).getBytes(UTF_8);
+    return addresses(MARKED_IN_ANY_DOMAIN.list(entities, Row::number, (Object) afterDomain));
+  }
+
+  /** Returns the groups without a mark that serve a durable subscription. Takes no lock. */
+  @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
+  public List<GroupAddress> namedAfter(String clientId, String name) {
+    String usual = Subscription.usualName(clientId, name);
+    return Identifiers.isValid(usual)
+        ? addresses(UNMARKED.list(entities, Row::number, usual))
+        : List.of();
+  }
+
+  /** Returns true if a subscription has created a group. Takes no lock. */
+  @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
+  public boolean hasCreated(Subscription subscription, GroupAddress group) {
+    return addresses(MARKED.list(entities, Row::number, (Object) subscription.mark()))
+        .contains(group);
+  }
+
+  private List<GroupAddress> addresses(List<Long> ids) {
     return ids.isEmpty()
         ? List.of()
-        : store.entries(ids).stream()
-            .map(GroupEntry::address)
-            .filter(group -> !group.topic().equals(subscription.topic()))
-            .toList();
+        : store.entries(ids).stream().map(GroupEntry::address).toList();
   }
 
   private boolean isOfAnother(GroupAddress group, Subscription subscription) {

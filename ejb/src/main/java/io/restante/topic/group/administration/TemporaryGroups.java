@@ -6,11 +6,14 @@ import io.restante.audit.AuditTrail;
 import io.restante.body.WideInput;
 import io.restante.database.Row;
 import io.restante.database.Sql;
+import io.restante.error.NotFoundException;
 import io.restante.resource.Temporary;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.GroupSettings;
 import io.restante.topic.GroupStart;
+import io.restante.topic.group.store.GroupEntry;
 import io.restante.topic.group.store.GroupStore;
+import io.restante.topic.store.TopicStore;
 import jakarta.ejb.Stateless;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
@@ -18,34 +21,59 @@ import jakarta.persistence.PersistenceContext;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
 
 /**
- * The groups that exist as long as their consumer. Each has a deadline, which the node of the
- * consumer extends. So if this node dies, another one deletes the group.
+ * The groups that exist as long as they have a consumer. Each has a deadline, which the nodes of
+ * its consumers extend. So if this node dies, another one deletes the group.
  *
- * <p>A deletion locks the progress of the group and then its row. An extension locks only the row.
+ * <p>A consumer that joins locks the counters of the topic, the progress of the group, and its row.
+ * One that leaves locks the last two. So no consumer joins a group that the last one deletes. An
+ * extension locks only the row. After a crash, a consumer stays listed, and its group ends by the
+ * deadline.
  */
 @Stateless
 public class TemporaryGroups {
 
   private static final Sql EXTEND =
       new Sql("UPDATE topic_group SET temporary_until = ? WHERE id = ?");
+  private static final Sql JOIN =
+      new Sql("INSERT IGNORE INTO topic_consumer (group_id, consumer_id) VALUES (?, ?)");
+
+  private static final Sql LEAVE =
+      new Sql("DELETE FROM topic_consumer WHERE group_id = ? AND consumer_id = ?");
+
+  private static final Sql ANY_CONSUMER =
+      new Sql("SELECT c.group_id FROM topic_consumer c WHERE c.group_id = ? LIMIT 1");
+
   private static final Sql ABANDONED =
       new Sql("SELECT g.id FROM topic_group g WHERE g.temporary_until < ? LIMIT 1");
 
   @PersistenceContext private EntityManager entities;
   @Inject private GroupStore store;
+  @Inject private TopicStore topics;
   @Inject private GroupAdministration administration;
   @Inject private WideInput wide;
   @Inject private AuditTrail audit;
   @Inject private Clock clock;
 
-  /** Creates a group at the end of its topic, unless it exists. The caller needs the grants. */
-  public void ensure(Caller caller, GroupAddress address, GroupSettings settings) {
-    if (store.find(address).isEmpty()) {
-      wide.requireJms("Subscriptions that are not durable");
+  /**
+   * Adds a consumer to a group. Creates the group at the end of its topic, or else gives it the
+   * selector of the settings. The caller needs the grants.
+   */
+  public void join(Caller caller, GroupAddress address, GroupSettings settings, UUID consumer) {
+    wide.requireSelectors("Subscriptions that are not durable");
+    topics
+        .find(address.topic())
+        .flatMap(topic -> topics.lockToChange(topic.id()))
+        .orElseThrow(NotFoundException::new);
+    if (lock(address).isEmpty()) {
       administration.put(caller, address, usual -> settings, GroupStart.END, null);
+    } else {
+      administration.replaceSelector(caller, address, settings.filter().selector());
     }
+    JOIN.execute(entities, store.find(address).orElseThrow().id(), consumer.toString());
     extend(address);
   }
 
@@ -54,20 +82,15 @@ public class TemporaryGroups {
     store.find(address).ifPresent(group -> EXTEND.execute(entities, deadline, group.id()));
   }
 
-  /**
-   * Deletes a group, if it still exists.
-   *
-   * @param principalId its creator, or null if its time is over
-   */
-  public void delete(GroupAddress address, String principalId) {
-    store
-        .find(address)
-        .filter(group -> store.lock(group.id()).isPresent())
+  /** Removes a consumer from its group. Deletes the group if that was the last one. */
+  public void leave(Caller caller, GroupAddress address, UUID consumer) {
+    lock(address)
         .ifPresent(
             group -> {
-              administration.remove(group);
-              audit.record(
-                  AuditEntry.of(principalId, "group.delete").on(address).withDetail("temporary"));
+              LEAVE.execute(entities, group.id(), consumer.toString());
+              if (ANY_CONSUMER.list(entities, Row::number, group.id()).isEmpty()) {
+                delete(group, caller.principalId());
+              }
             });
   }
 
@@ -75,8 +98,20 @@ public class TemporaryGroups {
   public boolean deleteAbandoned() {
     List<Long> ids = ABANDONED.list(entities, Row::number, clock.instant());
     if (!ids.isEmpty()) {
-      store.entries(ids).forEach(group -> delete(group.address(), null));
+      store
+          .entries(ids)
+          .forEach(group -> lock(group.address()).ifPresent(locked -> delete(locked, null)));
     }
     return !ids.isEmpty();
+  }
+
+  private Optional<GroupEntry> lock(GroupAddress address) {
+    return store.find(address).filter(group -> store.lock(group.id()).isPresent());
+  }
+
+  private void delete(GroupEntry group, String principalId) {
+    administration.remove(group);
+    audit.record(
+        AuditEntry.of(principalId, "group.delete").on(group.address()).withDetail("temporary"));
   }
 }

@@ -10,6 +10,7 @@ import io.restante.topic.ParkedEvent;
 import jakarta.json.Json;
 import jakarta.json.JsonArray;
 import jakarta.json.JsonObject;
+import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonReader;
 import jakarta.json.JsonReaderFactory;
 import jakarta.json.JsonString;
@@ -173,10 +174,12 @@ public class Group {
   }
 
   static String json(EventFilter filter) {
-    return Json.createObjectBuilder()
-        .add("types", Json.createArrayBuilder(filter.types()))
-        .add("keys", Json.createArrayBuilder(filter.keys()))
-        .add("headers", Json.createObjectBuilder(filter.headers()))
+    JsonObjectBuilder json =
+        Json.createObjectBuilder()
+            .add("types", Json.createArrayBuilder(filter.types()))
+            .add("keys", Json.createArrayBuilder(filter.keys()))
+            .add("headers", Json.createObjectBuilder(filter.headers()));
+    return (filter.selector() == null ? json : json.add("selector", filter.selector()))
         .build()
         .toString();
   }
@@ -189,7 +192,10 @@ public class Group {
           .getJsonObject("headers")
           .forEach((name, patterns) -> headers.put(name, texts(patterns.asJsonArray())));
       return new EventFilter(
-          texts(object.getJsonArray("types")), texts(object.getJsonArray("keys")), headers);
+          texts(object.getJsonArray("types")),
+          texts(object.getJsonArray("keys")),
+          headers,
+          object.getString("selector", null));
     }
   }
 

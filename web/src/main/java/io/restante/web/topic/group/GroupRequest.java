@@ -44,12 +44,14 @@ public record GroupRequest(
 
   /** The events that a group gets. */
   @Schema(name = "EventFilter")
-  public record Filter(List<String> types, List<String> keys, Map<String, List<String>> headers) {
+  public record Filter(
+      List<String> types, List<String> keys, Map<String, List<String>> headers, String selector) {
     static Filter of(EventFilter filter) {
       return new Filter(
           filter.types().isEmpty() ? null : filter.types(),
           filter.keys().isEmpty() ? null : filter.keys(),
-          filter.headers().isEmpty() ? null : filter.headers());
+          filter.headers().isEmpty() ? null : filter.headers(),
+          filter.selector());
     }
   }
 
@@ -61,7 +63,7 @@ public record GroupRequest(
     return new GroupSettings(
         filter == null
             ? present.filter()
-            : new EventFilter(filter.types(), filter.keys(), filter.headers()),
+            : new EventFilter(filter.types(), filter.keys(), filter.headers(), filter.selector()),
         or(ordering, present.ordering()),
         or(parkedHead, present.parkedHead()),
         or(maxWindow, present.maxWindow()),

@@ -1,0 +1,154 @@
+package io.restante.amqp.link;
+
+import io.restante.amqp.Conditions;
+import io.restante.amqp.Memory;
+import io.restante.amqp.resource.Targets;
+import io.restante.body.Allowance;
+import io.restante.body.LargeMessages;
+import io.restante.pipeline.Decision;
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Optional;
+import org.apache.qpid.proton.amqp.transport.AmqpError;
+
+/**
+ * The bytes of the message that a link is receiving. Beyond its first MiB, a message needs a share
+ * of the node's memory for large messages. The connection is not read while it waits for that.
+ */
+final class PartialMessage {
+  /** The limit of a connection for incomplete messages that are not large. An envelope fits. */
+  private static final int MOST_PARTIAL = Targets.LARGEST_ENVELOPE + Memory.LIMIT;
+
+  private final Peer peer;
+  private final int largest;
+  private final boolean mayBeLarge;
+  private ByteArrayOutputStream parts = new ByteArrayOutputStream(0);
+  private Memory.Use use = Memory.Use.PARTIAL;
+  private long size;
+  private long begun;
+  private long lastPart;
+  private Allowance.Share share;
+  private boolean waits;
+  private boolean isShortOfMemory;
+
+  /**
+   * Begins a message.
+   *
+   * @param largest the bytes of a larger message are dropped as they arrive
+   * @param mayBeLarge false for an envelope, which counts as a usual message
+   */
+  PartialMessage(Peer peer, int largest, boolean mayBeLarge) {
+    this.mayBeLarge = mayBeLarge;
+    this.peer = peer;
+    this.largest = largest;
+    this.begun = peer.now();
+  }
+
+  long size() {
+    return size;
+  }
+
+  /**
+   * Returns true if the message has been incomplete for a time, not counting its wait for memory.
+   */
+  boolean isOlderThan(Duration time) {
+    return !waits && peer.isOver(time, begun);
+  }
+
+  boolean hasPausedFor(Duration time) {
+    return !waits && peer.isOver(time, lastPart);
+  }
+
+  /** Adds a part that is not the last one. */
+  void add(byte[] part) {
+    size += part.length;
+    lastPart = peer.now();
+    if (size > largest || isShortOfMemory) {
+      drop();
+      return;
+    }
+    parts.writeBytes(part);
+    peer.memory().add(use, part.length);
+    if (share == null && LargeMessages.isLarge(size) && mayBeLarge) {
+      becomeLarge();
+    } else if (share != null && !waits && !share.atLeast(size)) {
+      onNoMemory();
+    } else if (peer.memory().held(Memory.Use.PARTIAL) > MOST_PARTIAL) {
+      peer.fail(
+          Conditions.of(
+              AmqpError.RESOURCE_LIMIT_EXCEEDED,
+              "The incomplete messages of a connection may have at most 5 MiB."));
+    }
+  }
+
+  /** Adds the last part. Returns all bytes, or nothing if they were dropped. */
+  Optional<byte[]> complete(byte[] last) {
+    size += last.length;
+    if (size > largest || isShortOfMemory) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        parts.size() == 0
+            ? last
+            : ByteBuffer.allocate((int) size).put(parts.toByteArray()).put(last).array());
+  }
+
+  /** Returns the share of a complete large message, which the caller must release; or null. */
+  Allowance.Share takeShare() {
+    Allowance.Share taken = share != null && !waits && share.resize(size) ? share : null;
+    share = taken == null ? share : null;
+    return taken;
+  }
+
+  /** Frees all memory. */
+  void drop() {
+    peer.memory().add(use, -parts.size());
+    parts = new ByteArrayOutputStream(0);
+    setWaiting(false);
+    if (share != null) {
+      share.release();
+      share = null;
+    }
+  }
+
+  /**
+   * A second large message of a connection must not wait, because the first one can only end if the
+   * connection is read. So it takes memory as it grows, and is refused if there is none.
+   */
+  private void becomeLarge() {
+    boolean isSecond = peer.memory().held(Memory.Use.LARGE_PARTIAL) > 0;
+    peer.memory().add(use, -parts.size());
+    use = Memory.Use.LARGE_PARTIAL;
+    peer.memory().add(use, parts.size());
+    Allowance memory = peer.shared().large().incoming();
+    share = isSecond ? memory.withoutWait() : memory.ask(largest);
+    if (!isSecond) {
+      setWaiting(true);
+      peer.call(share::granted, this::onAnswer);
+    }
+  }
+
+  private void onAnswer(Decision<Void> answer) {
+    if (waits) {
+      setWaiting(false);
+      begun = peer.now();
+      lastPart = begun;
+      if (answer.refusal() != null) {
+        onNoMemory();
+      }
+    }
+  }
+
+  private void onNoMemory() {
+    isShortOfMemory = true;
+    drop();
+  }
+
+  private void setWaiting(boolean wanted) {
+    if (waits != wanted) {
+      waits = wanted;
+      peer.memory().setWaitingForLarge(wanted);
+    }
+  }
+}

@@ -1,0 +1,71 @@
+package io.restante.test.group;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.topic.RestTopic;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@Tag("slow")
+class GroupSelectorIT {
+  private final TestDomain domain = TestDomain.newDomain();
+  private final RestTopic topic = RestTopic.in(domain, Map.of());
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UNORDERED", "STRICT_PER_KEY"})
+  void groupGetsWhatMatchesItsFilterAndItsSelectorAndFinishesTheRest(String ordering) {
+    RestGroup group =
+        RestGroup.of(
+            topic,
+            Map.of(
+                "ordering",
+                ordering,
+                "filter",
+                Map.of("types", List.of("order"), "selector", " region = 'eu' ")));
+    publish("us", "order", "us");
+    publish("other", "invoice", "eu");
+    publish("eu", "order", "eu");
+    publish("last", "order", "us");
+
+    assertThat(group.consume(10)).containsExactly("eu");
+
+    assertThat(group.consume(10)).isEmpty();
+    await().until(() -> group.get().text("checkpoint").equals("4"));
+    assertThat(group.get().json().at("/filter/selector").asText()).isEqualTo("region = 'eu'");
+  }
+
+  @Test
+  void waitingReceivePassesThousandsOfOtherEvents() {
+    RestGroup group = RestGroup.of(topic, Map.of("filter", Map.of("selector", "region = 'eu'")));
+    for (int batch = 0; batch < 25; batch++) {
+      topic.publishAll(Stream.generate(() -> TestDomain.unique("e")).limit(100).toList());
+    }
+    publish("eu", "order", "eu");
+
+    assertThat(group.take(Map.of("waitSeconds", 20)).id()).isEqualTo("eu");
+  }
+
+  @Test
+  void malformedSelectorCreatesNoGroup() {
+    RestGroup group = RestGroup.named(topic, "wrong");
+
+    assertThat(
+            group.put(Map.of("filter", Map.of("selector", "region ="))).expect(400).text("detail"))
+        .contains("selector is malformed at character");
+
+    group.get().expect(404);
+  }
+
+  private void publish(String id, String type, String region) {
+    topic
+        .publish(id, Map.of("type", type, "key", "k", "headers", Map.of("region", region)))
+        .expect(201);
+  }
+}

@@ -1,0 +1,207 @@
+package io.restante.test.jms;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.group.RestGroup;
+import io.restante.test.harness.OnOwnServer;
+import io.restante.test.harness.OwnServer;
+import io.restante.test.queue.RestQueue;
+import io.restante.test.request.Refusals;
+import io.restante.test.topic.RestTopic;
+import jakarta.jms.InvalidDestinationRuntimeException;
+import jakarta.jms.JMSConsumer;
+import jakarta.jms.JMSContext;
+import jakarta.jms.JMSException;
+import jakarta.jms.Queue;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.stream.IntStream;
+import org.apache.qpid.jms.JmsConnectionFactory;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Messages of 15 MiB on a node with a heap of 1 GiB, and with the {@code max_allowed_packet} of
+ * Debian. AMQP clients may create queues and topics on this node.
+ */
+@OnOwnServer
+class LargeMessagesIT {
+  private static final int LARGEST = 15 << 20;
+  private static final int CLIENTS = 20;
+  private static final Map<String, ?> LARGE =
+      Map.of(
+          "payloadLimitBytes", LARGEST, "maxStoredBytes", 4L << 30, "maxInFlightBytes", 4L << 30);
+  private static final byte[] BYTES = new byte[LARGEST];
+
+  private static OwnServer own;
+
+  private final TestDomain domain = TestDomain.newDomain(own.admin(0));
+  private final ExecutorService threads = Executors.newCachedThreadPool();
+
+  @BeforeAll
+  static void start() {
+    new Random(1).nextBytes(BYTES);
+    own =
+        OwnServer.builder()
+            .heap("1g")
+            .databaseOption("--max-allowed-packet=16M")
+            .property("restante.amqp.auto-create", "true")
+            .start();
+  }
+
+  @AfterAll
+  static void stop() {
+    if (own != null) {
+      own.close();
+    }
+  }
+
+  @AfterEach
+  void stopThreads() {
+    threads.shutdownNow();
+  }
+
+  /** Half of the clients use REST. The test prints the time of small messages, and has no bar. */
+  @Test
+  void twentyClientsSendAndReceiveWhileSmallMessagesGoOn() {
+    RestQueue large = RestQueue.in(domain, LARGE);
+    RestQueue small = RestQueue.in(domain, Map.of());
+    IntStream.range(0, 100).forEach(i -> roundTrip(small));
+    String payload = Base64.getEncoder().encodeToString(BYTES);
+
+    CompletableFuture<Void> clients =
+        CompletableFuture.allOf(
+            IntStream.range(0, CLIENTS)
+                .<Runnable>mapToObj(
+                    i -> i % 2 == 0 ? () -> overAmqp(large) : () -> overRest(large, payload))
+                .map(client -> CompletableFuture.runAsync(client, threads))
+                .toArray(CompletableFuture<?>[]::new));
+    LongSummaryStatistics millis = new LongSummaryStatistics();
+    while (!clients.isDone()) {
+      millis.accept(roundTrip(small));
+    }
+
+    clients.join();
+    System.out.println("Milliseconds from the send of a small message to its receive: " + millis);
+    assertThat(millis.getCount()).isGreaterThan(CLIENTS);
+    await().until(() -> large.counter("storedMessages") == 0);
+  }
+
+  @Test
+  void hundredMessagesAreInFlight() throws JMSException {
+    RestQueue queue = RestQueue.in(domain, LARGE);
+    try (JMSContext jms = connect(own.adminToken(), "")) {
+      Queue large = jms.createQueue(queue.path());
+      IntStream.range(0, 100).forEach(i -> jms.createProducer().send(large, BYTES));
+    }
+
+    for (int i = 0; i < 100; i++) {
+      assertThat(queue.receive(Map.of("leaseSeconds", 600)).expect(200).bytes().length)
+          .isGreaterThan(LARGEST);
+    }
+
+    assertThat(queue.counter("inFlightMessages")).isEqualTo(100);
+  }
+
+  @Test
+  void largerMessageIsRefusedWithTheLimit() {
+    RestQueue queue = RestQueue.in(domain, LARGE);
+    byte[] larger = new byte[LARGEST + 1];
+
+    assertThat(
+            queue.enqueue("m", binary(Base64.getEncoder().encodeToString(larger))).text("detail"))
+        .contains(Integer.toString(LARGEST));
+    try (JMSContext jms = connect(own.adminToken(), "")) {
+      assertThatThrownBy(() -> jms.createProducer().send(jms.createQueue(queue.path()), larger))
+          .hasMessageContaining(Integer.toString(LARGEST));
+    }
+    Refusals.requireInvalid(
+        queue.put(Map.of("payloadLimitBytes", LARGEST + 1)), "payloadLimitBytes");
+    assertThat(queue.counter("storedMessages")).isZero();
+  }
+
+  @Test
+  void largeEventReachesAReaderAndAGroupAlone() {
+    RestTopic topic = RestTopic.in(domain, Map.of("payloadLimitBytes", LARGEST));
+    RestGroup group = RestGroup.of(topic, Map.of());
+    topic.publishBytes("large", LARGEST).expect(201);
+    topic.publish("small").expect(201);
+
+    assertThat(RestTopic.ids(topic.read("after=0"))).containsExactly("large");
+    assertThat(group.consume(10)).containsExactly("large");
+    assertThat(group.consume(10)).containsExactly("small");
+  }
+
+  @Test
+  void clientCreatesWhatItMayManage() throws JMSException {
+    RestQueue queue = RestQueue.named(domain, "orders");
+    RestTopic topic = RestTopic.named(domain, "news");
+    try (JMSContext jms = connect(domain.principalWith("queue:enqueue").token(), "")) {
+      assertThatThrownBy(() -> jms.createProducer().send(jms.createQueue(queue.path()), "text"))
+          .isInstanceOf(InvalidDestinationRuntimeException.class);
+    }
+
+    try (JMSContext jms = connect(own.adminToken(), "")) {
+      JMSConsumer subscriber = jms.createConsumer(jms.createTopic(topic.path()));
+      jms.createProducer()
+          .send(jms.createQueue(queue.path()), "order")
+          .send(jms.createTopic(topic.path()), "news");
+
+      assertThat(JmsRulesContract.next(subscriber)).isEqualTo("news");
+    }
+    assertThat(queue.take().payload().asText()).isEqualTo("order");
+  }
+
+  private static long roundTrip(RestQueue queue) {
+    long start = System.nanoTime();
+    queue.enqueue(TestDomain.unique("m")).expect(201);
+    RestQueue.Given message = queue.take();
+    long millis = Duration.ofNanos(System.nanoTime() - start).toMillis();
+    queue.settle("ack", message).expect(200);
+    return millis;
+  }
+
+  /** Without a prefetch, no client takes the message of another one. */
+  private static void overAmqp(RestQueue queue) {
+    try (JMSContext jms = connect(own.adminToken(), "?jms.prefetchPolicy.all=0")) {
+      Queue large = jms.createQueue(queue.path());
+      for (int round = 0; round < 2; round++) {
+        jms.createProducer().send(large, BYTES);
+        try (JMSConsumer consumer = jms.createConsumer(large)) {
+          assertThat(Arrays.mismatch(consumer.receiveBody(byte[].class, 120_000), BYTES))
+              .isEqualTo(-1);
+        }
+      }
+    }
+  }
+
+  private static void overRest(RestQueue queue, String payload) {
+    for (int round = 0; round < 2; round++) {
+      queue.enqueue(TestDomain.unique("m"), binary(payload)).expect(201);
+      RestQueue.Given message = queue.take(Map.of("waitSeconds", 25, "leaseSeconds", 300));
+      assertThat(message.payload().asText().equals(payload)).isTrue();
+      queue.settle("ack", message).expect(200);
+    }
+  }
+
+  private static Map<String, ?> binary(String base64) {
+    return Map.of("payload", base64, "contentType", "application/octet-stream");
+  }
+
+  private static JMSContext connect(String token, String options) {
+    String uri = "amqpws://127.0.0.1:%d/restante/amqp".formatted(own.node(0).httpPort());
+    return new JmsConnectionFactory("test", token, uri + options).createContext();
+  }
+}

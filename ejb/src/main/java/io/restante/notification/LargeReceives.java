@@ -1,0 +1,59 @@
+package io.restante.notification;
+
+import io.restante.body.Allowance;
+import io.restante.body.LargeMessages;
+import jakarta.annotation.Resource;
+import jakarta.enterprise.concurrent.ManagedExecutorService;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.IntFunction;
+
+/** Repeats a receive that has met a large message, as soon as the node has memory for it. */
+@ApplicationScoped
+public class LargeReceives {
+  @Inject private LargeMessages memory;
+  @Resource private ManagedExecutorService executor;
+
+  /** The result of one attempt of a receive. */
+  public interface Result {
+    /** Returns the memory without which the receive has got nothing, or 0. */
+    int neededMemory();
+
+    boolean hasMessages();
+  }
+
+  /**
+   * Returns a result, or else that of a second attempt with the memory that the first one needs. If
+   * the second one gets messages, the client holds the memory. The stage fails with OVERLOADED if
+   * the wait for the memory is too long.
+   *
+   * @param attempt gets the bytes of its memory. It runs later, so it must check the grants again
+   */
+  public <R extends Result> CompletionStage<R> orAgain(
+      R first, WaitingClient client, IntFunction<CompletionStage<R>> attempt) {
+    int bytes = first.neededMemory();
+    if (bytes == 0) {
+      return CompletableFuture.completedStage(first);
+    }
+    Allowance.Share share = memory.outgoing().ask(bytes);
+    return share
+        .granted()
+        .thenComposeAsync(
+            granted -> {
+              client.authenticate();
+              return attempt.apply(bytes);
+            },
+            client.executor(executor))
+        .whenComplete(
+            (result, failure) -> {
+              if (failure == null && result.hasMessages()) {
+                client.holds(share::release);
+              } else {
+                share.release();
+              }
+            })
+        .exceptionallyCompose(LongPolls::unavailableIfStopping);
+  }
+}

@@ -1,0 +1,39 @@
+package io.restante.queue.message;
+
+import io.restante.body.LargeMessages;
+import io.restante.queue.ReceiveRequest;
+
+/**
+ * The bytes that one receive from a queue or a group may lease.
+ *
+ * @param memory the bytes of the page for which the caller has memory. Without enough of it, the
+ *     page has no {@linkplain LargeMessages large} message
+ */
+public record PageLimit(ReceiveRequest request, int memory) {
+  /** The memory of a caller that does not ask for any, because it runs on its own thread. */
+  public static final int OWN_MEMORY = Integer.MAX_VALUE;
+
+  /** Returns true if a message fits behind those that the page has. */
+  public boolean fits(long used, int bytes) {
+    return isAllowed(used, bytes) && (!LargeMessages.isLarge(bytes) || used + bytes <= memory);
+  }
+
+  /** Returns true if a first message that does not fit would fit with more memory. */
+  public boolean lacksMemoryFor(int bytes) {
+    return isAllowed(0, bytes);
+  }
+
+  /** Returns the memory for a page that begins with a message. */
+  public static int memoryFor(ReceiveRequest request, int bytes) {
+    return Math.max(request.maxBytes(), bytes);
+  }
+
+  /** Returns true if the page has memory for a large message from the node. */
+  public boolean isLarge() {
+    return memory > 0 && memory != OWN_MEMORY;
+  }
+
+  private boolean isAllowed(long used, int bytes) {
+    return used + bytes <= request.maxBytes() || (used == 0 && request.allowsLarger());
+  }
+}

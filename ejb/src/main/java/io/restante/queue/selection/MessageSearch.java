@@ -1,0 +1,113 @@
+package io.restante.queue.selection;
+
+import io.restante.access.Protection;
+import io.restante.error.NotFoundException;
+import io.restante.keys.Sha256;
+import io.restante.queue.message.MessageKey;
+import io.restante.queue.message.QueueCounterRow;
+import io.restante.queue.message.QueueMessage;
+import io.restante.queue.store.MessageListStore;
+import io.restante.queue.store.MessageStore;
+import io.restante.queue.store.QueueEntry;
+import io.restante.queue.store.QueueStore;
+import io.restante.queue.store.SentId;
+import jakarta.ejb.Stateless;
+import jakarta.ejb.TransactionAttribute;
+import jakarta.ejb.TransactionAttributeType;
+import jakarta.inject.Inject;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Searches a queue for the matches of a selector. It takes no lock, and reads outside the caller's
+ * transaction. Sequences are taken under the lock of the queue, so a search misses no message
+ * before the last one that it sees.
+ */
+@Stateless
+@TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
+public class MessageSearch {
+  @Inject private QueueStore queues;
+  @Inject private MessageStore messages;
+  @Inject private MessageListStore lists;
+  @Inject private MessageHeads heads;
+  @Inject private Correlations correlations;
+
+  /**
+   * Decides the next messages, at most 1,000 or 4 MiB. Returns the counters as they were before.
+   *
+   * @param hidden the protected parts that the caller does not get
+   * @throws NotFoundException if the queue was deleted
+   */
+  public QueueCounterRow step(QueueEntry queue, Protection hidden, Selection selection) {
+    long id = queue.id();
+    QueueStore.Locked look = queues.look(id).orElseThrow(NotFoundException::new);
+    Selection.Witness last =
+        lists.last(id).map(Selection.Witness::of).orElse(Selection.Witness.NONE);
+    selection.begin(
+        ByteBuffer.wrap(Sha256.of(look.queue().incarnation() + hidden.headers())).getLong(),
+        last.equals(selection.witness()) || isStored(id, selection.witness()),
+        last);
+    QueueSelector selector = new QueueSelector(selection.selector(), hidden);
+    if (selection.place() >= last.sequence()) {
+      selection.decidedThrough(last.sequence());
+    } else if (selection.room() > 0 && !findsById(id, selector, selection)) {
+      search(new MessageKey(id, selection.place()), selector, selection);
+    }
+    return look.counters();
+  }
+
+  private boolean isStored(long queueId, Selection.Witness witness) {
+    return witness.equals(Selection.Witness.NONE)
+        || messages.messages(List.of(new MessageKey(queueId, witness.sequence()))).stream()
+            .map(Selection.Witness::of)
+            .anyMatch(witness::equals);
+  }
+
+  /**
+   * A message can be stored under another id, such as its {@code _AMQ_DUPL_ID}. A search finds it.
+   */
+  private boolean findsById(long queueId, QueueSelector selector, Selection selection) {
+    List<QueueMessage> found =
+        selector.messageId().flatMap(id -> messages.message(new SentId(queueId, id))).stream()
+            .toList();
+    if (found.isEmpty() || heads.first(found, 0).read().stream().noneMatch(selector::selects)) {
+      return false;
+    }
+    selection.add(found.get(0).sequence(), found.get(0).subqueue().priority());
+    selection.endEarly();
+    return true;
+  }
+
+  private void search(MessageKey after, QueueSelector selector, Selection selection) {
+    long last = selection.witness().sequence();
+    Optional<String> correlationId = selector.correlationId();
+    if (correlationId.isEmpty()) {
+      decide(
+          lists.unfinishedUpTo(after.queueId(), after.sequence(), last, MessageHeads.MESSAGES),
+          selector,
+          selection);
+      return;
+    }
+    correlations
+        .next(after, last, correlationId.get(), MessageHeads.MESSAGES)
+        .ifPresent(found -> decide(found, selector, selection));
+  }
+
+  private void decide(MessageListStore.Found found, QueueSelector selector, Selection selection) {
+    MessageHeads.Step step =
+        heads.first(
+            found.messages().stream().filter(message -> !message.state().isTerminal()).toList(),
+            found.end());
+    for (MessageHeads.Read read : step.read()) {
+      if (selector.selects(read)) {
+        if (selection.room() == 0) {
+          selection.decidedThrough(read.message().sequence() - 1);
+          return;
+        }
+        selection.add(read.message().sequence(), read.message().subqueue().priority());
+      }
+    }
+    selection.decidedThrough(step.last());
+  }
+}

@@ -1,0 +1,157 @@
+package io.restante.queue.selection;
+
+import io.restante.access.Caller;
+import io.restante.access.Capability;
+import io.restante.access.Protection;
+import io.restante.access.service.AccessControl;
+import io.restante.audit.AuditEntry;
+import io.restante.audit.AuditTrail;
+import io.restante.body.EncryptedBody;
+import io.restante.body.MessageBody;
+import io.restante.body.ProtectedContent;
+import io.restante.body.Redaction;
+import io.restante.command.CommandTransaction;
+import io.restante.error.NotFoundException;
+import io.restante.queue.MessageState;
+import io.restante.queue.QueueAddress;
+import io.restante.queue.ReceiveRequest;
+import io.restante.queue.intake.IntakeStore;
+import io.restante.queue.message.MessageKey;
+import io.restante.queue.message.PageLimit;
+import io.restante.queue.message.QueueMessage;
+import io.restante.queue.service.LockedQueue;
+import io.restante.queue.service.QueueChange;
+import io.restante.queue.service.QueueDirectory;
+import io.restante.queue.store.MessageEncryption;
+import io.restante.queue.store.MessageListStore;
+import io.restante.queue.store.MessageStore;
+import io.restante.queue.store.QueueEntry;
+import io.restante.selector.Selector;
+import jakarta.ejb.Stateless;
+import jakarta.ejb.TransactionAttribute;
+import jakarta.ejb.TransactionAttributeType;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Reads the ready messages of a queue in the order of their sequences. It locks and leases nothing.
+ */
+@Stateless
+@TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
+public class QueueBrowsers {
+  private static final int PAGE = ReceiveRequest.MAX_MESSAGES;
+
+  @Inject private AccessControl access;
+  @Inject private ProtectedContent protectedContent;
+  @Inject private QueueDirectory directory;
+  @Inject private IntakeStore intake;
+  @Inject private CommandTransaction transaction;
+  @Inject private MessageStore messages;
+  @Inject private MessageListStore lists;
+  @Inject private MessageHeads heads;
+  @Inject private MessageEncryption encryption;
+  @Inject private AuditTrail audit;
+  @Inject private Clock clock;
+
+  /**
+   * An open browser.
+   *
+   * @param selector null for all messages
+   * @param last the last sequence that the queue had at the start
+   */
+  public record Browser(QueueEntry queue, Selector selector, long last) {}
+
+  /** A message as the caller may see it. */
+  public record Shown(QueueMessage message, MessageBody body, boolean isRedacted) {}
+
+  /**
+   * The next messages of a browser.
+   *
+   * @param position the next page begins after this sequence
+   */
+  public record Page(List<Shown> messages, long position, int neededMemory) {}
+
+  /** Opens a browser, and audits that. */
+  public Browser open(Caller caller, QueueAddress address, Selector selector) {
+    QueueEntry queue = require(caller, address);
+    if (intake.backlog(queue.id(), clock.instant()).isPresent()) {
+      // The messages that applications have committed have no sequence before a command takes them
+      // in.
+      transaction.runWithCaller(new QueueChange<>(queue, LockedQueue::now));
+    }
+    audit.recordAlone(AuditEntry.of(caller.principalId(), "queue.browse").on(address));
+    return new Browser(
+        queue, selector, lists.last(queue.id()).map(QueueMessage::sequence).orElse(0L));
+  }
+
+  /**
+   * Looks at the next 100 messages, and returns those that are ready and match. The page may be
+   * empty before the end. A damaged message is left out.
+   */
+  public Page page(Caller caller, Browser browser, long after, PageLimit limit) {
+    QueueEntry queue = require(caller, browser.queue().address());
+    if (queue.id() != browser.queue().id()) {
+      throw new NotFoundException();
+    }
+    Protection hidden = protectedContent.hiddenFrom(caller, queue.address(), queue.protection());
+    MessageListStore.Found found = matches(browser, after, hidden);
+    List<QueueMessage> taken = new ArrayList<>();
+    long bytes = 0;
+    for (QueueMessage next : found.messages()) {
+      if (taken.size() == limit.request().maxMessages() || !limit.fits(bytes, next.bytes())) {
+        return new Page(
+            show(taken, hidden), next.sequence() - 1, taken.isEmpty() ? next.bytes() : 0);
+      }
+      taken.add(next);
+      bytes += next.bytes();
+    }
+    return new Page(show(taken, hidden), found.end(), 0);
+  }
+
+  private MessageListStore.Found matches(Browser browser, long after, Protection hidden) {
+    MessageListStore.Found found =
+        lists.unfinishedUpTo(browser.queue().id(), after, browser.last(), PAGE);
+    Instant now = clock.instant();
+    List<QueueMessage> ready =
+        found.messages().stream().filter(message -> isReady(message, now)).toList();
+    if (browser.selector() == null) {
+      return new MessageListStore.Found(ready, found.end(), false);
+    }
+    MessageHeads.Step step = heads.first(ready, found.end());
+    QueueSelector selector = new QueueSelector(browser.selector(), hidden);
+    return new MessageListStore.Found(
+        step.read().stream().filter(selector::selects).map(MessageHeads.Read::message).toList(),
+        step.last(),
+        false);
+  }
+
+  /** A message whose delay is over is ready, even if no command has changed its row yet. */
+  private static boolean isReady(QueueMessage message, Instant now) {
+    return !message.isExpired(now)
+        && (message.state() == MessageState.READY
+            || (message.state() == MessageState.SCHEDULED && message.isDue(now)));
+  }
+
+  private List<Shown> show(List<QueueMessage> taken, Protection hidden) {
+    Map<MessageKey, EncryptedBody> bodies =
+        messages.bodies(taken.stream().map(QueueMessage::key).toList());
+    List<Shown> shown = new ArrayList<>();
+    for (QueueMessage message : taken) {
+      Optional.ofNullable(bodies.get(message.key()))
+          .flatMap(body -> encryption.decrypt(message.key().queueId(), message.messageId(), body))
+          .map(body -> hidden.isEmpty() ? body : Redaction.apply(hidden, body))
+          .ifPresent(body -> shown.add(new Shown(message, body, !hidden.isEmpty())));
+    }
+    return shown;
+  }
+
+  private QueueEntry require(Caller caller, QueueAddress queue) {
+    access.require(caller, Capability.QUEUE_READ, queue);
+    return directory.require(queue);
+  }
+}

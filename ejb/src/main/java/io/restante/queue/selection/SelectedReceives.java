@@ -1,0 +1,220 @@
+package io.restante.queue.selection;
+
+import io.restante.access.Caller;
+import io.restante.body.WideInput;
+import io.restante.command.CommandTransaction;
+import io.restante.database.TransactionRetry;
+import io.restante.notification.Arrivals;
+import io.restante.notification.LongPolls;
+import io.restante.notification.WaitingClient;
+import io.restante.queue.Delivery;
+import io.restante.queue.DeliveryPage;
+import io.restante.queue.QueueAddress;
+import io.restante.queue.ReceiveRequest;
+import io.restante.queue.message.Candidates;
+import io.restante.queue.message.QueueCounterRow;
+import io.restante.queue.message.ReceivedPage;
+import io.restante.queue.service.QueueCommands;
+import io.restante.queue.service.QueueService;
+import io.restante.queue.service.ReceiveCommand;
+import io.restante.time.Deadline;
+import jakarta.annotation.Resource;
+import jakarta.enterprise.concurrent.ManagedExecutorService;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * The receives with a selector. Each alternates between a step of the search, which takes no lock,
+ * and a command that leases the matches. The command has the locks and the crashes of any receive.
+ */
+@ApplicationScoped
+public class SelectedReceives {
+  /** A receive searches for this long, even if its wait is shorter. So it misses no message. */
+  public static final Duration LONGEST_SEARCH = Duration.ofSeconds(20);
+
+  @Inject private QueueCommands commands;
+  @Inject private QueueService queues;
+  @Inject private MessageSearch search;
+  @Inject private SelectionCursors cursors;
+  @Inject private CommandTransaction transaction;
+  @Inject private TransactionRetry retry;
+  @Inject private WideInput wide;
+  @Inject private Arrivals arrivals;
+  @Inject private Clock clock;
+  @Resource private ManagedExecutorService executor;
+
+  /** One consumer's request, and what the consumer knows. */
+  public record Asked(
+      Caller caller, QueueAddress queue, ReceiveRequest request, Selection selection) {}
+
+  /** Requires that all nodes can release a message that was leased out of its order. */
+  public void requireUsable() {
+    wide.requireSelectors("Selectors");
+  }
+
+  /**
+   * Leases messages for a request with a selector and a cursor, as {@link QueueService#receive}
+   * does.
+   */
+  public CompletionStage<DeliveryPage<Delivery>> receive(
+      Caller caller,
+      QueueAddress queue,
+      ReceiveRequest request,
+      Duration wait,
+      WaitingClient client) {
+    Asked asked = new Asked(caller, queue, request, cursors.read(caller, queue, request));
+    return receive(asked, wait, client).thenApply(page -> withCursor(asked, page.deliveries()));
+  }
+
+  /** Leases messages for a consumer that keeps its selection. */
+  public CompletionStage<ReceivedPage> receive(Asked asked, Duration wait, WaitingClient client) {
+    return new Poll(asked, wait, client).round();
+  }
+
+  /** Leases messages in the caller's transaction. The search does not see its sends. */
+  public DeliveryPage<Delivery> receiveWithCaller(
+      Caller caller, QueueAddress queue, ReceiveRequest request) {
+    Asked asked = new Asked(caller, queue, request, cursors.read(caller, queue, request));
+    Selection selection = asked.selection();
+    Deadline deadline = Deadline.in(LONGEST_SEARCH);
+    while (true) {
+      ReceiveCommand checked = command(asked, false);
+      retry.run(() -> search.step(checked.queue(), checked.hidden(), selection));
+      boolean isLast = selection.isComplete() || deadline.isOver();
+      if (isLast || selection.hasMatches()) {
+        ReceiveCommand command = among(checked, selection);
+        ReceiveCommand.Received received = retry.call(() -> transaction.runWithCaller(command));
+        selection.received(received.gone(), isBlocked(received));
+        if (isLast || !isBlocked(received)) {
+          return withCursor(asked, commands.deliveries(command, received));
+        }
+      }
+    }
+  }
+
+  private DeliveryPage<Delivery> withCursor(Asked asked, DeliveryPage<Delivery> page) {
+    return page.withCursor(cursors.write(asked.caller(), asked.queue(), asked.selection()));
+  }
+
+  private ReceiveCommand command(Asked asked, boolean waits) {
+    ReceiveCommand command =
+        commands.receive(asked.caller(), asked.queue(), asked.request(), waits);
+    requireUsable();
+    return command;
+  }
+
+  private static ReceiveCommand among(ReceiveCommand command, Selection selection) {
+    return command.among(
+        new Candidates(
+            selection.candidates(),
+            new QueueSelector(selection.selector(), command.hidden())::selects));
+  }
+
+  private static boolean isBlocked(ReceiveCommand.Received received) {
+    return received.leased().isEmpty() && !received.postponed() && !received.isTooLarge();
+  }
+
+  /**
+   * A receive, which is repeated until it gets messages or its time is over. One round runs at a
+   * time.
+   */
+  private final class Poll {
+    private final Asked asked;
+    private final Selection selection;
+    private final WaitingClient client;
+    private final long end;
+    private final Deadline endOfSearch = Deadline.in(LONGEST_SEARCH);
+
+    /** The first command also answers a repeated request, and refuses a paused queue. */
+    private boolean hasRunCommand;
+
+    Poll(Asked asked, Duration wait, WaitingClient client) {
+      this.asked = asked;
+      this.selection = asked.selection();
+      this.client = client;
+      this.end = System.nanoTime() + wait.toNanos();
+    }
+
+    CompletionStage<ReceivedPage> round() {
+      client.authenticate();
+      if (!client.isThere()) {
+        return CompletableFuture.completedStage(ReceivedPage.EMPTY);
+      }
+      ReceiveCommand command = command(asked, !left().isZero());
+      Arrivals.Waiter waiter = arrivals.listen(command.queue().resource());
+      return CompletableFuture.completedStage(command)
+          .thenCompose(checked -> searchAndLease(checked, waiter))
+          .whenComplete((page, failure) -> waiter.leave());
+    }
+
+    private CompletionStage<ReceivedPage> searchAndLease(
+        ReceiveCommand command, Arrivals.Waiter waiter) {
+      QueueCounterRow before =
+          retry.call(() -> search.step(command.queue(), command.hidden(), selection));
+      if (hasRunCommand && !selection.hasMatches()) {
+        // Only a new message can match, and each one that becomes ready is an arrival.
+        return proceed(waiter, before, left(), ReceivedPage.EMPTY);
+      }
+      // The first command may take in messages that applications had committed before this receive.
+      boolean searchesAgain = !hasRunCommand && before.hasGate();
+      hasRunCommand = true;
+      return queues
+          .attempt(
+              among(command, selection),
+              () -> among(command(asked, command.waits()), selection),
+              client,
+              null)
+          .thenCompose(
+              attempt -> {
+                ReceiveCommand.Received received = attempt.received();
+                selection.received(received.gone(), isBlocked(received));
+                if (attempt.hasMessages() || (received.isTooLarge() && left().isZero())) {
+                  return CompletableFuture.completedStage(queues.page(attempt));
+                }
+                if (received.postponed() || searchesAgain) {
+                  return again(waiter);
+                }
+                Duration pause = received.pause(clock.instant(), left());
+                return received.isTooLarge()
+                    ? afterArrival(waiter, before, pause)
+                    : proceed(waiter, before, pause, queues.page(attempt));
+              });
+    }
+
+    /** Continues the search, waits for an arrival, or returns the empty page. */
+    private CompletionStage<ReceivedPage> proceed(
+        Arrivals.Waiter waiter, QueueCounterRow before, Duration pause, ReceivedPage empty) {
+      if (!selection.isComplete() && !(endOfSearch.isOver() && left().isZero())) {
+        return again(waiter);
+      }
+      return left().isZero()
+          ? CompletableFuture.completedStage(empty)
+          : afterArrival(waiter, before, pause);
+    }
+
+    private CompletionStage<ReceivedPage> again(Arrivals.Waiter waiter) {
+      waiter.leave();
+      return next(CompletableFuture.completedStage(null));
+    }
+
+    private CompletionStage<ReceivedPage> afterArrival(
+        Arrivals.Waiter waiter, QueueCounterRow before, Duration pause) {
+      client.waits(waiter::complete);
+      return next(waiter.await(before.arrivals(), pause));
+    }
+
+    private CompletionStage<ReceivedPage> next(CompletionStage<Void> signal) {
+      return signal
+          .thenComposeAsync(nothing -> round(), client.executor(executor))
+          .exceptionallyCompose(LongPolls::unavailableIfStopping);
+    }
+
+    private Duration left() {
+      return Duration.ofNanos(Math.max(0, end - System.nanoTime()));
+    }
+  }
+}

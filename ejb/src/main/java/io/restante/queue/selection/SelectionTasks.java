@@ -1,0 +1,14 @@
+package io.restante.queue.selection;
+
+import io.restante.job.MaintenanceTask;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Produces;
+
+@ApplicationScoped
+class SelectionTasks {
+  @Produces
+  MaintenanceTask pruneCorrelations(Correlations correlations) {
+    return MaintenanceTask.at(
+        "5/10", "delete the correlation ids of finished messages", correlations::prune);
+  }
+}

@@ -1,0 +1,69 @@
+package io.restante.selector;
+
+import io.restante.access.Protection;
+import io.restante.error.ValidationFailedException;
+import io.restante.identifier.UnicodeText;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/** A condition on the headers and properties of a message. It is immutable. */
+public final class Selector {
+  /** The most characters of a selector. */
+  public static final int LONGEST = 1_024;
+
+  /** The field that a refusal names. */
+  public static final String FIELD = "selector";
+
+  private final String text;
+  private final Term condition;
+  private final Set<String> identifiers;
+
+  private Selector(String text, Term condition, Set<String> identifiers) {
+    this.text = text;
+    this.condition = condition;
+    this.identifiers = identifiers;
+  }
+
+  /**
+   * Reads a selector. Returns nothing if the text is null or blank, because that selects all.
+   *
+   * @throws ValidationFailedException if it is malformed, too long or too deep
+   */
+  public static Optional<Selector> parse(String text) {
+    if (text == null || text.isBlank()) {
+      return Optional.empty();
+    }
+    String stripped = text.strip();
+    if (stripped.length() > LONGEST) {
+      throw new ValidationFailedException(FIELD, "must have at most 1,024 characters");
+    }
+    UnicodeText.require(FIELD, stripped);
+    Parser parser = new Parser(stripped);
+    return Optional.of(new Selector(stripped, parser.selector(), parser.identifiers()));
+  }
+
+  /** Returns the selector without the white space around it. */
+  public String text() {
+    return text;
+  }
+
+  /**
+   * Returns true if the condition is true. If it is unknown, the message is not selected.
+   *
+   * @param fields returns the value of an identifier, or null
+   */
+  public boolean matches(Function<String, Object> fields) {
+    return Values.isTrue(condition.valueFor(fields));
+  }
+
+  /** Returns the text that an identifier must be equal to in each selected message. */
+  public Optional<String> requiredText(String identifier) {
+    return Optional.ofNullable(condition.requiredTexts().get(identifier));
+  }
+
+  /** Returns true if the selector names a protected header. */
+  public boolean reads(Protection parts) {
+    return identifiers.stream().map(MessageFields::headerOf).anyMatch(parts::hasHeader);
+  }
+}

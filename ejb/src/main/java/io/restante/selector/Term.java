@@ -1,0 +1,81 @@
+package io.restante.selector;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.BinaryOperator;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+
+/**
+ * A part of a selector.
+ *
+ * @param value returns the value for the fields of a message. Null is the unknown value of SQL
+ * @param token null, unless the term is one identifier or one literal
+ * @param requiredTexts the texts that identifiers must be equal to, if the term is to be true
+ */
+record Term(
+    Type type,
+    Function<Function<String, Object>, Object> value,
+    Token token,
+    Map<String, String> requiredTexts) {
+
+  /** The type as far as it is known without a message. */
+  enum Type {
+    CONDITION,
+    NUMBER,
+    TEXT,
+    ANY
+  }
+
+  Term(Type type, Function<Function<String, Object>, Object> value) {
+    this(type, value, null, Map.of());
+  }
+
+  Object valueFor(Function<String, Object> fields) {
+    return value.apply(fields);
+  }
+
+  /** Returns the term that applies an operator to this one. */
+  Term map(Type result, UnaryOperator<Object> operator) {
+    return new Term(result, fields -> operator.apply(valueFor(fields)));
+  }
+
+  /** Returns the term that applies an operator to this one and another. */
+  Term with(Term right, Type result, BinaryOperator<Object> operator) {
+    return new Term(result, fields -> operator.apply(valueFor(fields), right.valueFor(fields)));
+  }
+
+  Term not() {
+    return map(Type.CONDITION, Values::not);
+  }
+
+  Term or(Term right) {
+    return with(right, Type.CONDITION, Values::or);
+  }
+
+  Term and(Term right) {
+    Map<String, String> both = new HashMap<>(requiredTexts);
+    both.putAll(right.requiredTexts);
+    return with(right, Type.CONDITION, Values::and).requiring(both);
+  }
+
+  /** Returns a comparison, such as {@code <=}. */
+  Term compared(String operator, Term right) {
+    Term comparison =
+        with(right, Type.CONDITION, (one, other) -> Values.compare(operator, one, other));
+    if (!operator.equals("=")) {
+      return comparison;
+    }
+    return comparison.requiring(type == Type.TEXT ? right.equalTo(this) : equalTo(right));
+  }
+
+  private Map<String, String> equalTo(Term text) {
+    return type == Type.ANY && text.type == Type.TEXT
+        ? Map.of(token.text(), text.token.text())
+        : Map.of();
+  }
+
+  private Term requiring(Map<String, String> texts) {
+    return new Term(type, value, null, texts);
+  }
+}

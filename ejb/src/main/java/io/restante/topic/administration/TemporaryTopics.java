@@ -1,0 +1,124 @@
+package io.restante.topic.administration;
+
+import io.restante.access.Caller;
+import io.restante.audit.AuditEntry;
+import io.restante.audit.AuditTrail;
+import io.restante.body.WideInput;
+import io.restante.database.Row;
+import io.restante.database.Sql;
+import io.restante.resource.Temporary;
+import io.restante.topic.TopicAddress;
+import io.restante.topic.TopicSettings;
+import io.restante.topic.WhenFull;
+import io.restante.topic.group.store.GroupStore;
+import io.restante.topic.store.TopicDirectory;
+import io.restante.topic.store.TopicEntry;
+import io.restante.topic.store.TopicStore;
+import jakarta.ejb.Stateless;
+import jakarta.ejb.TransactionAttribute;
+import jakarta.ejb.TransactionAttributeType;
+import jakarta.inject.Inject;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.PersistenceContext;
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * The topics that exist as long as a connection. Each has a deadline, which the node of the
+ * connection extends. So if this node dies, another one deletes the topic.
+ *
+ * <p>A deletion locks the counters of the topic, its row, and the progress of its groups. An
+ * extension locks only the row.
+ */
+@Stateless
+public class TemporaryTopics {
+  private static final long EVENTS = 1_000;
+  private static final long BYTES = 16L << 20;
+
+  private static final Sql EXTEND = new Sql("UPDATE topic SET temporary_until = ? WHERE id = ?");
+
+  private static final Sql TEMPORARY =
+      new Sql("SELECT t.id FROM topic t WHERE t.id = ? AND t.temporary_until IS NOT NULL");
+
+  private static final Sql ABANDONED =
+      new Sql("SELECT t.id FROM topic t WHERE t.temporary_until < ? LIMIT 1");
+
+  @PersistenceContext private EntityManager entities;
+  @Inject private TopicAdministration administration;
+  @Inject private TopicStore store;
+  @Inject private GroupStore groups;
+  @Inject private TopicDirectory directory;
+  @Inject private WideInput wide;
+  @Inject private AuditTrail audit;
+  @Inject private Clock clock;
+
+  /** Creates a topic in the domain {@code main}. The caller needs the grant to create it. */
+  public TopicAddress create(Caller caller) {
+    wide.requireSelectors("Temporary topics");
+    TopicAddress address = TopicAddress.of(Temporary.PREFIX + UUID.randomUUID());
+    administration.put(caller, address, TemporaryTopics::settings, null);
+    EXTEND.execute(
+        entities, clock.instant().plus(Temporary.LIFE), store.find(address).orElseThrow().id());
+    return address;
+  }
+
+  public void extend(TopicAddress address) {
+    find(address)
+        .ifPresent(
+            topic -> EXTEND.execute(entities, clock.instant().plus(Temporary.LIFE), topic.id()));
+  }
+
+  @TransactionAttribute(TransactionAttributeType.SUPPORTS)
+  public boolean isTemporary(TopicAddress address) {
+    return address.topic().startsWith(Temporary.PREFIX) && find(address).isPresent();
+  }
+
+  /**
+   * Deletes a topic with its events and groups, if it still exists.
+   *
+   * @param principalId its creator, or null if its time is over
+   */
+  public void delete(TopicAddress address, String principalId) {
+    find(address)
+        .flatMap(topic -> store.lockToChange(topic.id()))
+        .ifPresent(
+            locked -> {
+              groups.lockAll(locked.id());
+              store.delete(locked);
+              directory.forget(address);
+              audit.record(
+                  AuditEntry.of(principalId, "topic.delete").on(address).withDetail("temporary"));
+            });
+  }
+
+  /** Deletes one topic whose time is over. Returns false if there is none. */
+  public boolean deleteAbandoned() {
+    List<Long> ids = ABANDONED.list(entities, Row::number, clock.instant());
+    if (!ids.isEmpty()) {
+      store.entries(ids).forEach(topic -> delete(topic.address(), null));
+    }
+    return !ids.isEmpty();
+  }
+
+  /** An administrator may have replaced a temporary topic by a usual one with its name. */
+  private Optional<TopicEntry> find(TopicAddress address) {
+    return store
+        .find(address)
+        .filter(topic -> !TEMPORARY.list(entities, Row::number, topic.id()).isEmpty());
+  }
+
+  private static TopicSettings settings(TopicSettings usual) {
+    return new TopicSettings(
+        EVENTS,
+        BYTES,
+        usual.payloadLimitBytes(),
+        WhenFull.DROP_OLDEST,
+        usual.retainSeconds(),
+        usual.pinSeconds(),
+        usual.maxGroups(),
+        usual.latestPerKey(),
+        usual.filterHeaders());
+  }
+}

@@ -1,0 +1,47 @@
+package io.restante.topic.group.administration;
+
+import io.restante.access.Caller;
+import io.restante.access.Protection;
+import io.restante.body.ProtectedContent;
+import io.restante.body.WideInput;
+import io.restante.error.NotFoundException;
+import io.restante.error.ValidationFailedException;
+import io.restante.selector.Selector;
+import io.restante.topic.EventFilter;
+import io.restante.topic.TopicAddress;
+import io.restante.topic.store.EventSelection;
+import io.restante.topic.store.TopicStore;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+
+/** The rules for the selector of a group. */
+@ApplicationScoped
+class GroupSelectors {
+  @Inject private TopicStore topics;
+  @Inject private ProtectedContent protectedContent;
+  @Inject private WideInput wide;
+
+  /** Requires that a selector is valid, that all nodes know it, and that the caller may set it. */
+  void requireUsable(Caller caller, TopicAddress topic, EventFilter filter) {
+    if (filter.selector() == null) {
+      return;
+    }
+    try {
+      var unused = Selector.parse(filter.selector());
+    } catch (ValidationFailedException malformed) {
+      throw malformed.in("filter");
+    }
+    wide.requireSelectors("Selectors");
+    requireVisible(caller, topic, filter);
+  }
+
+  /** Requires that the caller may learn which events match a filter. */
+  void requireVisible(Caller caller, TopicAddress topic, EventFilter filter) {
+    if (filter.selector() != null) {
+      Protection parts = topics.find(topic).orElseThrow(NotFoundException::new).protection();
+      if (EventSelection.reads(filter, parts)) {
+        protectedContent.requireReader(caller, topic, parts);
+      }
+    }
+  }
+}

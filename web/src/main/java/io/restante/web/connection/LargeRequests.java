@@ -1,0 +1,78 @@
+package io.restante.web.connection;
+
+import io.restante.body.Allowance;
+import io.restante.body.LargeMessages;
+import io.restante.queue.QueuePolicy;
+import io.undertow.server.Connectors;
+import io.undertow.server.HttpHandler;
+import io.undertow.server.HttpServerExchange;
+import io.undertow.util.SameThreadExecutor;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import org.xnio.XnioExecutor;
+
+/**
+ * The handler that lets large sends arrive a few at a time. The others wait, and their clients wait
+ * in their sockets. If all arrived at once, {@link ClientMemory} would close most of them.
+ *
+ * <p>No token is checked yet, so a client must not be able to stop others here. A turn ends after
+ * ten seconds, and a request that gets none continues without one.
+ */
+final class LargeRequests implements HttpHandler {
+  private static final Duration TURN = Duration.ofSeconds(10);
+  private static final long USUAL_SEND = 2 << 20;
+  private static final Pattern SEND =
+      Pattern.compile("/v1/domains/[^/]+/(queues|topics)/[^/]+/(messages|events)");
+  private static final Pattern BATCH =
+      Pattern.compile("/v1/domains/[^/]+/(messages|events|commands)");
+
+  private final Allowance turns = LargeMessages.newAllowance();
+  private final HttpHandler next;
+
+  LargeRequests(HttpHandler next) {
+    this.next = next;
+  }
+
+  @Override
+  public void handleRequest(HttpServerExchange exchange) throws Exception {
+    if (isLargeSend(exchange)) {
+      exchange.dispatch(SameThreadExecutor.INSTANCE, () -> awaitTurn(exchange));
+    } else {
+      next.handleRequest(exchange);
+    }
+  }
+
+  private static boolean isLargeSend(HttpServerExchange exchange) {
+    long length = exchange.getRequestContentLength();
+    return length > USUAL_SEND
+        && ArrivingRequests.mayHaveBody(exchange)
+        && (SEND.matcher(exchange.getRelativePath()).matches()
+            || (length > SlowClients.USUAL_BATCH
+                && BATCH.matcher(exchange.getRelativePath()).matches()));
+  }
+
+  private void awaitTurn(HttpServerExchange exchange) {
+    Allowance.Share turn =
+        turns.ask(Math.min(exchange.getRequestContentLength(), QueuePolicy.LARGEST_PAYLOAD_LIMIT));
+    turn.granted()
+        .whenCompleteAsync((granted, refused) -> begin(exchange, turn), exchange.getIoThread());
+  }
+
+  private void begin(HttpServerExchange exchange, Allowance.Share turn) {
+    if (exchange.isComplete() || !exchange.getConnection().isOpen()) {
+      turn.release();
+      exchange.endExchange();
+      return;
+    }
+    XnioExecutor.Key end =
+        exchange.getIoThread().executeAfter(turn::release, TURN.toMillis(), TimeUnit.MILLISECONDS);
+    exchange.addExchangeCompleteListener(
+        (same, nextListener) -> {
+          end.remove();
+          turn.release();
+          nextListener.proceed();
+        });
+    Connectors.executeRootHandler(next, exchange);
+  }
+}
