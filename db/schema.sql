@@ -382,7 +382,7 @@ CREATE TABLE `queue` (
   CONSTRAINT `queue_dead_letters` CHECK (`max_dead_letter_messages` between 1 and `max_stored_messages` and `max_dead_letter_bytes` between 1 and `max_stored_bytes`),
   CONSTRAINT `queue_retry_jitter` CHECK (`retry_jitter` in ('NONE','FULL')),
   CONSTRAINT `queue_order` CHECK (`ordering` = 'STRICT_PER_KEY' and `parked_head` in ('CONTINUE','BLOCK') or `ordering` = 'COMPETING' and `parked_head` = 'CONTINUE'),
-  CONSTRAINT `queue_bounds` CHECK (`max_attempts` between 1 and 1000 and `max_stored_messages` >= 1 and `max_stored_bytes` >= 1 and `max_in_flight_messages` >= 1 and `max_in_flight_bytes` >= 1 and `max_lease_seconds` between 1 and 43200 and `retry_base_millis` >= 0 and `retry_max_millis` >= `retry_base_millis` and `retry_factor` > 0 and `payload_limit_bytes` between 1 and 1048576)
+  CONSTRAINT `queue_bounds` CHECK (`max_attempts` between 1 and 1000 and `max_stored_messages` >= 1 and `max_stored_bytes` >= 1 and `max_in_flight_messages` >= 1 and `max_in_flight_bytes` >= 1 and `max_lease_seconds` between 1 and 43200 and `retry_base_millis` >= 0 and `retry_max_millis` >= `retry_base_millis` and `retry_factor` > 0 and `payload_limit_bytes` between 1 and 15728640)
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
 
 CREATE TABLE `queue_body` (
@@ -391,6 +391,22 @@ CREATE TABLE `queue_body` (
   `encryption_key` int(10) unsigned NOT NULL,
   `body` mediumblob NOT NULL,
   PRIMARY KEY (`queue_id`,`sequence`)
+) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
+
+CREATE TABLE `queue_correlation` (
+  `queue_id` bigint(20) NOT NULL,
+  `sequence` bigint(20) NOT NULL,
+  `hash` binary(16) NOT NULL,
+  PRIMARY KEY (`queue_id`,`sequence`),
+  KEY `queue_correlation_hash` (`queue_id`,`hash`,`sequence`)
+) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
+
+CREATE TABLE `queue_correlation_end` (
+  `queue_id` bigint(20) NOT NULL,
+  `last_sequence` bigint(20) NOT NULL,
+  `probe` binary(16) NOT NULL,
+  PRIMARY KEY (`queue_id`),
+  CONSTRAINT `queue_correlation_end_queue` FOREIGN KEY (`queue_id`) REFERENCES `queue` (`id`) ON DELETE CASCADE
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
 
 CREATE TABLE `queue_counter` (
@@ -848,11 +864,13 @@ CREATE TABLE `topic` (
   `paused` tinyint(1) NOT NULL,
   `created_at` datetime(3) NOT NULL,
   `protection` text DEFAULT NULL,
+  `temporary_until` datetime(3) DEFAULT NULL,
   PRIMARY KEY (`id`),
   UNIQUE KEY `topic_name` (`domain_id`,`name`),
+  KEY `topic_temporary` (`temporary_until`),
   CONSTRAINT `topic_domain` FOREIGN KEY (`domain_id`) REFERENCES `domain` (`id`),
-  CONSTRAINT `topic_bounds` CHECK (`max_events` >= 1 and `max_bytes` >= 1 and `payload_limit_bytes` between 1 and 1048576 and (`retain_seconds` = 0 or `retain_seconds` >= 60) and (`pin_seconds` = 0 or `pin_seconds` >= 60) and `max_groups` between 1 and 100000),
-  CONSTRAINT `topic_when_full` CHECK (`when_full` in ('REFUSE','DROP_OLDEST','DROP_FINISHED'))
+  CONSTRAINT `topic_when_full` CHECK (`when_full` in ('REFUSE','DROP_OLDEST','DROP_FINISHED')),
+  CONSTRAINT `topic_bounds` CHECK (`max_events` >= 1 and `max_bytes` >= 1 and `payload_limit_bytes` between 1 and 15728640 and (`retain_seconds` = 0 or `retain_seconds` >= 60) and (`pin_seconds` = 0 or `pin_seconds` >= 60) and `max_groups` between 1 and 100000)
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
 
 CREATE TABLE `topic_body` (
@@ -873,6 +891,13 @@ CREATE TABLE `topic_busy_key` (
   PRIMARY KEY (`group_id`,`event_key`),
   CONSTRAINT `topic_busy_key_group` FOREIGN KEY (`group_id`) REFERENCES `topic_group` (`id`) ON DELETE CASCADE,
   CONSTRAINT `topic_busy_key_counts` CHECK (`head` >= 1 and `waiting` >= 0 and `passed_over` >= 0 and (`oldest` >= 1 or `passed_over` = 0))
+) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
+
+CREATE TABLE `topic_consumer` (
+  `group_id` bigint(20) NOT NULL,
+  `consumer_id` varchar(36) CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,
+  PRIMARY KEY (`group_id`,`consumer_id`),
+  CONSTRAINT `topic_consumer_group` FOREIGN KEY (`group_id`) REFERENCES `topic_group` (`id`) ON DELETE CASCADE
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
 
 CREATE TABLE `topic_counter` (

@@ -19,7 +19,7 @@ class GroupSelectorIT {
   private final RestTopic topic = RestTopic.in(domain, Map.of());
 
   @ParameterizedTest
-  @ValueSource(strings = {"UNORDERED", "STRICT_PER_KEY"})
+  @ValueSource(strings = {"COMPETING", "STRICT_PER_KEY"})
   void groupGetsWhatMatchesItsFilterAndItsSelectorAndFinishesTheRest(String ordering) {
     RestGroup group =
         RestGroup.of(

@@ -223,7 +223,7 @@ public final class OwnServer implements AutoCloseable {
 
   /** The configuration of the servers. */
   public static final class Builder {
-    private String heap = "512m";
+    private boolean isLikeProduction;
 
     private final List<String> databaseOptions = new ArrayList<>();
     private final Map<String, String> properties = new LinkedHashMap<>();
@@ -248,9 +248,9 @@ public final class OwnServer implements AutoCloseable {
       return this;
     }
 
-    /** Sets the heap of each node, such as {@code 1g}. */
-    public Builder heap(String size) {
-      heap = size;
+    /** Gives each node the JVM options of production and a heap of 1 GiB. It starts more slowly. */
+    public Builder likeProduction() {
+      isLikeProduction = true;
       return this;
     }
 
@@ -322,14 +322,18 @@ public final class OwnServer implements AutoCloseable {
         String adminToken,
         Path keyFile) {
       String name = "node" + (index + 1);
+      Path ofNode = directory.resolve(name);
       WildFlyServer.Builder node =
-          TestNode.in(home, directory.resolve(name), database, adminToken, keyFile)
-              .node(name)
-              .ear(ears.getOrDefault(index, TestPaths.ear()))
-              .environment(
-                  "RESTANTE_DB_URL",
-                  databaseUrls.getOrDefault(index, databaseUrl.apply(database.jdbcUrl())))
-              .heap(heap);
+          isLikeProduction
+              ? TestNode.withoutJvmOptions(home, ofNode, database, adminToken, keyFile)
+                  .longLived()
+                  .heap("1g")
+              : TestNode.in(home, ofNode, database, adminToken, keyFile).heap("512m");
+      node.node(name)
+          .ear(ears.getOrDefault(index, TestPaths.ear()))
+          .environment(
+              "RESTANTE_DB_URL",
+              databaseUrls.getOrDefault(index, databaseUrl.apply(database.jdbcUrl())));
       scripts.forEach(node::alsoConfiguredBy);
       properties.forEach(node::property);
       environment.forEach(node::environment);

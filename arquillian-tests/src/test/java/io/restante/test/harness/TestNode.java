@@ -13,9 +13,13 @@ final class TestNode {
 
   static WildFlyServer.Builder in(
       WildFlyHome home, Path directory, EmbeddedMariaDb database, String adminToken, Path keyFile) {
+    return withoutJvmOptions(home, directory, database, adminToken, keyFile).shortLived();
+  }
+
+  static WildFlyServer.Builder withoutJvmOptions(
+      WildFlyHome home, Path directory, EmbeddedMariaDb database, String adminToken, Path keyFile) {
     return WildFlyServer.in(home, directory)
         .fresh()
-        .shortLived()
         .alsoConfiguredBy("test-server")
         .ear(TestPaths.ear())
         .database(database)

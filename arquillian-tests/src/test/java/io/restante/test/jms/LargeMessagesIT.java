@@ -43,7 +43,9 @@ class LargeMessagesIT {
   private static final Map<String, ?> LARGE =
       Map.of(
           "payloadLimitBytes", LARGEST, "maxStoredBytes", 4L << 30, "maxInFlightBytes", 4L << 30);
-  private static final byte[] BYTES = new byte[LARGEST];
+
+  /** The limit includes the headers. */
+  private static final byte[] BYTES = new byte[LARGEST - 1_000];
 
   private static OwnServer own;
 
@@ -55,7 +57,7 @@ class LargeMessagesIT {
     new Random(1).nextBytes(BYTES);
     own =
         OwnServer.builder()
-            .heap("1g")
+            .likeProduction()
             .databaseOption("--max-allowed-packet=16M")
             .property("restante.amqp.auto-create", "true")
             .start();
@@ -108,7 +110,7 @@ class LargeMessagesIT {
     }
 
     for (int i = 0; i < 100; i++) {
-      assertThat(queue.receive(Map.of("leaseSeconds", 600)).expect(200).bytes().length)
+      assertThat(queue.receive(Map.of("leaseSeconds", 300)).expect(200).bytes().length)
           .isGreaterThan(LARGEST);
     }
 
@@ -133,13 +135,13 @@ class LargeMessagesIT {
   }
 
   @Test
-  void largeEventReachesAReaderAndAGroupAlone() {
+  void largeEventReachesAReaderAndComesAloneToAGroup() {
     RestTopic topic = RestTopic.in(domain, Map.of("payloadLimitBytes", LARGEST));
     RestGroup group = RestGroup.of(topic, Map.of());
-    topic.publishBytes("large", LARGEST).expect(201);
+    topic.publishBytes("large", BYTES.length).expect(201);
     topic.publish("small").expect(201);
 
-    assertThat(RestTopic.ids(topic.read("after=0"))).containsExactly("large");
+    assertThat(RestTopic.ids(topic.read("after=0"))).containsExactly("large", "small");
     assertThat(group.consume(10)).containsExactly("large");
     assertThat(group.consume(10)).containsExactly("small");
   }

@@ -132,7 +132,7 @@ class CorrelationIndexIT {
 
   private static long pagesRead() {
     return Rows.count(
-        "SELECT variable_value FROM information_schema.global_status"
+        "SELECT CAST(variable_value AS SIGNED) FROM information_schema.global_status"
             + " WHERE variable_name = 'INNODB_BUFFER_POOL_READ_REQUESTS'");
   }
 }

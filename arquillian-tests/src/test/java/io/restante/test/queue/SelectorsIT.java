@@ -34,7 +34,7 @@ class SelectorsIT {
     send(queue, "us", "us", Map.of("priority", 9));
     send(queue, "low", "eu", Map.of("priority", 1));
     send(queue, "high", "eu", Map.of("priority", 8));
-    send(queue, "later", "eu", Map.of("delaySeconds", 3_600));
+    send(queue, "later", "eu", Map.of("notBefore", Instant.now().plusSeconds(3_600).toString()));
 
     assertThat(receive(queue, Map.of())).containsExactly("high", "low");
 
@@ -77,7 +77,7 @@ class SelectorsIT {
     send(queue, "eu", "eu", Map.of());
     Map<String, String> request = Map.of("selector", EUROPE, "requestId", "r1");
 
-    assertThat(queue.take(request).token()).isEqualTo(queue.take(request).token());
+    assertThat(queue.take(request).fence()).isEqualTo(queue.take(request).fence());
     assertThat(queue.receive(Map.of("selector", "TRUE", "requestId", "r1")).status())
         .isEqualTo(409);
   }
@@ -124,7 +124,7 @@ class SelectorsIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"UNORDERED", "STRICT_PER_KEY"})
+  @ValueSource(strings = {"COMPETING", "STRICT_PER_KEY"})
   void consumersWithAndWithoutSelectorsFinishEachMessageOnce(String ordering) {
     RestQueue queue = RestQueue.in(domain, Map.of("ordering", ordering));
     List<String> all = IntStream.range(0, 240).mapToObj(i -> "m" + i).toList();
@@ -145,7 +145,9 @@ class SelectorsIT {
           queue,
           id,
           random.nextBoolean() ? "eu" : "us",
-          Map.of("orderingKey", key, "fairnessKey", "f" + key.length()));
+          ordering.equals("COMPETING")
+              ? Map.of("fairnessKey", key)
+              : Map.of("orderingKey", key, "fairnessKey", "f" + key.length()));
     }
 
     consumers.forEach(CompletableFuture::join);
@@ -155,7 +157,7 @@ class SelectorsIT {
         domain
             .admin()
             .post("/admin/check", Map.of("domain", domain.domain(), "queuePattern", queue.name()));
-    assertThat(check.expect(200).json().findValuesAsText("inconsistent")).containsOnly("0");
+    assertThat(check.expect(200).json().required("inconsistent")).isEmpty();
   }
 
   /** Releases every fifth message, so that the consumers pass messages to each other. */

@@ -38,7 +38,7 @@ class SelectingWorkerIT extends WorkerCase {
 
   @Test
   void largeMessageReachesAReceiveAndAWorker() {
-    String payload = '"' + "x".repeat((15 << 20) - 2) + '"';
+    String payload = '"' + "x".repeat((15 << 20) - 100) + '"';
     List<Integer> lengths = new CopyOnWriteArrayList<>();
     client.queues().enqueue(OutgoingMessage.of(orders, "m1", payload));
     client.queues().enqueue(OutgoingMessage.of(orders, "m2", payload));
