@@ -149,6 +149,9 @@ public final class Payloads {
     if (end < 1 || json.charAt(0) != '"' || json.charAt(end) != '"') {
       throw notString();
     }
+    if (json.indexOf('\\') < 0 && json.indexOf('"', 1) == end) {
+      return json.substring(1, end);
+    }
     StringBuilder text = new StringBuilder(end);
     int next = 1;
     while (next < end) {

@@ -35,6 +35,7 @@ public class Keys {
   private static final byte TINK_FORMAT = 1;
 
   private Aead encryption;
+  private final CipherWarmUp warmUp = new CipherWarmUp();
   private PrfSet hashing;
 
   /** The ids of the hashing keys, the primary key first. */
@@ -87,6 +88,7 @@ public class Keys {
   /** Encrypts data. It can be decrypted only with the same purpose. */
   public byte[] encrypt(byte[] plain, String purpose) {
     try {
+      warmUp.before(plain, encryption);
       return encryption.encrypt(plain, purpose.getBytes(StandardCharsets.UTF_8));
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("Encryption failed.", e);
@@ -99,6 +101,7 @@ public class Keys {
    */
   public Optional<byte[]> decrypt(byte[] encrypted, String purpose) {
     try {
+      warmUp.before(encrypted, encryption);
       return Optional.of(encryption.decrypt(encrypted, purpose.getBytes(StandardCharsets.UTF_8)));
     } catch (GeneralSecurityException e) {
       return Optional.empty();

@@ -1,5 +1,6 @@
 package io.restante.test.jms;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -16,9 +17,11 @@ import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
 import jakarta.jms.Queue;
-import java.time.Duration;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Random;
@@ -79,7 +82,7 @@ class LargeMessagesIT {
   @Test
   void twentyClientsSendAndReceiveWhileSmallMessagesGoOn() {
     RestQueue large = RestQueue.in(domain, LARGE);
-    RestQueue small = RestQueue.in(domain, Map.of());
+    RestQueue small = RestQueue.in(domain, Map.of("maxInFlightMessages", 100_000));
     IntStream.range(0, 100).forEach(i -> roundTrip(small));
     String payload = Base64.getEncoder().encodeToString(BYTES);
 
@@ -96,7 +99,7 @@ class LargeMessagesIT {
     }
 
     clients.join();
-    System.out.println("Milliseconds from the send of a small message to its receive: " + millis);
+    System.out.println("Milliseconds to send and receive a small message: " + millis);
     assertThat(millis.getCount()).isGreaterThan(CLIENTS);
     await().until(() -> large.counter("storedMessages") == 0);
   }
@@ -166,13 +169,42 @@ class LargeMessagesIT {
     assertThat(queue.take().payload().asText()).isEqualTo("order");
   }
 
+  /** Lets curl measure, because the large messages cause long pauses in this JVM. */
   private static long roundTrip(RestQueue queue) {
-    long start = System.nanoTime();
-    queue.enqueue(TestDomain.unique("m")).expect(201);
-    RestQueue.Given message = queue.take();
-    long millis = Duration.ofNanos(System.nanoTime() - start).toMillis();
-    queue.settle("ack", message).expect(200);
-    return millis;
+    String message = "{\"messageId\":\"%s\",\"payload\":1}".formatted(TestDomain.unique("m"));
+    return millisOfPost(queue.path() + "/messages", message)
+        + millisOfPost(queue.path() + "/receive", "{}");
+  }
+
+  private static long millisOfPost(String path, String body) {
+    List<String> curl =
+        List.of(
+            "curl",
+            "--silent",
+            "--fail",
+            "--max-time",
+            "30",
+            "--noproxy",
+            "*",
+            "--output",
+            "/dev/null",
+            "--write-out",
+            "%{time_total}",
+            "--oauth2-bearer",
+            own.adminToken(),
+            "--header",
+            "Content-Type: application/json",
+            "--data",
+            body,
+            own.baseUri(0) + path);
+    try {
+      Process process = new ProcessBuilder(curl).start();
+      String seconds = new String(process.getInputStream().readAllBytes(), UTF_8);
+      assertThat(process.onExit().join().exitValue()).as("the exit code of curl").isZero();
+      return Math.round(Double.parseDouble(seconds) * 1_000);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** Without a prefetch, no client takes the message of another one. */
