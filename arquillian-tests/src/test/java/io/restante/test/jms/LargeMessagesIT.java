@@ -16,6 +16,7 @@ import jakarta.jms.InvalidDestinationRuntimeException;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
+import jakarta.jms.JMSRuntimeException;
 import jakarta.jms.Queue;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -28,6 +29,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.apache.qpid.jms.JmsConnectionFactory;
 import org.junit.jupiter.api.AfterAll;
@@ -54,6 +56,7 @@ class LargeMessagesIT {
 
   private final TestDomain domain = TestDomain.newDomain(own.admin(0));
   private final ExecutorService threads = Executors.newCachedThreadPool();
+  private final AtomicInteger overloads = new AtomicInteger();
 
   @BeforeAll
   static void start() {
@@ -100,6 +103,7 @@ class LargeMessagesIT {
 
     clients.join();
     System.out.println("Milliseconds to send and receive a small message: " + millis);
+    System.out.println("Large sends that were repeated: " + overloads);
     assertThat(millis.getCount()).isGreaterThan(CLIENTS);
     await().until(() -> large.counter("storedMessages") == 0);
   }
@@ -208,11 +212,11 @@ class LargeMessagesIT {
   }
 
   /** Without a prefetch, no client takes the message of another one. */
-  private static void overAmqp(RestQueue queue) {
+  private void overAmqp(RestQueue queue) {
     try (JMSContext jms = connect(own.adminToken(), "?jms.prefetchPolicy.all=0")) {
       Queue large = jms.createQueue(queue.path());
       for (int round = 0; round < 2; round++) {
-        jms.createProducer().send(large, BYTES);
+        untilNotOverloaded(() -> jms.createProducer().send(large, BYTES));
         try (JMSConsumer consumer = jms.createConsumer(large)) {
           assertThat(Arrays.mismatch(consumer.receiveBody(byte[].class, 120_000), BYTES))
               .isEqualTo(-1);
@@ -221,12 +225,25 @@ class LargeMessagesIT {
     }
   }
 
-  private static void overRest(RestQueue queue, String payload) {
+  private void overRest(RestQueue queue, String payload) {
     for (int round = 0; round < 2; round++) {
-      queue.enqueue(TestDomain.unique("m"), binary(payload)).expect(201);
+      untilNotOverloaded(() -> queue.enqueue(TestDomain.unique("m"), binary(payload)).expect(201));
       RestQueue.Given message = queue.take(Map.of("waitSeconds", 25, "leaseSeconds", 300));
       assertThat(message.payload().asText().equals(payload)).isTrue();
       queue.settle("ack", message).expect(200);
+    }
+  }
+
+  /** On a busy machine, a send can wait for its memory for more than 30 seconds. */
+  private void untilNotOverloaded(Runnable send) {
+    while (true) {
+      try {
+        send.run();
+        return;
+      } catch (AssertionError | JMSRuntimeException refusal) {
+        assertThat(refusal).hasMessageContaining("too many large messages");
+        assertThat(overloads.incrementAndGet()).isLessThan(2 * CLIENTS);
+      }
     }
   }
 

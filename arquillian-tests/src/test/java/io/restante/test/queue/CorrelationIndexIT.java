@@ -39,9 +39,12 @@ class CorrelationIndexIT {
     try {
       await().atMost(Duration.ofMinutes(3)).until(() -> isIndexed(many, 100_000));
 
-      assertThat(pagesOfAReceive(many)).isLessThanOrEqualTo(2 * pagesOfAReceive(few));
+      long amongFew = pagesOfAReceive(few);
+      long amongMany = pagesOfAReceive(many);
+      System.out.printf("Pages among 10 replies: %d. Among 100,000: %d%n", amongFew, amongMany);
+      assertThat(amongMany).isLessThanOrEqualTo(2 * amongFew);
     } finally {
-      many.caller().delete(many.path() + "?force=true");
+      many.caller().delete(many.path() + "?force=true").expect(204);
     }
   }
 
@@ -80,8 +83,10 @@ class CorrelationIndexIT {
     for (int from = 0; from < count; from += BATCH) {
       List<Map<String, Object>> items =
           IntStream.range(from, Math.min(count, from + BATCH))
-              .mapToObj(i -> RestQueue.message("reply-" + i, withCorrelation(i)))
-              .peek(item -> item.put("queue", queue.name()))
+              .mapToObj(
+                  i ->
+                      RestQueue.message(
+                          "reply-" + i, Map.of("queue", queue.name(), "headers", headers(i))))
               .toList();
       domain.admin().post("/domains/" + domain.domain() + "/messages", Map.of("items", items));
     }
@@ -100,7 +105,7 @@ class CorrelationIndexIT {
     long least = Long.MAX_VALUE;
     for (int round = 0; round < ROUNDS; round++) {
       int id = 1_000_000 + round;
-      queue.enqueue("mine-" + round, withCorrelation(id)).expect(201);
+      queue.enqueue("mine-" + round, Map.of("headers", headers(id))).expect(201);
       long before = pagesRead();
       RestQueue.Given reply = take(queue, id);
       least = Math.min(least, pagesRead() - before);
@@ -117,8 +122,8 @@ class CorrelationIndexIT {
     return Map.of("selector", "JMSCorrelationID = '" + marker() + id + "'");
   }
 
-  private Map<String, ?> withCorrelation(int id) {
-    return Map.of("headers", Map.of("amqp.correlation-id", marker() + id));
+  private Map<String, ?> headers(int id) {
+    return Map.of("amqp.correlation-id", marker() + id);
   }
 
   private String marker() {
