@@ -70,4 +70,35 @@ class JmsPoliciesIT {
     Application.patiently().until(() -> abandoned.get().status() == 404);
     extended.get().expect(200);
   }
+
+  @Test
+  void selectorsAndLargeMessagesWaitUntilNoEarlierBuildRuns() {
+    RestQueue queue = RestQueue.in(domain, Map.of());
+    RestTopic topic = RestTopic.in(domain, Map.of());
+    EarlierBuild.during(
+        () -> {
+          queue.receive(Map.of("selector", "TRUE")).expect(503);
+          RestGroup.named(topic, "billing")
+              .put(Map.of("filter", Map.of("selector", "TRUE")))
+              .expect(503);
+          queue.put(Map.of("payloadLimitBytes", 2 << 20)).expect(503);
+          topic.put(Map.of("payloadLimitBytes", 2 << 20)).expect(503);
+        });
+  }
+
+  @Test
+  void temporaryTopicIsDeletedWithItsGroupsWhenItsTimeIsOver() {
+    RestTopic abandoned = RestTopic.in(domain, Map.of());
+    RestTopic extended = RestTopic.in(domain, Map.of());
+    RestGroup.of(abandoned, Map.of()).publish("unread");
+    String sql =
+        "UPDATE topic SET temporary_until = UTC_TIMESTAMP() + INTERVAL ? MINUTE WHERE name = ?";
+    Rows.change(sql, 9, extended.name());
+    Rows.change(sql, -1, abandoned.name());
+
+    Timers.trigger("delete abandoned temporary topics");
+
+    Application.patiently().until(() -> abandoned.get().status() == 404);
+    extended.get().expect(200);
+  }
 }

@@ -1,5 +1,6 @@
 package io.restante.test.jms;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -20,6 +21,8 @@ import jakarta.jms.JMSRuntimeException;
 import jakarta.jms.Queue;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
@@ -31,11 +34,13 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.qpid.jms.JmsConnectionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Messages of 15 MiB on a node with a heap of 1 GiB, and with the {@code max_allowed_packet} of
@@ -122,6 +127,7 @@ class LargeMessagesIT {
     }
 
     assertThat(queue.counter("inFlightMessages")).isEqualTo(100);
+    domain.admin().delete(queue.path() + "?force=true").expect(204);
   }
 
   @Test
@@ -151,6 +157,49 @@ class LargeMessagesIT {
     assertThat(RestTopic.ids(topic.read("after=0"))).containsExactly("large", "small");
     assertThat(group.consume(10)).containsExactly("large");
     assertThat(group.consume(10)).containsExactly("small");
+  }
+
+  @Test
+  void batchAndAtomicCommandSendLargeMessagesThatAForwardMoves() {
+    RestQueue source = RestQueue.in(domain, LARGE);
+    RestQueue target = RestQueue.in(domain, LARGE);
+    String payload = "x".repeat(BYTES.length);
+    Map<String, ?> fields = Map.of("queue", source.name(), "payload", payload);
+    String path = "/domains/" + domain.domain();
+
+    domain
+        .admin()
+        .post(path + "/messages", Map.of("items", List.of(RestQueue.message("m1", fields))));
+    domain
+        .admin()
+        .withKey("key")
+        .post(path + "/commands", Map.of("messages", List.of(RestQueue.message("m2", fields))))
+        .expect(200);
+    domain
+        .admin()
+        .put(
+            source.path() + "/forward",
+            Map.of("domain", domain.domain(), "queue", target.name(), "prefix", "moved."))
+        .expect(201);
+
+    for (String id : List.of("moved.m1", "moved.m2")) {
+      RestQueue.Given moved = target.take(Map.of("waitSeconds", 25));
+      assertThat(moved.id()).isEqualTo(id);
+      assertThat(moved.payload().asText().length()).isEqualTo(payload.length());
+    }
+  }
+
+  @Test
+  void eachRowOfADumpFitsIntoAPacket(@TempDir Path directory) throws IOException {
+    RestTopic.in(domain, Map.of("payloadLimitBytes", LARGEST))
+        .publishBytes("e1", LARGEST)
+        .expect(201);
+
+    own.database().dumpTo(directory.resolve("dump"));
+
+    try (Stream<String> lines = Files.lines(directory.resolve("dump"), ISO_8859_1)) {
+      assertThat(lines.mapToInt(String::length).max().orElseThrow()).isBetween(LARGEST, 16 << 20);
+    }
   }
 
   @Test

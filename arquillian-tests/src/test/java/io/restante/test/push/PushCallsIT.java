@@ -39,6 +39,28 @@ class PushCallsIT extends PushCase {
     super(RestClient.admin());
   }
 
+  /** Together the messages exceed the node's memory for large ones, so each must free its share. */
+  @ParameterizedTest
+  @EnumSource(Kind.class)
+  void largeMessagesArriveWhole(Kind kind) {
+    RestLeases<?, ?> source = source(kind, ONE_ATTEMPT);
+    (source instanceof RestGroup group ? group.topic() : source)
+        .put(Map.of("payloadLimitBytes", 6 << 20))
+        .expect(200);
+    String payload = "x".repeat(5_000_000);
+    push(source, Map.of()).expect(201);
+
+    Stream.of("m1", "m2", "m3", "m4", "m5")
+        .forEach(id -> send(source, id, Map.of("payload", payload)));
+
+    awaitFinished(source);
+    assertThat(
+            endpoint.callsTo(RUN).stream()
+                .map(call -> json(call).path("payload").asText().length()))
+        .hasSize(5)
+        .containsOnly(payload.length());
+  }
+
   @AfterEach
   void resetClock() {
     TestServer.resetClock();

@@ -33,6 +33,8 @@ class TimersIT {
     "count the backlogs of queues, 7/10",
     "delete abandoned temporary queues, 6/10",
     "delete abandoned temporary groups, 6/10",
+    "delete abandoned temporary topics, 6/10",
+    "delete the correlation ids of finished messages, 5/10",
     "delete finished redrives, 4/10",
     "redrive dead letters, *",
     "forward messages, *",
