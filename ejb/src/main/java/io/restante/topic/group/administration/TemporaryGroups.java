@@ -64,10 +64,11 @@ public class TemporaryGroups {
    */
   public void join(Caller caller, GroupAddress address, GroupSettings settings, UUID consumer) {
     wide.requireSelectors("Subscriptions that are not durable");
-    topics
-        .find(address.topic())
-        .flatMap(topic -> topics.lockToChange(topic.id()))
-        .orElseThrow(NotFoundException::new);
+    var unused =
+        topics
+            .find(address.topic())
+            .flatMap(topic -> topics.lockToChange(topic.id()))
+            .orElseThrow(NotFoundException::new);
     if (lock(address).isEmpty()) {
       administration.put(caller, address, usual -> settings, GroupStart.END, null);
     } else {
