@@ -1,6 +1,7 @@
 package io.restante.amqp.link;
 
 import io.restante.amqp.Conditions;
+import io.restante.amqp.resource.Targets;
 import io.restante.body.Allowance;
 import io.restante.body.AmqpMessage;
 import io.restante.error.RestanteException;
@@ -162,8 +163,12 @@ abstract class IncomingLink extends AmqpLink {
   }
 
   private RestanteException tooLarge() {
+    String advice =
+        mayBeLarge && largest < Targets.LARGEST
+            ? ". For more, raise payloadLimitBytes of its target, and attach again"
+            : "";
     return new ValidationFailedException(
-        "message", "must be at most " + receiver.getMaxMessageSize() + " bytes");
+        "message", "must be at most " + receiver.getMaxMessageSize() + " bytes" + advice);
   }
 
   private void reset() {

@@ -76,7 +76,7 @@ class JmsTrafficIT {
     RestQueue queue = RestQueue.in(domain, Map.of());
     try (JMSContext jms = Jms.connect(domain, JMSContext.SESSION_TRANSACTED)) {
       Queue orders = jms.createQueue(queue.name());
-      IntStream.range(0, 101).forEach(i -> jms.createProducer().send(orders, "m" + i));
+      IntStream.range(0, 10_001).forEach(i -> jms.createProducer().send(orders, "m" + i));
       assertThatThrownBy(jms::commit).hasCauseInstanceOf(TransactionRolledBackException.class);
 
       IntStream.range(0, 100).forEach(i -> jms.createProducer().send(orders, "m" + i));

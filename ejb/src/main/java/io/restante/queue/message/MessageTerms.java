@@ -60,7 +60,10 @@ public record MessageTerms(
   public void require(QueuePolicy policy, Instant now) {
     if (bytes > policy.payloadLimitBytes()) {
       throw new ValidationFailedException(
-          "payload", "must be at most " + policy.payloadLimitBytes() + " bytes with headers");
+          "payload",
+          "must be at most "
+              + policy.payloadLimitBytes()
+              + " bytes with headers, the payloadLimitBytes of the queue");
     }
     if (expiresAt != null && !expiresAt.isAfter(now)) {
       throw new ValidationFailedException("expiresAt", "must be in the future");

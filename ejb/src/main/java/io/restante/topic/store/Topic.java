@@ -190,7 +190,10 @@ public class Topic {
   public void requireSize(int bytes) {
     if (bytes > payloadLimitBytes) {
       throw new ValidationFailedException(
-          "payload", "must be at most " + payloadLimitBytes + " bytes with headers");
+          "payload",
+          "must be at most "
+              + payloadLimitBytes
+              + " bytes with headers, the payloadLimitBytes of the topic");
     }
   }
 

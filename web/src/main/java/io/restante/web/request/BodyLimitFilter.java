@@ -72,8 +72,10 @@ public class BodyLimitFilter implements ContainerRequestFilter {
       if (kind == BodyLimit.Large.IF_THE_PATH_ALLOWS) {
         largest =
             Math.max(largest, large.limitOfTarget(RequestFacts.of(RequestFacts.currentRequest())));
+        require(bytes, largest, " with the present payloadLimitBytes of its target");
+      } else {
+        require(bytes, largest, "");
       }
-      require(bytes, largest);
       large.reserve(announced > 0 ? announced : largest);
       checked = largest;
     }
@@ -87,7 +89,7 @@ public class BodyLimitFilter implements ContainerRequestFilter {
 
   /** Returns a body with a lower limit than that of its route. */
   public static InputStream limit(InputStream body, long limit) {
-    return new LimitedStream(body, bytes -> require(bytes, limit));
+    return new LimitedStream(body, bytes -> require(bytes, limit, ""));
   }
 
   private static long parse(String length) {
@@ -98,11 +100,15 @@ public class BodyLimitFilter implements ContainerRequestFilter {
     }
   }
 
-  private static void require(long bytes, long limit) {
+  private static void require(long bytes, long limit, String condition) {
     if (bytes > limit) {
       throw new RestanteException(
           ErrorCode.PAYLOAD_TOO_LARGE,
-          "The request body is larger than " + limit + " bytes, the limit of this path.");
+          "The request body is larger than "
+              + limit
+              + " bytes, the limit of this path"
+              + condition
+              + ".");
     }
   }
 
