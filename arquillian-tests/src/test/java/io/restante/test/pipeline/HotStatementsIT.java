@@ -77,6 +77,8 @@ class HotStatementsIT {
           "DELETE m FROM JSON_TABLE",
           "DELETE FROM queue_receipt",
           "temporary_until<",
+          "t.temporary_until <",
+          "FROM queue_correlation c",
           "DELETE FROM topic_body",
           "p.received_at <=",
           "DELETE FROM topic_event");
@@ -206,6 +208,16 @@ class HotStatementsIT {
     assertThat(statements)
         .extracting(HotStatement::text)
         .noneMatch(text -> text.contains("queue_message m") && text.contains("FOR UPDATE"));
+  }
+
+  @Test
+  void onlyTheTimerUsesTheCorrelationIndexIfNoConsumerHasASelector() {
+    assertThat(statements)
+        .extracting(HotStatement::text)
+        .filteredOn(text -> text.contains("queue_correlation"))
+        .singleElement()
+        .asString()
+        .contains("b.sequence IS NULL");
   }
 
   /**

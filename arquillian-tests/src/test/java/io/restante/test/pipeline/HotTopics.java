@@ -19,7 +19,7 @@ final class HotTopics {
           INSERT INTO topic
             SELECT 0, t.domain_id, CONCAT('more-', s.seq), t.max_events, t.max_bytes,
               t.payload_limit_bytes, t.when_full, t.retain_seconds, t.pin_seconds, t.max_groups,
-              t.latest_per_key, t.filter_headers, t.paused, t.created_at, NULL
+              t.latest_per_key, t.filter_headers, t.paused, t.created_at, NULL, NULL
               FROM (SELECT * FROM topic LIMIT 1) t JOIN seq_1_to_1000 s
           """,
           """
