@@ -10,6 +10,7 @@ import io.restante.test.fixture.TestDomain;
 import io.restante.test.group.RestGroup;
 import io.restante.test.harness.OnOwnServer;
 import io.restante.test.harness.OwnServer;
+import io.restante.test.harness.Reply;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.request.Refusals;
 import io.restante.test.topic.RestTopic;
@@ -21,6 +22,7 @@ import jakarta.jms.JMSRuntimeException;
 import jakarta.jms.Queue;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.http.HttpTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -276,14 +278,22 @@ class LargeMessagesIT {
 
   private void overRest(RestQueue queue, String payload) {
     for (int round = 0; round < 2; round++) {
-      untilNotOverloaded(() -> queue.enqueue(TestDomain.unique("m"), binary(payload)).expect(201));
+      String id = TestDomain.unique("m");
+      untilNotOverloaded(
+          () -> {
+            Reply reply = queue.enqueue(id, binary(payload));
+            assertThat(reply.status()).as("%s", reply).isIn(200, 201);
+          });
       RestQueue.Given message = queue.take(Map.of("waitSeconds", 25, "leaseSeconds", 300));
       assertThat(message.payload().asText().equals(payload)).isTrue();
       queue.settle("ack", message).expect(200);
     }
   }
 
-  /** On a busy machine, a send can wait for its memory for more than 30 seconds. */
+  /**
+   * On a busy machine, the node can refuse a send after 30 seconds. Over REST a send waits twice,
+   * which can exceed the minute that the test's client waits.
+   */
   private void untilNotOverloaded(Runnable send) {
     while (true) {
       try {
@@ -291,8 +301,10 @@ class LargeMessagesIT {
         return;
       } catch (AssertionError | JMSRuntimeException refusal) {
         assertThat(refusal).hasMessageContaining("too many large messages");
-        assertThat(overloads.incrementAndGet()).isLessThan(2 * CLIENTS);
+      } catch (UncheckedIOException late) {
+        assertThat(late).hasCauseInstanceOf(HttpTimeoutException.class);
       }
+      assertThat(overloads.incrementAndGet()).isLessThan(2 * CLIENTS);
     }
   }
 
