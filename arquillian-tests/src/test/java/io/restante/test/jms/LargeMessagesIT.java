@@ -22,7 +22,6 @@ import jakarta.jms.JMSRuntimeException;
 import jakarta.jms.Queue;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.http.HttpTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -291,8 +290,8 @@ class LargeMessagesIT {
   }
 
   /**
-   * On a busy machine, the node can refuse a send after 30 seconds. Over REST a send waits twice,
-   * which can exceed the minute that the test's client waits.
+   * On a busy machine, a send can wait for more than 30 seconds. The node then refuses it, or
+   * closes its connection if too many bodies arrive at once.
    */
   private void untilNotOverloaded(Runnable send) {
     while (true) {
@@ -301,8 +300,8 @@ class LargeMessagesIT {
         return;
       } catch (AssertionError | JMSRuntimeException refusal) {
         assertThat(refusal).hasMessageContaining("too many large messages");
-      } catch (UncheckedIOException late) {
-        assertThat(late).hasCauseInstanceOf(HttpTimeoutException.class);
+      } catch (UncheckedIOException unanswered) {
+        assertThat(unanswered).hasMessageEndingWith("/messages");
       }
       assertThat(overloads.incrementAndGet()).isLessThan(2 * CLIENTS);
     }

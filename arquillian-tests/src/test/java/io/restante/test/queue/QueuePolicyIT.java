@@ -88,7 +88,7 @@ record QueuePolicyIT(TestDomain domain) {
     "maxDeadLetterMessages, 0",
     "maxDeadLetterMessages, 100001",
     "maxDeadLetterBytes, 1073741825",
-    "payloadLimitBytes, 1048577"
+    "payloadLimitBytes, 15728641"
   })
   void policyOutsideTheAllowedRangeIsRefused(String field, long bad) {
     RestQueue queue = absent();

@@ -72,7 +72,7 @@ class ContradictoryRowIT {
       retention_change_progress: state = 'APPLYING', applied_at = previewed_at, removed_count = -1
       retention_change_mailbox_sequences: done_sequence = -1; last_sequence = 0
       queue_bounds: max_attempts = 0; max_attempts = 1001; retry_factor = 0; retry_factor = -1
-      queue_bounds: retry_max_millis = 0; payload_limit_bytes = 0; payload_limit_bytes = 1048577
+      queue_bounds: retry_max_millis = 0; payload_limit_bytes = 0; payload_limit_bytes = 15728641
       queue_bounds: retry_base_millis = -1
       queue_dead_letters: max_dead_letter_messages = 0
       queue_dead_letters: max_dead_letter_messages = max_stored_messages + 1

@@ -80,7 +80,7 @@ record TopicSettingsIT(TestDomain domain) {
     "pinSeconds, 59",
     "pinSeconds, 3153600001",
     "payloadLimitBytes, 0",
-    "payloadLimitBytes, 1048577",
+    "payloadLimitBytes, 15728641",
     "retainSeconds, -1",
     "retainSeconds, 1",
     "retainSeconds, 59",
