@@ -289,19 +289,15 @@ class LargeMessagesIT {
     }
   }
 
-  /**
-   * On a busy machine, a send can wait for more than 30 seconds. The node then refuses it, or
-   * closes its connection if too many bodies arrive at once.
-   */
+  /** On a busy machine, a send can wait for more than 30 seconds. The node then refuses it. */
   private void untilNotOverloaded(Runnable send) {
     while (true) {
       try {
         send.run();
         return;
       } catch (AssertionError | JMSRuntimeException refusal) {
-        assertThat(refusal).hasMessageContaining("too many large messages");
-      } catch (UncheckedIOException unanswered) {
-        assertThat(unanswered).hasMessageEndingWith("/messages");
+        assertThat(refusal.getMessage())
+            .containsAnyOf("too many large messages", "too much data at once");
       }
       assertThat(overloads.incrementAndGet()).isLessThan(2 * CLIENTS);
     }

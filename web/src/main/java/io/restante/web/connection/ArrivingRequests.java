@@ -156,10 +156,7 @@ final class ArrivingRequests implements HttpHandler {
             memory.add(this);
           }
           if (length > LONGEST || memory.isExhausted()) {
-            exchange.putAttachment(
-                DISCARDED, length > LONGEST ? ErrorCode.PAYLOAD_TOO_LARGE : ErrorCode.OVERLOADED);
-            release();
-            discard();
+            giveUp(length > LONGEST ? ErrorCode.PAYLOAD_TOO_LARGE : ErrorCode.OVERLOADED);
             return true;
           }
           if (!current.getBuffer().hasRemaining()) {
@@ -208,7 +205,22 @@ final class ArrivingRequests implements HttpHandler {
 
     @Override
     public void abort() {
-      exchange.getIoThread().execute(this::close);
+      exchange.getIoThread().execute(this::refuse);
+    }
+
+    /** Frees the memory, and keeps the connection, so that the client learns why it has failed. */
+    private void refuse() {
+      if (waiting) {
+        stopWaiting();
+        giveUp(ErrorCode.OVERLOADED);
+        Connectors.executeRootHandler(next, exchange);
+      }
+    }
+
+    private void giveUp(ErrorCode reason) {
+      exchange.putAttachment(DISCARDED, reason);
+      release();
+      discard();
     }
 
     private void close() {

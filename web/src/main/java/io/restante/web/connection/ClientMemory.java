@@ -11,9 +11,10 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The memory of a node for request bodies that are arriving and responses that are being sent. It
- * closes slow transfers, so that they cannot take the memory that others need. If half of the limit
- * is used, it closes the transfer that has waited longest, provided that it has waited for a
- * second. If three quarters are used, it closes this transfer in any case.
+ * ends slow transfers, so that they cannot take the memory that others need: a request is refused
+ * as OVERLOADED, and the connection of a response is closed. If half of the limit is used, it ends
+ * the transfer that has waited longest, provided that it has waited for a second. If three quarters
+ * are used, it ends this transfer in any case.
  */
 final class ClientMemory {
 
@@ -31,9 +32,9 @@ final class ClientMemory {
     this.limit = limit;
   }
 
-  /** A request or a response that can be closed while it waits for its client. */
+  /** A request or a response that can be ended while it waits for its client. */
   interface Transfer {
-    /** Closes the transfer soon, on its own thread. */
+    /** Ends the transfer soon, on its own thread. */
     void abort();
   }
 
@@ -53,7 +54,7 @@ final class ClientMemory {
     used.addAndGet(bytes);
   }
 
-  /** Returns true if the limit is exceeded, although transfers were closed. */
+  /** Returns true if the limit is exceeded, although transfers were ended. */
   boolean isExhausted() {
     return used.get() > limit;
   }

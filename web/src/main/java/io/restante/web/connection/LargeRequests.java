@@ -14,14 +14,13 @@ import org.xnio.XnioExecutor;
 
 /**
  * The handler that lets large sends arrive a few at a time. The others wait, and their clients wait
- * in their sockets. If all arrived at once, {@link ClientMemory} would close most of them.
+ * in their sockets. If all arrived at once, {@link ClientMemory} would refuse most of them.
  *
  * <p>No token is checked yet, so a client must not be able to stop others here. A turn ends after
  * ten seconds, and a request that gets none continues without one.
  */
 final class LargeRequests implements HttpHandler {
   private static final Duration TURN = Duration.ofSeconds(10);
-  private static final long USUAL_SEND = 2 << 20;
   private static final Pattern SEND =
       Pattern.compile("/v1/domains/[^/]+/(queues|topics)/[^/]+/(messages|events)");
   private static final Pattern BATCH =
@@ -45,7 +44,7 @@ final class LargeRequests implements HttpHandler {
 
   private static boolean isLargeSend(HttpServerExchange exchange) {
     long length = exchange.getRequestContentLength();
-    return length > USUAL_SEND
+    return length > SlowClients.USUAL_SEND
         && ArrivingRequests.mayHaveBody(exchange)
         && (SEND.matcher(exchange.getRelativePath()).matches()
             || (length > SlowClients.USUAL_BATCH

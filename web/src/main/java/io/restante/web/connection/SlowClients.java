@@ -20,6 +20,9 @@ import java.util.function.Supplier;
  */
 public final class SlowClients implements ServletExtension {
 
+  /** The limit of a request with one message, unless its target allows large messages. */
+  public static final int USUAL_SEND = 2 << 20;
+
   /** A batch up to this size does not wait for the memory for large messages. */
   public static final int USUAL_BATCH = 8 << 20;
 

@@ -9,6 +9,7 @@ import io.restante.queue.OutgoingMessage;
 import io.restante.queue.service.QueueService;
 import io.restante.ratelimit.RateLimit;
 import io.restante.web.call.QueueCall;
+import io.restante.web.connection.SlowClients;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Idempotency;
 import io.restante.web.idempotency.Responses;
@@ -40,7 +41,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Tag(name = "Messages")
 public class EnqueueResource {
   /** Enough for a body of 1 MiB, even if many of its characters are escaped. */
-  private static final int SINGLE_LIMIT = 2 << 20;
+  private static final int SINGLE_LIMIT = SlowClients.USUAL_SEND;
 
   @Inject private QueueService queues;
   @Inject private Idempotency idempotency;

@@ -12,6 +12,7 @@ import io.restante.topic.TopicAddress;
 import io.restante.topic.service.TopicService;
 import io.restante.web.call.Call;
 import io.restante.web.call.TopicCall;
+import io.restante.web.connection.SlowClients;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Idempotency;
 import io.restante.web.idempotency.Responses;
@@ -59,7 +60,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Tag(name = "Events")
 public class PublishResource {
   /** Enough for a body of 1 MiB, even if many of its characters are escaped. */
-  private static final int SINGLE_LIMIT = 2 << 20;
+  private static final int SINGLE_LIMIT = SlowClients.USUAL_SEND;
 
   @Inject private TopicService topics;
   @Inject private Idempotency idempotency;

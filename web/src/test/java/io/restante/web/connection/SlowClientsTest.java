@@ -2,6 +2,7 @@ package io.restante.web.connection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.restante.error.ErrorCode;
 import io.undertow.Undertow;
 import io.undertow.UndertowOptions;
 import io.undertow.server.HttpServerExchange;
@@ -26,12 +27,14 @@ class SlowClientsTest {
 
   private static final int[] SIZES = {0, 1, 16 << 10, (16 << 10) + 1, 300_000, 5_000_000};
   private static final int CHUNK = 160_000;
+  private static final int MEMORY = 100 << 20;
 
   private Undertow server;
 
+  private final ClientMemory memory = new ClientMemory(MEMORY);
+
   @BeforeEach
   void start() {
-    ClientMemory memory = new ClientMemory(100 << 20);
     server =
         Undertow.builder()
             .addHttpListener(0, "localhost")
@@ -56,6 +59,11 @@ class SlowClientsTest {
 
   private static void echo(HttpServerExchange exchange) throws IOException {
     exchange.startBlocking();
+    ErrorCode refusal = exchange.getAttachment(ArrivingRequests.DISCARDED);
+    if (refusal != null) {
+      exchange.setStatusCode(refusal == ErrorCode.OVERLOADED ? 503 : 413).endExchange();
+      return;
+    }
     byte[] body = exchange.getInputStream().readAllBytes();
     try (OutputStream stream = exchange.getOutputStream()) {
       for (int i = 0; i < body.length; i += CHUNK) {
@@ -88,6 +96,23 @@ class SlowClientsTest {
         assertThat(response.body()).isEqualTo(body);
       }
     }
+  }
+
+  /** The memory runs short while the body arrives, but it is never used up. */
+  @ParameterizedTest
+  @EnumSource
+  void requestThatLosesItsMemoryGetsAnAnswer(HttpClient.Version version) throws Exception {
+    HttpClient client = HttpClient.newBuilder().version(version).build();
+    HttpRequest.Builder request =
+        HttpRequest.newBuilder(uri()).header("Authorization", "any").timeout(Duration.ofMinutes(1));
+    client.send(request.build(), BodyHandlers.discarding());
+    memory.count(MEMORY * 3L / 4);
+
+    request.POST(BodyPublishers.ofByteArray(new byte[MEMORY / 5]));
+
+    assertThat(client.send(request.build(), BodyHandlers.discarding()).statusCode()).isEqualTo(503);
+    memory.count(-MEMORY * 3L / 4);
+    assertThat(client.send(request.build(), BodyHandlers.discarding()).statusCode()).isEqualTo(200);
   }
 
   private URI uri() {
