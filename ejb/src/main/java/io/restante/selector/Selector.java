@@ -3,6 +3,7 @@ package io.restante.selector;
 import io.restante.access.Protection;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.UnicodeText;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -11,6 +12,9 @@ import java.util.function.Function;
 public final class Selector {
   /** The most characters of a selector. */
   public static final int LONGEST = 1_024;
+
+  /** A receive searches for this long, even if its wait is shorter. So it misses no message. */
+  public static final Duration LONGEST_SEARCH = Duration.ofSeconds(20);
 
   /** The field that a refusal names. */
   public static final String FIELD = "selector";

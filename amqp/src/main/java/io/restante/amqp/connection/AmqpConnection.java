@@ -40,9 +40,6 @@ public final class AmqpConnection implements Peer {
   private static final Duration SHORTEST_SILENCE = Duration.ofMillis(100);
   private static final Duration IDLE_TOKEN_CHECK = Duration.ofSeconds(10);
 
-  /** The limit for a client that does not read, while the node has no memory for others. */
-  private static final Duration SHORT_STALL = Duration.ofSeconds(5);
-
   /** How long the answer to a detach, an end or a close waits for the commands of its links. */
   private static final Duration LAST_COMMANDS = Duration.ofSeconds(5);
 
@@ -68,6 +65,7 @@ public final class AmqpConnection implements Peer {
   private final FrameInput input;
   private final Login login;
   private final Links links;
+  private final Stall stall;
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
   private final Instant openedAt;
   private final long begun;
@@ -89,10 +87,6 @@ public final class AmqpConnection implements Peer {
 
   private long lastInput;
 
-  /** When the connection last had no large message to write. */
-  private long withoutLarge;
-
-  private volatile long lastProgress;
   private volatile boolean paused;
   private volatile boolean disconnected;
 
@@ -110,7 +104,7 @@ public final class AmqpConnection implements Peer {
     this.links = new Links(this);
     this.openedAt = host.shared().clock().instant();
     this.begun = now();
-    this.lastProgress = begun;
+    this.stall = new Stall(memory, host.shared(), begun);
   }
 
   private final class Violations implements FrameRules.Listener {
@@ -149,7 +143,7 @@ public final class AmqpConnection implements Peer {
   /** Notes that the socket has accepted bytes. */
   public void written(int bytes) {
     memory.add(Memory.Use.OUTPUT, -bytes);
-    lastProgress = now();
+    stall.progress(now());
     if (needsRoom || paused) {
       strand.wake();
     }
@@ -268,9 +262,7 @@ public final class AmqpConnection implements Peer {
     if (links.written()) {
       write();
     }
-    if (memory.held(Memory.Use.LARGE_LEASED) == 0) {
-      withoutLarge = now();
-    }
+    stall.afterStep(now());
     if (disconnected && !holding && input.isEmpty()) {
       end(null, Ending.BROKEN);
     }
@@ -448,7 +440,7 @@ public final class AmqpConnection implements Peer {
         continue;
       }
       if (memory.held(Memory.Use.OUTPUT) == 0) {
-        lastProgress = now();
+        stall.progress(now());
       }
       memory.add(Memory.Use.OUTPUT, bytes.remaining());
       needsRoom |= !memory.mayLease();
@@ -509,7 +501,7 @@ public final class AmqpConnection implements Peer {
               "The client has not opened the connection within 10 s."));
     } else if (state == State.OPEN) {
       engine.tick(now());
-      if (engine.hasFailed() || isStalled()) {
+      if (engine.hasFailed() || stall.isTooLong(now())) {
         fail(Conditions.of(AmqpError.RESOURCE_LIMIT_EXCEEDED, "The client does not read."));
       } else {
         links.tick();
@@ -519,18 +511,6 @@ public final class AmqpConnection implements Peer {
     if (isReading()) {
       later(TICK, this::tick);
     }
-  }
-
-  /** A closed session window is a client's right, as long as the node can afford it. */
-  private boolean isStalled() {
-    if (memory.held(Memory.Use.LARGE_LEASED) > 0 && shared().large().outgoing().hasWaiting()) {
-      return isOver(SHORT_STALL, withoutLarge)
-          && (isOver(SHORT_STALL, lastProgress) || isOver(shared().config().idle(), withoutLarge));
-    }
-    long unsent = memory.held(Memory.Use.OUTPUT);
-    return memory.isShortOfOutput()
-        ? unsent + memory.held(Memory.Use.LEASED) > 0 && isOver(SHORT_STALL, lastProgress)
-        : unsent > 0 && isOver(shared().config().idle(), lastProgress);
   }
 
   private void checkToken() {

@@ -23,9 +23,13 @@ public record PageLimit(ReceiveRequest request, int memory) {
     return isAllowed(0, bytes);
   }
 
-  /** Returns the memory for a page that begins with a message. */
-  public static int memoryFor(ReceiveRequest request, int bytes) {
-    return Math.max(request.maxBytes(), bytes);
+  /**
+   * Returns the memory without which a receive has got nothing, or 0.
+   *
+   * @param neededBytes the size of the first message if it has not fitted, else null
+   */
+  public static int missingMemory(ReceiveRequest request, boolean postponed, Integer neededBytes) {
+    return postponed && neededBytes != null ? Math.max(request.maxBytes(), neededBytes) : 0;
   }
 
   /** Returns true if the page has memory for a large message from the node. */

@@ -17,6 +17,7 @@ import io.restante.queue.message.ReceivedPage;
 import io.restante.queue.service.QueueCommands;
 import io.restante.queue.service.QueueService;
 import io.restante.queue.service.ReceiveCommand;
+import io.restante.selector.Selector;
 import io.restante.time.Deadline;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.concurrent.ManagedExecutorService;
@@ -33,9 +34,6 @@ import java.util.concurrent.CompletionStage;
  */
 @ApplicationScoped
 public class SelectedReceives {
-  /** A receive searches for this long, even if its wait is shorter. So it misses no message. */
-  public static final Duration LONGEST_SEARCH = Duration.ofSeconds(20);
-
   @Inject private QueueCommands commands;
   @Inject private QueueService queues;
   @Inject private MessageSearch search;
@@ -80,7 +78,7 @@ public class SelectedReceives {
       Caller caller, QueueAddress queue, ReceiveRequest request) {
     Asked asked = new Asked(caller, queue, request, cursors.read(caller, queue, request));
     Selection selection = asked.selection();
-    Deadline deadline = Deadline.in(LONGEST_SEARCH);
+    Deadline deadline = Deadline.in(Selector.LONGEST_SEARCH);
     while (true) {
       ReceiveCommand checked = command(asked, false);
       retry.run(() -> search.step(checked.queue(), checked.hidden(), selection));
@@ -127,7 +125,7 @@ public class SelectedReceives {
     private final Selection selection;
     private final WaitingClient client;
     private final long end;
-    private final Deadline endOfSearch = Deadline.in(LONGEST_SEARCH);
+    private final Deadline endOfSearch = Deadline.in(Selector.LONGEST_SEARCH);
 
     /** The first command also answers a repeated request, and refuses a paused queue. */
     private boolean hasRunCommand;

@@ -101,9 +101,7 @@ public record ReceiveCommand(
 
     /** Returns the memory without which the receive has got nothing, or 0. */
     public int neededMemory(ReceiveRequest request) {
-      return page.postponed() && page.neededBytes() != null
-          ? PageLimit.memoryFor(request, page.neededBytes())
-          : 0;
+      return PageLimit.missingMemory(request, page.postponed(), page.neededBytes());
     }
 
     /** Returns true if the first message is larger than the request allows. */

@@ -17,6 +17,7 @@ import io.restante.queue.MessageState;
 import io.restante.queue.ReceiveRequest;
 import io.restante.queue.Settlement;
 import io.restante.queue.message.PageLimit;
+import io.restante.selector.Selector;
 import io.restante.topic.EventDelivery;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.GroupSettings;
@@ -39,9 +40,6 @@ import java.util.function.Supplier;
  */
 @ApplicationScoped
 public class GroupService {
-  /** A receive examines events for a selector for this long, even if its wait is shorter. */
-  private static final Duration LONGEST_SEARCH = Duration.ofSeconds(20);
-
   @Inject private GroupCommands commands;
   @Inject private GroupDirectory directory;
   @Inject private GroupReader reader;
@@ -77,7 +75,7 @@ public class GroupService {
       return received.page().postponed()
           || (received.hasSelector()
               && received.page().hasMore()
-              && System.nanoTime() - deadline < LONGEST_SEARCH.toNanos());
+              && System.nanoTime() - deadline < Selector.LONGEST_SEARCH.toNanos());
     }
   }
 
@@ -87,9 +85,7 @@ public class GroupService {
     @Override
     public int neededMemory() {
       EventReceive.Page page = received.page();
-      return page.postponed() && page.neededBytes() != null
-          ? PageLimit.memoryFor(command.request(), page.neededBytes())
-          : 0;
+      return PageLimit.missingMemory(command.request(), page.postponed(), page.neededBytes());
     }
 
     @Override

@@ -14,7 +14,6 @@ import io.restante.topic.PublishedEvent;
 import io.restante.topic.group.store.GroupEntry;
 import io.restante.topic.group.store.GroupProgress;
 import io.restante.topic.group.store.UnfinishedEvent;
-import io.restante.topic.store.EventSelection;
 import io.restante.topic.store.StoredEvent;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -97,7 +96,7 @@ record ReceiveEventsCommand(
     if (!present.getAsBoolean()) {
       return received(groups, locked, EventReceive.Page.of(List.of()));
     }
-    if (EventSelection.reads(locked.settings().filter(), hidden)) {
+    if (locked.selection().reads(hidden)) {
       throw new RestanteException(
           ErrorCode.FORBIDDEN,
           "The selector of the group names a protected header. You need the capability protected:read.");

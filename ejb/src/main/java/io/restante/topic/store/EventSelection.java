@@ -43,6 +43,11 @@ public final class EventSelection {
     return selector != null;
   }
 
+  /** Returns true if the selector names a protected header. */
+  public boolean reads(Protection parts) {
+    return hasSelector() && !parts.isEmpty() && selector.reads(parts);
+  }
+
   /** Returns true if the selector of a filter names a protected header. */
   public static boolean reads(EventFilter filter, Protection parts) {
     return !parts.isEmpty()
