@@ -44,8 +44,12 @@ public class Settings {
     return value;
   }
 
+  /** For a Service {@code restante-amqp}, Kubernetes sets {@code RESTANTE_AMQP_PORT=tcp://…}. */
   private Optional<String> value(String key) {
-    return config.getOptionalValue(key, String.class).map(String::strip).filter(v -> !v.isEmpty());
+    return config
+        .getOptionalValue(key, String.class)
+        .map(String::strip)
+        .filter(v -> !v.isEmpty() && !(key.endsWith(".port") && v.startsWith("tcp://")));
   }
 
   public boolean flag(String key, boolean otherwise) {

@@ -7,7 +7,8 @@ import org.jboss.logging.Logger;
 
 /**
  * Logs failures of the database, and errors of the program. While the database is down, every
- * request fails. So each kind of failure is logged at most once in ten seconds, with a count.
+ * request fails. So such an {@link Outage} has two lines, and each other kind of failure is logged
+ * at most once in ten seconds, with a count.
  *
  * <p>The log has only error numbers and names of classes, because messages of exceptions may
  * contain data.
@@ -17,6 +18,7 @@ public final class FailureLog {
   private static final Duration INTERVAL = Duration.ofSeconds(10);
 
   private static final Map<String, Kind> KINDS = new ConcurrentHashMap<>();
+  private static final Outage OUTAGE = new Outage(System::nanoTime);
 
   private FailureLog() {}
 
@@ -28,11 +30,18 @@ public final class FailureLog {
    */
   public static void failed(String what, Throwable failure) {
     String kind = what + " failed: " + describe(failure);
-    KINDS.computeIfAbsent(kind, Kind::new).happened();
-    if (DatabaseErrors.isOfWholeDatabase(failure)) {
+    if (DatabaseErrors.isOfDatabase(failure) && DatabaseErrors.isOfWholeDatabase(failure)) {
+      OUTAGE.failed(kind).ifPresent(LOG::error);
       // The messages of all other failures may quote data.
       LOG.debug("Stack trace of a failure of the database", failure);
+    } else {
+      KINDS.computeIfAbsent(kind, Kind::new).happened();
     }
+  }
+
+  /** Notes that the database has committed a write, which may end an outage. */
+  public static void committed() {
+    OUTAGE.committed().ifPresent(LOG::info);
   }
 
   private static String describe(Throwable failure) {

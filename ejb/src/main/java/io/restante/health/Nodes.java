@@ -3,6 +3,7 @@ package io.restante.health;
 import io.restante.access.Caller;
 import io.restante.access.service.AccessControl;
 import io.restante.consistency.ConsistencyCheck;
+import io.restante.database.FailureLog;
 import io.restante.job.MaintenanceTask;
 import io.restante.node.NodeHealth;
 import io.restante.node.NodeRegistry;
@@ -45,6 +46,7 @@ public class Nodes implements OverviewPart {
             NodeStatus.valueOf(Check.worst(checks).name()),
             new StoredChecks(checks, thisNode.commit().orElse(null)).write(),
             consistency.lastEnd()));
+    FailureLog.committed();
   }
 
   /** Returns the nodes that have run within the last day, by name. */

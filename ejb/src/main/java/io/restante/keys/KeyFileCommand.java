@@ -9,8 +9,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Changes a key file from the command line, to rotate keys. The operations guide has the procedure.
- * The command prints the ids of keys, but never a key. The server reads the file when it starts.
+ * Creates and changes a key file from the command line. The operations guide has the procedure. The
+ * command prints the ids of keys, but never a key. The server reads the file when it starts.
  */
 public final class KeyFileCommand {
   static final int DONE = 0;
@@ -19,10 +19,11 @@ public final class KeyFileCommand {
 
   private static final String USAGE =
       """
-      Usage: KeyFileCommand FILE list
-                            FILE add encryption|hashing
-                            FILE primary encryption|hashing KEY
-                            FILE remove encryption|hashing KEY
+      Usage: restante keys FILE create
+                           FILE list
+                           FILE add encryption|hashing
+                           FILE primary encryption|hashing KEY
+                           FILE remove encryption|hashing KEY
       """;
 
   private final Path file;
@@ -56,6 +57,9 @@ public final class KeyFileCommand {
   }
 
   private int run(List<String> arguments) throws IOException {
+    if (arguments.size() == 2 && arguments.get(1).equals("create")) {
+      return create();
+    }
     if (!Files.isRegularFile(file)) {
       throw new IllegalArgumentException("There is no file " + file + ".");
     }
@@ -74,6 +78,14 @@ public final class KeyFileCommand {
         return misused(out);
       }
     }
+    return DONE;
+  }
+
+  private int create() {
+    if (Files.exists(file)) {
+      throw new IllegalArgumentException(file + " exists. It is unchanged.");
+    }
+    print(KeyFile.create(file));
     return DONE;
   }
 

@@ -53,6 +53,7 @@ public class NodeStart {
   private static final Logger LOG = Logger.getLogger(NodeStart.class);
   private static final Duration PAUSE = Duration.ofSeconds(1);
   private static final Duration LOG_INTERVAL = Duration.ofSeconds(10);
+  private static final Duration PROGRESS_INTERVAL = Duration.ofMinutes(1);
 
   @Inject private Start start;
   @Inject private ThisNode node;
@@ -116,7 +117,11 @@ public class NodeStart {
         attempt(PAUSE);
         return;
       } catch (TimeoutException e) {
-        LOG.debug("The schema is still being changed.");
+        // A launcher takes this line as progress.
+        if (System.nanoTime() - logged >= PROGRESS_INTERVAL.toNanos()) {
+          LOG.info("The schema is still being changed.");
+          logged = System.nanoTime();
+        }
       } catch (RuntimeException failure) {
         if (System.nanoTime() - logged >= LOG_INTERVAL.toNanos()) {
           LOG.warnf("The node waits to start. %s", problems.describe(failure));

@@ -21,10 +21,18 @@ public class ThisNode {
   /** For the container. */
   protected ThisNode() {}
 
-  /** The name is the transaction manager's node identifier ({@code 50-transactions.cli}). */
+  /**
+   * The name is the transaction manager's node identifier ({@code 50-transactions.cli}). If that
+   * would be too long, the launcher shortens it, and passes the whole name in a property.
+   */
   @Inject
   public ThisNode(Settings settings) {
-    name = settings.text("jboss.tx.node.id").or(() -> settings.text("RESTANTE_NODE")).orElse("1");
+    name =
+        settings
+            .text("restante.node.name")
+            .or(() -> settings.text("jboss.tx.node.id"))
+            .or(() -> settings.text("RESTANTE_NODE"))
+            .orElse("1");
   }
 
   /** Returns the value of {@code RESTANTE_NODE}. */

@@ -39,6 +39,7 @@ public class Arrivals {
   private static final Logger LOG = Logger.getLogger(Arrivals.class);
   private static final Duration INTERVAL = Duration.ofMillis(40);
   private static final Duration AFTER_FAILURE = Duration.ofSeconds(1);
+  private static final Duration SUSPENSION_CHECK = Duration.ofSeconds(1);
 
   /** The greatest number of one kind in a comparison. The next comparisons read the others. */
   private static final int RESOURCES = 1_000;
@@ -49,6 +50,8 @@ public class Arrivals {
   private final Map<ResourceKind, Map<ResourceId, Set<Waiter>>> waiting = new ConcurrentHashMap<>();
   private final Map<ResourceKind, Iterator<ResourceId>> unread = new EnumMap<>(ResourceKind.class);
   private ExecutorService thread;
+  private long suspensionChecked = System.nanoTime();
+  private boolean suspended;
 
   /** For the container. */
   protected Arrivals() {}
@@ -110,6 +113,7 @@ public class Arrivals {
     Duration pause = AFTER_FAILURE;
     long begun = System.nanoTime();
     try {
+      noticeSuspension(begun);
       notifyOfOtherNodes();
       // Slow queries get at least half of the interval between them.
       pause = INTERVAL.minusNanos(Math.min(System.nanoTime() - begun, INTERVAL.toNanos() / 2));
@@ -122,6 +126,19 @@ public class Arrivals {
       }
     } finally {
       compareIn(pause);
+    }
+  }
+
+  /** Ends all waits when a suspension begins, because the stop of a node waits for its requests. */
+  private void noticeSuspension(long now) {
+    if (now - suspensionChecked < SUSPENSION_CHECK.toNanos()) {
+      return;
+    }
+    suspensionChecked = now;
+    boolean before = suspended;
+    suspended = !waiting.values().stream().allMatch(Map::isEmpty) && Suspension.hasBegun();
+    if (suspended && !before) {
+      waiting.values().forEach(ofKind -> ofKind.keySet().forEach(this::committed));
     }
   }
 

@@ -11,6 +11,8 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Reads that wait until there is something to read. While a read waits, it holds no thread and no
@@ -60,23 +62,33 @@ public class LongPolls {
     return waiter
         .await(attempt.sequence(), left)
         .thenComposeAsync(nothing -> run(poll, deadline), executor)
-        .exceptionallyCompose(LongPolls::unavailableIfStopping);
+        .exceptionallyCompose(emptyIfStopping(attempt::result));
+  }
+
+  /** Ends a wait like one whose time is over, if the server is suspended or stops. */
+  public static <T> Function<Throwable, CompletionStage<T>> emptyIfStopping(Supplier<T> empty) {
+    return failure ->
+        isStopping(failure)
+            ? CompletableFuture.completedStage(empty.get())
+            : CompletableFuture.failedStage(failure);
   }
 
   /**
-   * Returns UNAVAILABLE if the server stops while a request waits, so that the caller can ask
-   * another node.
+   * Returns UNAVAILABLE if the server stops before a request has found out whether there is
+   * something to read, so that the caller can ask another node.
    */
   public static <T> CompletionStage<T> unavailableIfStopping(Throwable failure) {
-    boolean stopping =
-        failure instanceof RejectedExecutionException
-            || failure.getCause() instanceof RejectedExecutionException;
     return CompletableFuture.failedStage(
-        stopping
+        isStopping(failure)
             ? new RestanteException(
                 ErrorCode.UNAVAILABLE,
                 "The server is stopping. Repeat the request.",
                 Duration.ofSeconds(1))
             : failure);
+  }
+
+  private static boolean isStopping(Throwable failure) {
+    return failure instanceof RejectedExecutionException
+        || failure.getCause() instanceof RejectedExecutionException;
   }
 }

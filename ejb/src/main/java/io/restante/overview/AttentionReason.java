@@ -6,6 +6,8 @@ public enum AttentionReason {
   DEAD_LETTERS,
   /** Messages have been ready for five minutes, and none was received. */
   NOT_RECEIVED,
+  /** Messages wait behind dead letters with their ordering keys. */
+  KEYS_BLOCKED,
   /** The counters do not match the rows. */
   INCONSISTENT,
   /** A schedule, a saga, a forward, a push or a webhook cannot send. */

@@ -123,14 +123,21 @@ public class Push {
         : keys.decrypt(headers, purposeOfHeaders(url)).map(PushHeaders::parse);
   }
 
-  /** Replaces the settings, and ends the back-off. Returns the secret if it is new. */
+  /** Replaces the settings, and ends the back-off. Returns the secret if it has created one. */
   Optional<PushSecret> replace(PushRequest wanted, Caller caller, Keys keys, Instant now) {
     WebhookUrl url = WebhookUrl.parse(wanted.url());
     Optional<PushTarget> present = target(keys);
+    boolean generates = wanted.secret() == null && (present.isEmpty() || wanted.newSecret());
+    PushSecret secret =
+        generates
+            ? PushSecret.generate()
+            : Optional.ofNullable(wanted.secret())
+                .map(PushSecret::new)
+                .orElseGet(() -> present.orElseThrow().secret());
     PushTarget next =
         present
-            .map(before -> before.change(url, wanted.newSecret(), now))
-            .orElseGet(() -> PushTarget.withNewSecret(url));
+            .map(before -> before.change(url, secret, now))
+            .orElseGet(() -> PushTarget.first(url, secret));
     if (wanted.headers() != null) {
       next = next.withHeaders(PushHeaders.of(wanted.headers()));
     } else if (headers != null && present.filter(before -> before.url().equals(url)).isEmpty()) {
@@ -147,7 +154,7 @@ public class Push {
     concurrency = wanted.concurrency();
     runsAs = caller.principalId();
     backOff = backOff.ended();
-    return present.isEmpty() || wanted.newSecret() ? Optional.of(next.secret()) : Optional.empty();
+    return generates ? Optional.of(secret) : Optional.empty();
   }
 
   /** Encrypts the target with the current key. Returns its size, or 0 if it is damaged. */

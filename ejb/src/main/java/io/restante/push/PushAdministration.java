@@ -90,7 +90,8 @@ public class PushAdministration {
             .withDetail(
                 "to "
                     + WebhookUrl.parse(wanted.url())
-                    + (secret.isPresent() ? ", new secret" : "")));
+                    + (secret.isPresent() ? ", new secret" : "")
+                    + (wanted.secret() == null ? "" : ", given secret")));
     return new Change<>(
         push.state(address, keys, secret.map(PushSecret::text).orElse(null)), present.isEmpty());
   }

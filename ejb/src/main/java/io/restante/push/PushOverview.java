@@ -19,7 +19,7 @@ class PushOverview implements OverviewPart {
   public void addTo(Survey survey) {
     survey
         .rows("queues", "push p STRAIGHT_JOIN queue r ON r.id = p.queue_id", "r.id", "r.name")
-        .granted(List.of(Capability.QUEUE_MANAGE), "r.name")
+        .granted(List.of(Capability.QUEUE_MANAGE, Capability.QUEUE_INSPECT), "r.name")
         .check(FAILING);
     survey
         .rows(

@@ -10,6 +10,7 @@ import java.util.Map;
  * @param concurrency the most calls at the same time, on each node
  * @param newSecret whether a push that exists gets another secret
  * @param headers the headers of each call. Null keeps them, because a caller cannot read them back
+ * @param secret the key that signs the calls. Null keeps it, or lets Restante create one
  */
 public record PushRequest(
     String url,
@@ -17,7 +18,8 @@ public record PushRequest(
     Integer timeoutSeconds,
     Integer concurrency,
     Boolean newSecret,
-    Map<String, String> headers) {
+    Map<String, String> headers,
+    String secret) {
   static final int LONGEST_TIMEOUT_SECONDS = 600;
   private static final int MOST_CALLS = 32;
 
@@ -31,6 +33,10 @@ public record PushRequest(
     concurrency = within("concurrency", concurrency, 8, MOST_CALLS);
     newSecret = Boolean.TRUE.equals(newSecret);
     headers = headers == null ? null : PushHeaders.of(headers).values();
+    secret = secret == null ? null : PushSecret.of(secret).text();
+    if (secret != null && newSecret) {
+      throw new ValidationFailedException("secret and newSecret", "exclude each other");
+    }
     // The normal form may have one more character, and must be read again.
     WebhookUrl.parse(url);
   }

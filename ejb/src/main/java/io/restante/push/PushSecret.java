@@ -2,6 +2,7 @@ package io.restante.push;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.restante.error.ValidationFailedException;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.Base64;
@@ -19,6 +20,24 @@ record PushSecret(String text) {
     byte[] key = new byte[BYTES];
     RANDOM.nextBytes(key);
     return new PushSecret(PREFIX + Base64.getEncoder().encodeToString(key));
+  }
+
+  /**
+   * Returns a secret that a caller has chosen. Standard Webhooks allows 24 to 64 bytes.
+   *
+   * @throws ValidationFailedException if it has another form
+   */
+  static PushSecret of(String given) {
+    String text = given.strip();
+    try {
+      byte[] key = Base64.getDecoder().decode(text.replaceFirst("^" + PREFIX, ""));
+      if (key.length >= 24 && key.length <= 64) {
+        return new PushSecret(PREFIX + Base64.getEncoder().encodeToString(key));
+      }
+    } catch (IllegalArgumentException malformed) {
+      // Its message would quote a character of the secret.
+    }
+    throw new ValidationFailedException("secret", "must be whsec_ and 24 to 64 bytes in base64");
   }
 
   /** Returns one entry of the header {@code webhook-signature}. */

@@ -20,8 +20,7 @@ record PushTarget(
   private static final Duration OVERLAP = Duration.ofDays(1);
   private static final String BETWEEN = "\n";
 
-  static PushTarget withNewSecret(WebhookUrl url) {
-    PushSecret secret = PushSecret.generate();
+  static PushTarget first(WebhookUrl url, PushSecret secret) {
     return new PushTarget(url, secret, secret, Instant.EPOCH, PushHeaders.NONE);
   }
 
@@ -41,10 +40,10 @@ record PushTarget(
         .getBytes(US_ASCII);
   }
 
-  PushTarget change(WebhookUrl other, boolean newSecret, Instant now) {
-    return newSecret
-        ? new PushTarget(other, PushSecret.generate(), secret, now.plus(OVERLAP), headers)
-        : new PushTarget(other, secret, former, formerUntil, headers);
+  PushTarget change(WebhookUrl other, PushSecret next, Instant now) {
+    return next.equals(secret)
+        ? new PushTarget(other, secret, former, formerUntil, headers)
+        : new PushTarget(other, next, secret, now.plus(OVERLAP), headers);
   }
 
   PushTarget withHeaders(PushHeaders others) {

@@ -130,7 +130,13 @@ class PushAnswersTest {
     rig.put(
         queue,
         new PushRequest(
-            url(), PushBody.PAYLOAD, null, null, null, Map.of("Authorization", " Bearer a:b\n")));
+            url(),
+            PushBody.PAYLOAD,
+            null,
+            null,
+            null,
+            Map.of("Authorization", " Bearer a:b\n"),
+            null));
 
     rig.tickAndRun();
 
@@ -165,7 +171,7 @@ class PushAnswersTest {
   void callWithoutAnAnswerInTimeCountsAnAttempt() {
     handler = call -> client.timeOut.run();
     queue.send(1);
-    rig.put(queue, new PushRequest(url(), null, 600, null, null, null));
+    rig.put(queue, new PushRequest(url(), null, 600, null, null, null, null));
 
     rig.tickAndRun();
 

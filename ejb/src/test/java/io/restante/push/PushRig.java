@@ -133,7 +133,7 @@ final class PushRig {
 
   /** Creates or replaces a push. As on a server, no node is notified. */
   void put(MemoryQueue queue, String url, int concurrency) {
-    put(queue, new PushRequest(url, null, null, concurrency, null, null));
+    put(queue, new PushRequest(url, null, null, concurrency, null, null, null));
   }
 
   void put(MemoryQueue queue, PushRequest request) {

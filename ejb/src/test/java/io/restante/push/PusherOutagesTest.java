@@ -170,7 +170,7 @@ class PusherOutagesTest extends PusherCase {
   @Test
   void callThatTakesLongerThanALeaseKeepsItsMessage() {
     source.send(1);
-    rig.put(source, new PushRequest(URL, null, 600, null, null, null));
+    rig.put(source, new PushRequest(URL, null, 600, null, null, null, null));
     rig.tickAndRun();
 
     rig.pass(599);

@@ -24,6 +24,7 @@ import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.metrics.Meters;
 import io.restante.node.ThisNode;
+import io.restante.notification.Suspension;
 import io.restante.ratelimit.RateLimit;
 import io.restante.ratelimit.RateLimits;
 import io.restante.time.StopLimit;
@@ -33,7 +34,6 @@ import jakarta.annotation.Resource;
 import jakarta.enterprise.concurrent.ManagedThreadFactory;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.lang.management.ManagementFactory;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Comparator;
@@ -49,8 +49,6 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import javax.management.JMException;
-import javax.management.ObjectName;
 import org.jboss.logging.Logger;
 
 /** The AMQP connections of this node, and their threads. */
@@ -240,21 +238,11 @@ public class AmqpNode {
             .toArray(CompletableFuture<?>[]::new));
   }
 
-  /**
-   * WildFly tells an application nothing of a suspension, but its management model has the state.
-   */
   private void noticeSuspension() {
     if (connections.isEmpty() && !suspended) {
       return;
     }
-    try {
-      Object state =
-          ManagementFactory.getPlatformMBeanServer()
-              .getAttribute(new ObjectName("jboss.as:management-root=server"), "suspendState");
-      suspended = !"RUNNING".equals(state);
-    } catch (JMException | RuntimeException unknown) {
-      LOG.debug("The server does not show whether it is suspended.", unknown);
-    }
+    suspended = Suspension.hasBegun();
     if (suspended) {
       var unused = closeAll("The node is suspended.");
     }

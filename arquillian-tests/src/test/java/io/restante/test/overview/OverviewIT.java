@@ -207,8 +207,42 @@ record OverviewIT(TestDomain domain) {
                 .path("total")
                 .asInt())
         .isZero();
+    RestClient reader = domain.principal(domain.grant("queue:inspect", "queues/source")).client();
+    assertThat(attention(reader)).containsExactly("FAILING queues/source RESOURCE_EXHAUSTED");
+    assertThat(get(reader, "/queues/source").at("/failingSenders/0/kind").asText())
+        .isEqualTo("forward");
     admin.delete(path("/schedules/once")).expect(204);
     admin.with("If-Match", "\"1\"").post(path("/sagas/refused/complete"), Map.of()).expect(200);
+  }
+
+  @Test
+  @Tag("slow")
+  void keysThatWaitBehindDeadLettersNeedAttention() {
+    RestQueue queue =
+        RestQueue.in(
+            domain, Map.of("maxAttempts", 1, "ordering", "STRICT_PER_KEY", "parkedHead", "BLOCK"));
+    Stream.of("a1", "b1").forEach(id -> queue.enqueueOrdered(id, id.substring(0, 1)).expect(201));
+    queue.parkAll();
+    queue.enqueueOrdered("c1", "c").expect(201);
+    assertThat(attention(domain.admin())).noneMatch(entry -> entry.startsWith("KEYS_BLOCKED"));
+
+    Stream.of("a2", "a3").forEach(id -> queue.enqueueOrdered(id, "a").expect(201));
+    assertThat(attention(domain.admin())).contains("KEYS_BLOCKED " + queue.resource() + " 1");
+
+    queue.act("cancel", "a1").expect(200);
+    assertThat(attention(domain.admin())).noneMatch(entry -> entry.startsWith("KEYS_BLOCKED"));
+  }
+
+  @Test
+  @Tag("slow")
+  void releaseKeepsTheAgeOfAQueue() {
+    RestQueue queue = queue("old", Map.of(), 1);
+    Rounds.runAfter(Duration.ofMinutes(6));
+
+    queue.result("release", queue.take());
+    Rounds.next();
+
+    assertThat(queue.counter("oldestSeconds")).isGreaterThanOrEqualTo(360);
   }
 
   @Test

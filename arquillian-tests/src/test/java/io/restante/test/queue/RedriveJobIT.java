@@ -125,6 +125,7 @@ class RedriveJobIT {
 
     assertThat(done.path("redriven").asLong()).isEqualTo(2);
     assertThat(done.path("skipped").asLong()).isEqualTo(1);
+    assertThat(done.path("skippedFor")).hasToString("{\"EXPIRED\":1}");
     assertThat(queue.state("A-1")).isEqualTo("DEAD_LETTERED");
     assertThat(queue.counter("deadLetterMessages")).isEqualTo(1);
   }

@@ -24,6 +24,8 @@ public final class ScheduleCalls {
           // A change, a run and a backfill also need the grant to send to the target.
           new Sample("PUT", SCHEDULE, MANAGE, "{\"catchUp\":3}"),
           new Sample("GET", SCHEDULE, MANAGE, null),
+          // This also needs the grant to read the target.
+          new Sample("GET", SCHEDULE + "/item", MANAGE, null),
           new Sample("DELETE", SCHEDULE, MANAGE, null),
           new Sample("POST", SCHEDULE + "/pause", MANAGE, "{\"note\":\"stocktaking\"}"),
           new Sample("POST", SCHEDULE + "/resume", MANAGE, null),

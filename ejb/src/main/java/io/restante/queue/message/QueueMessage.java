@@ -303,11 +303,15 @@ public record QueueMessage(
     return with(status.become(MessageState.LEASED, endOfLease(length, now)));
   }
 
-  /** Returns the message to its old place. The attempt does not count. */
+  /**
+   * Returns the message to its old place. The attempt does not count. If this is the place that the
+   * message got when it was sent, it also keeps its age.
+   */
   public QueueMessage release(long fence, QueueCounterRow counters, Instant now) {
     requireLeased(fence, now);
     counters.endLease(bytes);
-    return with(status.withAttempts(attempts() - 1).become(MessageState.READY, now));
+    Instant since = place() == sequence() ? enqueuedAt : now;
+    return with(status.withAttempts(attempts() - 1).become(MessageState.READY, since));
   }
 
   /**

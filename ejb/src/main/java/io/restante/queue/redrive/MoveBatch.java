@@ -46,6 +46,11 @@ final class MoveBatch implements Function<QueueMessage, Outcome> {
       requireGrants.run();
     }
     bytes += message.bytes();
-    return refusal == null ? Outcome.REDRIVEN : Outcome.SKIPPED;
+    if (refusal == null) {
+      return Outcome.REDRIVEN;
+    }
+    return message.isExpired(move.source().now())
+        ? Outcome.EXPIRED
+        : Outcome.refused(refusal.code());
   }
 }

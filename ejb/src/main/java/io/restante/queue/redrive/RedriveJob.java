@@ -1,5 +1,6 @@
 package io.restante.queue.redrive;
 
+import io.restante.error.ErrorCode;
 import io.restante.queue.message.QueueMessage;
 import io.restante.queue.store.MessageListStore;
 import io.restante.queue.store.QueueEntry;
@@ -11,7 +12,11 @@ import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A redrive job and its progress. The progress changes in the transaction that redrives the
@@ -80,6 +85,10 @@ class RedriveJob {
 
   private long redriven;
   private long skipped;
+
+  /** Reasons with their counts. The messages that an earlier build has skipped have none. */
+  @Column(name = "skipped_for")
+  private String skippedFor;
 
   @Column(name = "created_at", updatable = false)
   private Instant createdAt;
@@ -162,12 +171,21 @@ class RedriveJob {
     return finishedAt != null;
   }
 
-  /** The result for one message. */
-  enum Outcome {
-    REDRIVEN,
-    SKIPPED,
+  /**
+   * The result for one message.
+   *
+   * @param skippedFor why the message stays parked, or null
+   */
+  record Outcome(boolean redriven, String skippedFor) {
+    static final Outcome REDRIVEN = new Outcome(true, null);
+    static final Outcome EXPIRED = new Outcome(false, "EXPIRED");
+
     /** The batch ends before the message. */
-    LATER
+    static final Outcome LATER = new Outcome(false, null);
+
+    static Outcome refused(ErrorCode code) {
+      return new Outcome(false, code.name());
+    }
   }
 
   /**
@@ -190,11 +208,14 @@ class RedriveJob {
       // A message that became pending after the start may be one that this job has redriven.
       if (filter.accepts(read) && !(pending && read.status().time().isAfter(createdAt))) {
         Outcome outcome = redrive.apply(read);
-        if (outcome == Outcome.LATER) {
+        if (outcome.equals(Outcome.LATER)) {
           break;
         }
-        redrivenNow += outcome == Outcome.REDRIVEN ? 1 : 0;
-        skipped += outcome == Outcome.SKIPPED ? 1 : 0;
+        if (outcome.redriven()) {
+          redrivenNow++;
+        } else {
+          skip(outcome.skippedFor());
+        }
       }
       seen++;
       advance(pending, pending ? read.sequence() : read.place());
@@ -211,6 +232,22 @@ class RedriveJob {
     } else if (ratePerSecond != null) {
       scheduleNext(redrivenNow, now);
     }
+  }
+
+  private void skip(String why) {
+    Map<String, Long> counts = skipReasons();
+    counts.merge(why, 1L, Long::sum);
+    skippedFor = counts.entrySet().stream().map(Object::toString).collect(Collectors.joining(","));
+    skipped++;
+  }
+
+  private Map<String, Long> skipReasons() {
+    Map<String, Long> counts = new TreeMap<>();
+    Stream.ofNullable(skippedFor)
+        .flatMap(all -> Stream.of(all.split(",", -1)))
+        .map(each -> each.split("=", 2))
+        .forEach(parts -> counts.put(parts[0], Long.valueOf(parts[1])));
+    return counts;
   }
 
   private void advance(boolean pending, long done) {
@@ -274,7 +311,7 @@ class RedriveJob {
 
   RedriveProgress progress() {
     return new RedriveProgress(
-        redriveId, options(), redriven, skipped, createdAt, finishedAt, stopped);
+        redriveId, options(), redriven, skipped, skipReasons(), createdAt, finishedAt, stopped);
   }
 
   RedriveOptions options() {

@@ -1,6 +1,7 @@
 package io.restante.queue.redrive;
 
 import java.time.Instant;
+import java.util.Map;
 
 /**
  * A redrive job and its progress.
@@ -8,6 +9,7 @@ import java.time.Instant;
  * @param redriven the messages that were returned to the queue, or moved
  * @param skipped the selected messages that have expired or that the target has refused. They stay
  *     parked
+ * @param skippedFor their numbers by reason: EXPIRED, or the code of a refusal
  * @param finishedAt null while the job runs
  * @param stopped whether an operator has ended the job
  */
@@ -16,6 +18,7 @@ public record RedriveProgress(
     RedriveOptions options,
     long redriven,
     long skipped,
+    Map<String, Long> skippedFor,
     Instant createdAt,
     Instant finishedAt,
     boolean stopped) {}

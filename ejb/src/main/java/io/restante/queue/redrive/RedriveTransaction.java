@@ -11,6 +11,7 @@ import io.restante.queue.MessageState;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.message.QueueMessage;
 import io.restante.queue.redrive.RedriveJob.Outcome;
+import io.restante.queue.service.LockedQueue;
 import io.restante.queue.service.MessageChangeCommands;
 import io.restante.queue.service.QueueChange;
 import io.restante.queue.store.MessageFilter;
@@ -126,9 +127,13 @@ public class RedriveTransaction {
                     queue.now(),
                     next ->
                         read ->
-                            to == null && queue.redrive(read)
-                                ? Outcome.REDRIVEN
-                                : Outcome.SKIPPED)));
+                            to == null
+                                ? redrive(queue, read)
+                                : Outcome.refused(ErrorCode.NOT_FOUND))));
+  }
+
+  private static Outcome redrive(LockedQueue queue, QueueMessage read) {
+    return queue.redrive(read) ? Outcome.REDRIVEN : Outcome.EXPIRED;
   }
 
   private void requireGrants(Caller caller, QueueEntry source, QueueAddress to) {

@@ -196,19 +196,19 @@ public class SelectedReceives {
 
     private CompletionStage<ReceivedPage> again(Arrivals.Waiter waiter) {
       waiter.leave();
-      return next(CompletableFuture.completedStage(null));
+      return next(CompletableFuture.completedStage(null))
+          .exceptionallyCompose(LongPolls::unavailableIfStopping);
     }
 
     private CompletionStage<ReceivedPage> afterArrival(
         Arrivals.Waiter waiter, QueueCounterRow before, Duration pause) {
       client.waits(waiter::complete);
-      return next(waiter.await(before.arrivals(), pause));
+      return next(waiter.await(before.arrivals(), pause))
+          .exceptionallyCompose(LongPolls.emptyIfStopping(() -> ReceivedPage.EMPTY));
     }
 
     private CompletionStage<ReceivedPage> next(CompletionStage<Void> signal) {
-      return signal
-          .thenComposeAsync(nothing -> round(), client.executor(executor))
-          .exceptionallyCompose(LongPolls::unavailableIfStopping);
+      return signal.thenComposeAsync(nothing -> round(), client.executor(executor));
     }
 
     private Duration left() {

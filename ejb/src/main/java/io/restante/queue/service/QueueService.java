@@ -276,7 +276,7 @@ public class QueueService {
     return waiter
         .await(received.arrivals(), received.pause(clock.instant(), poll.left()))
         .thenComposeAsync(nothing -> poll(poll), poll.client().executor(executor))
-        .exceptionallyCompose(LongPolls::unavailableIfStopping);
+        .exceptionallyCompose(LongPolls.emptyIfStopping(() -> ReceivedPage.EMPTY));
   }
 
   private static String resource(List<Decision<OutgoingMessage>> messages) {

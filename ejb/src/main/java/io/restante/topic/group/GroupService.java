@@ -197,18 +197,23 @@ public class GroupService {
             attempt -> {
               ReceiveEventsCommand command = attempt.command();
               ReceiveEventsCommand.Received received = attempt.received();
+              Supplier<Deliveries> answer =
+                  () ->
+                      new Deliveries(
+                          commands.deliveries(command, received),
+                          commands.pageToken(command, received));
               if (attempt.hasMessages() || !(waits || poll.continuesAfter(received))) {
-                return CompletableFuture.completedStage(
-                    new Deliveries(
-                        commands.deliveries(command, received),
-                        commands.pageToken(command, received)));
+                return CompletableFuture.completedStage(answer.get());
               }
               poll.client().waits(listeners.group::complete);
               return listeners
                   .await(received, pause(poll.left(), received))
                   .thenComposeAsync(
                       examined -> poll(poll, examined), poll.client().executor(executor))
-                  .exceptionallyCompose(LongPolls::unavailableIfStopping);
+                  .exceptionallyCompose(
+                      poll.continuesAfter(received)
+                          ? LongPolls::unavailableIfStopping
+                          : LongPolls.emptyIfStopping(answer));
             })
         .whenComplete((deliveries, failure) -> listeners.leave());
   }

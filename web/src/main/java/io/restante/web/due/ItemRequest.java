@@ -7,6 +7,7 @@ import io.restante.queue.Subqueue;
 import io.restante.topic.EventDetails;
 import io.restante.web.json.RawJson;
 import io.restante.web.mailbox.SubmitRequest;
+import java.util.Base64;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -43,6 +44,74 @@ public record ItemRequest(
    */
   public static SendItem toItem(String field, ItemRequest request) {
     return request == null ? null : request.convert(field);
+  }
+
+  /** Returns a stored item in the form of its request. */
+  public static ItemRequest of(SendItem item) {
+    if (item instanceof SendItem.ToQueue m) {
+      Subqueue lane = m.subqueue();
+      return new ItemRequest(
+          m.queue(),
+          null,
+          null,
+          new RawJson(m.payload()),
+          m.headers(),
+          m.orderingKey(),
+          lane.priorityUnlessPlain(),
+          lane.fairnessKey(),
+          null,
+          null,
+          m.contentType(),
+          null,
+          null,
+          null,
+          null,
+          null,
+          null,
+          null);
+    }
+    if (item instanceof SendItem.ToTopic e) {
+      EventDetails details = e.details();
+      return new ItemRequest(
+          null,
+          null,
+          e.topic(),
+          new RawJson(e.payload()),
+          e.headers(),
+          null,
+          null,
+          null,
+          null,
+          null,
+          e.contentType(),
+          null,
+          null,
+          e.type(),
+          e.key(),
+          details.schemaVersion(),
+          details.correlationId(),
+          details.causationId());
+    }
+    SendItem.ToMailbox e = (SendItem.ToMailbox) item;
+    return new ItemRequest(
+        null,
+        e.mailbox(),
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        Base64.getEncoder().encodeToString(e.body()),
+        e.protocolVersion(),
+        e.contentType(),
+        e.ttlSeconds(),
+        e.acknowledgeTo(),
+        null,
+        null,
+        null,
+        null,
+        null);
   }
 
   private SendItem convert(String field) {

@@ -7,6 +7,7 @@ import io.restante.idempotency.StoredAnswer;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.QueueState;
 import io.restante.queue.administration.QueueAdministration;
+import io.restante.queue.diagnosis.FailingSenders;
 import io.restante.resource.Change;
 import io.restante.web.call.QueueCall;
 import io.restante.web.error.OpenApiRefusals;
@@ -42,6 +43,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Tag(name = "Queues")
 public class QueueResource {
   @Inject private QueueAdministration queues;
+  @Inject private FailingSenders senders;
   @Inject private Writes writes;
 
   @PUT
@@ -79,7 +81,8 @@ public class QueueResource {
   @GET
   @Operation(operationId = "getQueue", summary = "Show a queue and its counters")
   public QueueView get(@BeanParam QueueCall call) {
-    return QueueView.of(queues.get(call.caller(), call.address()));
+    return QueueView.of(
+        queues.get(call.caller(), call.address()), senders.of(call.caller(), call.address()));
   }
 
   @DELETE

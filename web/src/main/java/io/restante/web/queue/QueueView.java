@@ -7,11 +7,13 @@ import io.restante.queue.QueueCounters;
 import io.restante.queue.QueuePolicy;
 import io.restante.queue.QueueState;
 import io.restante.queue.administration.ListedQueue;
+import io.restante.queue.diagnosis.FailingSender;
 import io.restante.resource.ResourcePage;
 import io.restante.web.json.ProtectedParts;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /**
@@ -19,6 +21,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
  *
  * @param inconsistent true if the counters do not match the messages. Then the queue accepts no
  *     writes until it is repaired
+ * @param failingSenders only in the answer to a GET of one queue, and absent if there is none
  * @param sentPerMinute only in lists, as are the components after it
  */
 @Schema(name = "Queue")
@@ -32,19 +35,20 @@ public record QueueView(
     @JsonUnwrapped QueueBacklog backlog,
     Instant createdAt,
     @JsonProperty("protected") ProtectedParts protection,
+    List<FailingSender> failingSenders,
     Long sentPerMinute,
     Long finishedPerMinute,
     ListedQueue.ForwardHealth forward) {
   static QueueView of(QueueState state) {
-    return of(state, null, null, null);
+    return of(state, List.of());
   }
 
-  private static QueueView of(ListedQueue listed) {
-    return of(listed.state(), listed.sentPerMinute(), listed.finishedPerMinute(), listed.forward());
+  static QueueView of(QueueState state, List<FailingSender> failing) {
+    return of(state, failing.isEmpty() ? null : failing, Optional.empty());
   }
 
   private static QueueView of(
-      QueueState state, Long sent, Long finished, ListedQueue.ForwardHealth forward) {
+      QueueState state, List<FailingSender> failing, Optional<ListedQueue> listed) {
     return new QueueView(
         state.address().domain(),
         state.address().queue(),
@@ -55,9 +59,10 @@ public record QueueView(
         state.backlog(),
         state.createdAt(),
         ProtectedParts.of(state.protection()),
-        sent,
-        finished,
-        forward);
+        failing,
+        listed.map(ListedQueue::sentPerMinute).orElse(null),
+        listed.map(ListedQueue::finishedPerMinute).orElse(null),
+        listed.map(ListedQueue::forward).orElse(null));
   }
 
   /** Shows a limit that the queue does not have as 0, which is also how a request removes it. */
@@ -77,7 +82,9 @@ public record QueueView(
   public record Page(List<QueueView> queues, long total, boolean hasMore, String nextCursor) {
     static Page of(ResourcePage<ListedQueue> page) {
       return new Page(
-          page.items().stream().map(QueueView::of).toList(),
+          page.items().stream()
+              .map(listed -> QueueView.of(listed.state(), null, Optional.of(listed)))
+              .toList(),
           page.total(),
           page.hasMore(),
           page.nextCursor());

@@ -9,6 +9,7 @@ import io.undertow.util.HttpString;
 import io.undertow.util.Methods;
 import jakarta.servlet.ServletContext;
 import jakarta.ws.rs.core.MediaType;
+import java.util.regex.Pattern;
 
 /**
  * The extension that changes the headers of every request and response. It runs before any other
@@ -17,6 +18,8 @@ import jakarta.ws.rs.core.MediaType;
  * server logs malformed ones.
  */
 public class ApiHeaders implements ServletExtension {
+  private static final Pattern SPACED_DOTS = Pattern.compile("/%20(\\.\\.?)(?=/|$)");
+
   @Override
   public void handleDeployment(DeploymentInfo deployment, ServletContext context) {
     deployment.addInitialHandlerChainWrapper(
@@ -24,6 +27,7 @@ public class ApiHeaders implements ServletExtension {
             exchange -> {
               exchange.getRequestHeaders().remove(Headers.COOKIE);
               takeSegmentsWhole(exchange);
+              restoreDots(exchange);
               if (exchange.getRequestMethod().equals(Methods.GET)) {
                 exchange.addResponseCommitListener(ApiHeaders::describeStream);
               }
@@ -40,6 +44,19 @@ public class ApiHeaders implements ServletExtension {
     String uri = exchange.getRequestURI();
     if (uri.indexOf(';') >= 0) {
       exchange.setRequestURI(uri.replace(";", "%3B"), exchange.isHostIncludedInRequestURI());
+    }
+  }
+
+  /**
+   * Browsers and proxies resolve the ids {@code .} and {@code ..} in a path, even if they are
+   * encoded. So a client may put a space before them, which no id can have.
+   */
+  private static void restoreDots(HttpServerExchange exchange) {
+    String uri = exchange.getRequestURI();
+    if (uri.contains("/%20.")) {
+      exchange.setRequestURI(
+          SPACED_DOTS.matcher(uri).replaceAll(dots -> '/' + dots.group(1).replace(".", "%2E")),
+          exchange.isHostIncludedInRequestURI());
     }
   }
 

@@ -2,6 +2,7 @@ package io.restante.web.schedule;
 
 import io.restante.access.Capability;
 import io.restante.access.service.Authorization;
+import io.restante.database.TransactionRetry;
 import io.restante.error.NotFoundException;
 import io.restante.resource.Change;
 import io.restante.resource.ResourceLists;
@@ -11,9 +12,11 @@ import io.restante.schedule.ScheduleDetails;
 import io.restante.schedule.ScheduleState;
 import io.restante.schedule.Schedules;
 import io.restante.schedule.service.ScheduleAdministration;
+import io.restante.schedule.service.ScheduleItems;
 import io.restante.schedule.service.ScheduleList;
 import io.restante.web.call.Call;
 import io.restante.web.call.ScheduleCall;
+import io.restante.web.due.ItemRequest;
 import io.restante.web.due.StateListParameters;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Responses;
@@ -53,6 +56,8 @@ public class ScheduleResource {
 
   @Inject private Schedules schedules;
   @Inject private ScheduleAdministration administration;
+  @Inject private ScheduleItems items;
+  @Inject private TransactionRetry retry;
   @Inject private ResourceLists lists;
   @Inject private Writes writes;
   @Inject private Clock clock;
@@ -118,6 +123,17 @@ public class ScheduleResource {
         .find(call.caller(), call.address())
         .map(ScheduleView::of)
         .orElseThrow(NotFoundException::new);
+  }
+
+  @GET
+  @Path("{schedule}/item")
+  @Extension(name = OpenApiRefusals.ALSO, value = "STORAGE_DAMAGED")
+  @Operation(
+      operationId = "getScheduleItem",
+      summary = "Show the item that a schedule sends",
+      description = "Also needs the grant to read the content of the target. The read is audited.")
+  public ItemRequest item(@BeanParam ScheduleCall call) {
+    return ItemRequest.of(retry.call(() -> items.read(call.caller(), call.address())));
   }
 
   @DELETE

@@ -3,6 +3,7 @@ package io.restante.client.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.restante.client.json.JsonObject;
+import io.restante.error.ValidationFailedException;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpRequest;
@@ -41,7 +42,7 @@ public final class Request {
     this.method = method;
     this.template = template;
     this.path =
-        template.replace("{}", "%s").formatted(Stream.of(names).map(Request::encode).toArray());
+        template.replace("{}", "%s").formatted(Stream.of(names).map(Request::segment).toArray());
     this.keyPlace = isRead() ? KeyPlace.NONE : KeyPlace.HEADER;
   }
 
@@ -165,6 +166,15 @@ public final class Request {
     JsonObject sent = keyPlace == KeyPlace.REQUEST_ID ? body.with("requestId", key) : body;
     return http.header("Content-Type", "application/json")
         .method(method, HttpRequest.BodyPublishers.ofString(sent.toString()));
+  }
+
+  /** Without a name, or with dots that a proxy resolves, a path would be that of another route. */
+  private static String segment(Object name) {
+    String text = name.toString();
+    if (text.isEmpty()) {
+      throw new ValidationFailedException("A name or an id in a path", "must not be empty");
+    }
+    return text.equals(".") || text.equals("..") ? "%20" + text : encode(text);
   }
 
   private static String encode(Object value) {

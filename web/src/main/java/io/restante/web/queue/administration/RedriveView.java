@@ -5,6 +5,7 @@ import io.restante.queue.redrive.RedriveJobs;
 import io.restante.queue.redrive.RedriveProgress;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /**
@@ -23,6 +24,7 @@ public record RedriveView(
     Integer ratePerSecond,
     long redriven,
     long skipped,
+    Map<String, Long> skippedFor,
     Instant createdAt,
     Instant finishedAt,
     String to,
@@ -49,6 +51,7 @@ public record RedriveView(
         progress.options().ratePerSecond(),
         progress.redriven(),
         progress.skipped(),
+        progress.skippedFor().isEmpty() ? null : progress.skippedFor(),
         progress.createdAt(),
         progress.finishedAt(),
         progress.options().to(),

@@ -1,0 +1,55 @@
+package io.restante.queue.diagnosis;
+
+import io.restante.database.Sql;
+import io.restante.overview.Attention;
+import io.restante.overview.AttentionReason;
+import io.restante.overview.Condition;
+import io.restante.overview.OverviewPart;
+import io.restante.overview.Survey;
+import io.restante.queue.MessageState;
+import io.restante.queue.administration.QueueList;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.PersistenceContext;
+
+/** The queues in which messages wait behind a dead letter with their ordering key. */
+@ApplicationScoped
+class BlockedKeys implements OverviewPart {
+  private static final Condition MAY_HAVE =
+      Condition.of(
+          AttentionReason.KEYS_BLOCKED,
+          "(r.parked_head = 'BLOCK' AND c.dead_letter_messages > 0"
+              + " AND c.stored_messages > c.dead_letter_messages + c.in_flight_messages)");
+
+  /** Looks at the oldest 1,000 dead letters, so that the time of an overview has a limit. */
+  private static final Sql COUNT =
+      new Sql(
+          """
+          SELECT COUNT(DISTINCT m.ordering_key), MIN(m.state_time)
+            FROM (SELECT queue_id, sequence FROM queue_place FORCE INDEX (PRIMARY)
+                WHERE queue_id = ? AND state = ? ORDER BY queue_id, state, place LIMIT 1000) p
+              STRAIGHT_JOIN queue_message m FORCE INDEX (PRIMARY)
+              ON m.queue_id = p.queue_id AND m.sequence = p.sequence
+            WHERE (SELECT o.sequence FROM queue_order o FORCE INDEX (PRIMARY)
+              WHERE o.queue_id = m.queue_id AND o.ordering_key = m.ordering_key
+              LIMIT 1 OFFSET 1) IS NOT NULL
+          """);
+
+  @PersistenceContext private EntityManager entities;
+
+  @Override
+  public void addTo(Survey survey) {
+    for (Survey.Found queue : survey.rows(new QueueList()).find(MAY_HAVE)) {
+      String resource = queue.entry().resource();
+      COUNT
+          .list(
+              entities,
+              row -> new Attention(MAY_HAVE.reason(), resource, row.number(), row.instant(), null),
+              queue.id(),
+              MessageState.DEAD_LETTERED.code())
+          .stream()
+          .filter(entry -> entry.count() > 0)
+          .forEach(survey::add);
+    }
+  }
+}
