@@ -119,6 +119,7 @@
               <artifact>io.restante:restante-server</artifact>
               <includes>
                 <include>io/restante/server/EnvironmentFile*</include>
+                <include>io/restante/server/NodeVariables*</include>
               </includes>
             </filter>
             <!-- The client has the same notices for its own copy of Jackson. -->

@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -77,6 +79,11 @@ class CommandLineTest {
         "receive q --max 0 | --max must be 1 to",
         "token revoke shop rst_secret --yes | Give the id of the token",
         "apply - | The file is empty",
+        "show message q | restantectl show message NAME ID",
+        "purge q | --yes",
+        "seek t/g --yes | one of --after, --time",
+        "grant add shop queue:enqueue | queue:enqueue=queues/orders",
+        "audit --since soon | 10m",
         "token | Usage: restantectl token"
       })
   void wrongCommandNamesTheNextStepAndRepeatsNoSecret(String command, String advice) {
@@ -84,6 +91,31 @@ class CommandLineTest {
 
     assertThat(err.toString(UTF_8)).contains(advice).doesNotContain("secret", "Exception");
     assertThat(out.size()).isZero();
+  }
+
+  @Test
+  void commaAtTheEndOfAFileIsNamedWithItsLine() throws IOException {
+    Files.writeString(directory.resolve("order.json"), "{\n  \"item\": \"lamp\",\n}\n");
+
+    assertThat(run("send q --file order.json")).isEqualTo(2);
+
+    assertThat(err.toString(UTF_8)).contains("comma", "line ").doesNotContain("shell");
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void bashCompletesTheKinds() throws IOException {
+    assertThat(run("completion")).isZero();
+    Path script = Files.write(directory.resolve("completion"), out.toByteArray());
+    String typing =
+        """
+        . "$0"; COMP_LINE='restantectl show me'; COMP_WORDS=($COMP_LINE); COMP_CWORD=2
+        _complete_restantectl; echo "${COMPREPLY[@]}"
+        """;
+
+    Process bash = new ProcessBuilder("bash", "-c", typing, script.toString()).start();
+
+    assertThat(bash.getInputStream()).hasContent("message");
   }
 
   private int run(String command) {

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,6 +32,31 @@ class ConnectionIT {
     assertThat(ctl.ok("keys")).contains("PRIMARY");
     assertThat(ctl.run("keys --url " + origin + "other").expect(3).err())
         .contains("not from Restante");
+  }
+
+  @Test
+  @Tag("slow")
+  void contextNamesAServerAndKeepsItsTokenFromOthers() throws IOException {
+    TestDomain domain = TestDomain.newDomain();
+    Path file = directory.resolve("contexts.json");
+    Ctl.of(domain, directory)
+        .with("RESTANTE_CONTEXTS_FILE", file.toString())
+        .ok("context add live");
+    Ctl ctl = Ctl.in(directory).with("RESTANTE_CONTEXTS_FILE", file.toString());
+
+    assertThat(ctl.run("list queues").expect(2).err()).contains("No server is known");
+    ctl.ok("--context live create queue hello");
+    ctl.ok("context use live");
+
+    assertThat(ctl.json("show queue hello").path("domain").asText()).isEqualTo(domain.domain());
+    assertThat(ctl.ok("context list")).contains("live").doesNotContain(TestServer.adminToken());
+    assertThat(Files.getPosixFilePermissions(file)).hasSize(2);
+    // The token of a context goes to no other server.
+    ctl.run("list queues --url " + TestServer.baseUri()).expect(2);
+    assertThat(ctl.run("status -d nope").expect(4).err()).contains("nope");
+    assertThat(ctl.run("--context liv status").expect(2).err()).contains("Did you mean live?");
+    ctl.ok("context delete live");
+    ctl.run("list queues").expect(2);
   }
 
   @Test

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -57,6 +58,24 @@ class DefinitionsIT {
     assertThat(changes).contains("+ cron: \"@daily\"", "- every: P1D");
     domain.admin().post("/domains/" + domain.domain() + "/schedules/s/run", "{}").expect(201);
     assertThat(ctl.ok("receive in")).isEqualTo("{\"a\":1.10,\"b\":\"no\"}\n");
+  }
+
+  @Test
+  @Tag("slow")
+  void itemOfAScheduleIsExportedOnlyWithTheGrantToReadIt() {
+    file("queues: {in: }\nschedules: {s: {every: P1D, send: {queue: in, payload: hidden}}}")
+        .ok("apply -");
+    Ctl manager =
+        ctl.with("RESTANTE_TOKEN", domain.principalWith("queue:manage", "schedule:manage").token());
+    String export = "export --visible --domain " + domain.domain();
+
+    Ctl.Result partial = manager.run(export).expect(0);
+
+    assertThat(partial.out()).contains("every: P1D").doesNotContain("hidden");
+    assertThat(partial.err()).contains("is left out");
+    assertThat(ctl.ok(export)).contains("payload: hidden");
+    ctl.ok("set queue in", "protected={fields: [/card]}");
+    assertThat(ctl.ok(export)).doesNotContain("hidden");
   }
 
   @Test

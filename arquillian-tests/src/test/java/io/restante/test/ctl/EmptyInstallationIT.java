@@ -1,17 +1,21 @@
 package io.restante.test.ctl;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.restante.server.demo.Shop;
 import io.restante.test.harness.FaultServer;
 import io.restante.test.harness.OnFaultServer;
 import io.restante.test.harness.OwnServer;
 import io.restante.test.start.Redeployment;
+import io.restante.test.webhook.WebhookReceiver;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -76,16 +80,18 @@ class EmptyInstallationIT {
         .contains(
             "\"2024\":", "\"no\":", "forward:", "ann:", "billing:", "/größe", "/cost", "stock:")
         .contains("nightly:", "till:", "Jürgen", "capability: topic:read", "- \"a: b\"")
-        .doesNotContain("payload:", "administrator-");
+        .contains("payload: 1", "body: aGk=")
+        .doesNotContain("administrator-");
+    String bare = ctl.ok("export --without-items");
     empty();
 
-    assertThat(ctl.reading(first).run("apply -").expect(2).err()).contains("has 3 errors");
+    assertThat(ctl.reading(bare).run("apply -").expect(2).err()).contains("has 3 errors");
     assertThat(ctl.json("list domains").findValuesAsText("domain")).containsExactly("main");
-    ctl.reading(withItems(first)).ok("apply -");
+    ctl.reading(first).ok("apply -");
 
     assertThat(ctl.ok("export")).isEqualTo(first);
     assertThat(ctl.reading(first).ok("apply - --prune")).isEqualTo("Made 0 changes.\n");
-    assertThat(ctl.reading(withItems(first)).ok("apply - --prune")).endsWith("Made 3 changes.\n");
+    assertThat(ctl.reading(bare).ok("apply - --prune")).isEqualTo("Made 0 changes.\n");
     assertThat(ctl.ok("export")).isEqualTo(first);
     pruneKeepsTheCallerAndTheFirstAdministrator(ctl);
     restoredRaisesAllResourcesAndKeepsAPause(ctl);
@@ -93,6 +99,45 @@ class EmptyInstallationIT {
     // Later tests share this server, and expect no second administrator and no work of others.
     ctl.reading("{principals: , domains: {shop: {queues: , schedules: }}}").ok("apply - --prune");
     assertThat(ctl.ok("export")).doesNotContain("operator:", "forward:", "send:");
+  }
+
+  @Test
+  void demoWithPushesMovesToAnEmptyInstallation() throws SQLException {
+    Ctl ctl = Ctl.at(own.baseUri(0), own.adminToken(), directory).with("RESTANTE_DOMAIN", "shop");
+    String variable = "PUSH_SHOP_QUEUES_SHIPPING_AUTHORIZATION";
+    empty();
+    new Shop(own.baseUri(0), own.adminToken(), "shop", Instant::now).step();
+    try (WebhookReceiver endpoint = WebhookReceiver.start()) {
+      String secret =
+          ctl.reading("Authorization: Bearer hidden")
+              .ok("push set shipping --headers - --concurrency 3", endpoint.url("/ship"));
+      ctl.ok("push set topics/prices/groups/search --body payload", endpoint.url("/?key=hidden"));
+      Ctl.Result export = ctl.run("export").expect(0);
+      assertThat(export.out())
+          .contains("push:", "nightly-report:", "report: sales", "env: " + variable)
+          .doesNotContain("hidden", secret.strip(), "rst_");
+      empty();
+
+      Ctl file = ctl.reading(export.out());
+      assertThat(file.run("apply -").expect(2).err()).contains(variable, "Nothing was changed.");
+      file.with(variable, "Bearer moved")
+          .with("PUSH_SHOP_TOPICS_PRICES_GROUPS_SEARCH_URL", endpoint.url("/?key=moved"))
+          .ok("apply -");
+
+      assertThat(ctl.ok("export")).isEqualTo(export.out());
+      assertThat(file.ok("diff - --prune")).isEqualTo("No differences.\n");
+      ctl.ok("send shipping 1 --id moved");
+      await()
+          .untilAsserted(
+              () ->
+                  assertThat(endpoint.callsTo("/ship"))
+                      .anyMatch(call -> call.header("Authorization").equals("Bearer moved")));
+      assertThat(ctl.reading("domains: {shop: {queues: }}").run("diff - --prune").out())
+          .contains("delete push shop/queues/shipping");
+    } finally {
+      // Later tests share this server, and expect no work of others.
+      empty();
+    }
   }
 
   private static void pruneKeepsTheCallerAndTheFirstAdministrator(Ctl administrator) {
@@ -121,13 +166,6 @@ class EmptyInstallationIT {
     assertThat(ctl.ok("check")).contains("Checked 9 resources. Inconsistent: 0.");
     ctl.ok("resume installation");
     assertThat(ctl.ok("restored --yes")).contains("RUNNING");
-  }
-
-  private static String withItems(String export) {
-    return export
-        .replaceAll("send:\n( +)queue:", "send:\n$1payload: 1\n$1queue:")
-        .replaceAll("send:\n( +)mailbox:", "send:\n$1body: aGk=\n$1mailbox:")
-        .replaceAll("send:\n( +)topic:", "send:\n$1payload: {}\n$1type: tick\n$1topic:");
   }
 
   private void empty() throws SQLException {

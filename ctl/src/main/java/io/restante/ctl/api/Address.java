@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Names one thing on the server. A forward has the name of its queue.
+ * Names one thing on the server. A forward or a push has the name of its queue or group.
  *
  * @param names the domain, for a group the topic, and the name. A principal has only its name
  */
@@ -25,6 +25,12 @@ public record Address(Kind kind, List<String> names) implements Comparable<Addre
   public static Address named(Kind kind, String domain, String name) {
     if (kind == Kind.DOMAIN || kind == Kind.PRINCIPAL) {
       return of(kind, name).valid();
+    }
+    if (kind == Kind.PUSH) {
+      boolean ofQueue = name.matches("(queues/)?[^/]*");
+      return new Address(
+          kind,
+          (ofQueue ? parse(domain, name, Kind.QUEUE) : named(Kind.GROUP, domain, name)).names);
     }
     if (kind != Kind.GROUP) {
       return of(kind, domain, name).valid();
@@ -46,6 +52,9 @@ public record Address(Kind kind, List<String> names) implements Comparable<Addre
     int slash = resource.indexOf('/');
     if (slash < 0) {
       return named(kinds[0], domain, resource);
+    }
+    if (kinds[0] == Kind.GROUP && kinds.length == 1) {
+      return named(Kind.GROUP, domain, resource);
     }
     String word =
         resource.matches("topics/[^/]+/groups/.*") ? "group" : resource.substring(0, slash);
@@ -82,11 +91,15 @@ public record Address(Kind kind, List<String> names) implements Comparable<Addre
     return names.get(names.size() - 1);
   }
 
-  /** Returns the topic of a group, the queue of a forward, or the domain of another resource. */
+  /**
+   * Returns the topic of a group, the source of a forward or a push, or the domain of another
+   * resource.
+   */
   public Address parent() {
     return switch (kind) {
       case GROUP -> new Address(Kind.TOPIC, names.subList(0, 2));
       case FORWARD -> new Address(Kind.QUEUE, names);
+      case PUSH -> new Address(names.size() > 2 ? Kind.GROUP : Kind.QUEUE, names);
       default -> of(Kind.DOMAIN, domain());
     };
   }
@@ -94,12 +107,12 @@ public record Address(Kind kind, List<String> names) implements Comparable<Addre
   /** Returns a read of this path, or of one below it, such as {@code /events}. */
   public Request get(String below, Object... more) {
     return Request.get(
-        kind.template() + below, Stream.concat(names.stream(), Stream.of(more)).toArray());
+        template() + below, Stream.concat(names.stream(), Stream.of(more)).toArray());
   }
 
   public Request post(String below, Object... more) {
     return Request.post(
-        kind.template() + below, Stream.concat(names.stream(), Stream.of(more)).toArray());
+        template() + below, Stream.concat(names.stream(), Stream.of(more)).toArray());
   }
 
   public Request put(JsonObject body) {
@@ -107,15 +120,25 @@ public record Address(Kind kind, List<String> names) implements Comparable<Addre
   }
 
   public Request put(String below, JsonObject body) {
-    return Request.put(kind.template() + below, names.toArray()).body(body);
+    return Request.put(template() + below, names.toArray()).body(body);
   }
 
   public Request delete() {
     return delete("");
   }
 
-  public Request delete(String below) {
-    return Request.delete(kind.template() + below, names.toArray());
+  public Request delete(String below, Object... more) {
+    return Request.delete(
+        template() + below, Stream.concat(names.stream(), Stream.of(more)).toArray());
+  }
+
+  /** Returns the name on the command line: {@code orders}, or {@code prices/billing}. */
+  public String shortName() {
+    return String.join("/", names.subList(Math.min(1, names.size() - 1), names.size()));
+  }
+
+  private String template() {
+    return kind == Kind.PUSH ? parent().template() + kind.template() : kind.template();
   }
 
   /** Returns the names with slashes: {@code main/orders}. */

@@ -180,7 +180,7 @@ public final class Api implements AutoCloseable {
           case "TLS_FAILED" ->
               " The cause is: %s. For a CA of your own, use --ca-file."
                   .formatted(failure.getCause().getMessage());
-          case "UNAUTHENTICATED" -> " Check RESTANTE_TOKEN or --token-file.";
+          case "UNAUTHENTICATED" -> " Check RESTANTE_TOKEN, --token-file or the context.";
           case "TIMEOUT" -> " To wait longer, use --timeout.";
           default -> "";
         };

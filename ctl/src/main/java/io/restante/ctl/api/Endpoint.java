@@ -35,7 +35,7 @@ public record Endpoint(String url, String token, String origin) {
             .map(given -> baseUrl(given, origin));
     Optional<String> token =
         Optional.ofNullable(tokenFile)
-            .map(file -> terminal.read(file, LARGEST_FILE).text())
+            .map(file -> read(terminal, file))
             .or(() -> terminal.variable("RESTANTE_TOKEN"))
             .map(given -> token(given, tokenFile == null ? "RESTANTE_TOKEN" : tokenFile));
     if (address.isPresent() && token.isPresent()) {
@@ -58,8 +58,18 @@ public record Endpoint(String url, String token, String origin) {
         .orElseThrow(
             () ->
                 Failure.invalid(
-                    "No server is known. Set RESTANTE_URL and RESTANTE_TOKEN, or start a"
+                    "No server is known. Set RESTANTE_URL and RESTANTE_TOKEN, use a --context, or start a"
                         + " development server with: bin/restante dev"));
+  }
+
+  /** Returns the endpoint for a URL and a token as a user has written them. */
+  public static Endpoint of(String url, String token, String origin) {
+    return new Endpoint(baseUrl(url, origin), token(token, origin), origin);
+  }
+
+  /** Returns the text of a file with a token. */
+  public static String read(Terminal terminal, String file) {
+    return terminal.read(file, LARGEST_FILE).text();
   }
 
   /** Returns the base of the API for the address of a server, of its API or of its console. */
@@ -118,7 +128,7 @@ public record Endpoint(String url, String token, String origin) {
         && Json.read(text) instanceof Map<?, ?> facts
         && facts.get("baseUrl") instanceof String url
         && facts.get("adminToken") instanceof String token) {
-      return new Endpoint(baseUrl(url, file.name()), token(token, file.name()), file.name());
+      return of(url, token, file.name());
     }
     throw Failure.invalid(
         file.name() + " lacks baseUrl or adminToken. Start the development server again.");

@@ -18,6 +18,8 @@ public enum Kind {
   GROUP("groups", "/domains/{}/topics/{}/groups/{}"),
   PRINCIPAL("principals", "/principals/{}"),
   FORWARD("forwards", "/domains/{}/queues/{}/forward"),
+  /** Its path is below that of a queue or a group. */
+  PUSH("pushes", "/push"),
   SCHEDULE("schedules", "/domains/{}/schedules/{}"),
   SAGA("sagas", "/domains/{}/sagas/{}");
 

@@ -4,6 +4,8 @@ import io.restante.client.http.Request;
 import io.restante.client.json.JsonObject;
 import io.restante.ctl.api.Address;
 import io.restante.ctl.api.Kind;
+import io.restante.ctl.session.Action;
+import io.restante.ctl.session.Session;
 import io.restante.ctl.terminal.ExitCode;
 import io.restante.ctl.terminal.Table;
 import io.restante.ctl.terminal.Texts;
@@ -25,7 +27,8 @@ final class CheckCommand implements Action {
 
   @Parameters(
       paramLabel = "KIND",
-      description = "queues, mailboxes, topics, groups or collections. Default: all.")
+      completionCandidates = Kinds.class,
+      description = "${COMPLETION-CANDIDATES}. Default: all.")
   List<String> words = new ArrayList<>();
 
   @Option(
@@ -41,6 +44,12 @@ final class CheckCommand implements Action {
 
   private final List<JsonObject> inconsistent = new ArrayList<>();
   private long checked;
+
+  static final class Kinds extends Words {
+    Kinds() {
+      super(KINDS);
+    }
+  }
 
   @Override
   public ExitCode run(Session session) {

@@ -1,5 +1,22 @@
 package io.restante.ctl.command;
 
+import io.restante.ctl.operation.AuditCommand;
+import io.restante.ctl.operation.DeadLettersCommand;
+import io.restante.ctl.operation.FeatureCommand;
+import io.restante.ctl.operation.GrantCommand;
+import io.restante.ctl.operation.InboxCommand;
+import io.restante.ctl.operation.MailboxCommand;
+import io.restante.ctl.operation.MessageCommand;
+import io.restante.ctl.operation.OutboxCommand;
+import io.restante.ctl.operation.PurgeCommand;
+import io.restante.ctl.operation.ReplayCommand;
+import io.restante.ctl.operation.SagaCommand;
+import io.restante.ctl.operation.ScheduleCommand;
+import io.restante.ctl.operation.SeekCommand;
+import io.restante.ctl.operation.WebhookCommand;
+import io.restante.ctl.session.Action;
+import io.restante.ctl.session.Root;
+import io.restante.ctl.session.Session;
 import io.restante.ctl.terminal.ExitCode;
 import io.restante.ctl.terminal.Failure;
 import io.restante.ctl.terminal.Terminal;
@@ -24,22 +41,37 @@ public final class Commands {
           ListCommand.class,
           ShowCommand.class,
           CreateCommand.class,
+          SetCommand.class,
           DeleteCommand.class,
           PauseCommand.class,
           PauseCommand.Resume.class,
           SendCommand.class,
           ReceiveCommand.class,
           TailCommand.class,
+          MessageCommand.class,
           DeadLettersCommand.class,
+          PurgeCommand.class,
+          SeekCommand.class,
+          ReplayCommand.class,
           PushCommand.class,
+          WebhookCommand.class,
+          ScheduleCommand.class,
+          SagaCommand.class,
+          MailboxCommand.class,
+          InboxCommand.class,
+          OutboxCommand.class,
           TokenCommand.class,
+          GrantCommand.class,
+          AuditCommand.class,
           ExportCommand.class,
           DiffCommand.class,
           ApplyCommand.class,
           CheckCommand.class,
           KeysCommand.class,
           RestoredCommand.class,
+          FeatureCommand.class,
           PreflightCommand.class,
+          ContextCommand.class,
           VersionCommand.class,
           CompletionCommand.class);
 

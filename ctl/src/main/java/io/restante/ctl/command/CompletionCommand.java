@@ -1,5 +1,7 @@
 package io.restante.ctl.command;
 
+import io.restante.ctl.session.Action;
+import io.restante.ctl.session.Session;
 import io.restante.ctl.terminal.ExitCode;
 import io.restante.ctl.terminal.Failure;
 import picocli.AutoComplete;

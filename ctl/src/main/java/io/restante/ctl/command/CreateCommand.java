@@ -7,6 +7,9 @@ import io.restante.ctl.definition.Applier;
 import io.restante.ctl.definition.DefinitionReader;
 import io.restante.ctl.definition.Definitions;
 import io.restante.ctl.definition.Plan;
+import io.restante.ctl.operation.GrantCommand;
+import io.restante.ctl.session.Action;
+import io.restante.ctl.session.Session;
 import io.restante.ctl.terminal.ExitCode;
 import io.restante.ctl.terminal.Failure;
 import io.restante.ctl.terminal.Json;
@@ -21,7 +24,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     name = "create",
-    description = "Create one thing, unless it exists. To change one, use apply.",
+    description = "Create one thing, unless it exists. To change one, use set.",
     footer = {
       "  restantectl create queue hello",
       "  restantectl create queue orders --set maxAttempts=3",
@@ -35,8 +38,8 @@ final class CreateCommand implements Action {
   @Parameters(
       index = "0",
       paramLabel = "KIND",
-      description =
-          "domain, queue, forward, mailbox, topic, group, collection, schedule or principal.")
+      completionCandidates = Kinds.class,
+      description = "${COMPLETION-CANDIDATES}.")
   String kind;
 
   @Parameters(
@@ -57,42 +60,37 @@ final class CreateCommand implements Action {
       description = "A grant of a principal in the domain.")
   List<String> grants = new ArrayList<>();
 
+  static final class Kinds extends Words {
+    Kinds() {
+      super(KINDS);
+    }
+  }
+
   @Override
   public ExitCode run(Session session) {
     Address address = Address.named(Kind.among(KINDS, kind), session.domain(), name);
     if (!grants.isEmpty()) {
-      settings.put("grants", Json.write(grants.stream().map(g -> grant(g, session)).toList()));
+      settings.put(
+          "grants",
+          Json.write(grants.stream().map(g -> GrantCommand.parse(g, session.domain())).toList()));
     }
     if (address.kind() == Kind.PRINCIPAL) {
       settings.putIfAbsent("kind", "APPLICATION");
     }
-    Definitions wanted = DefinitionReader.read(address, settings);
-    Plan plan = Plan.of(wanted, session.api(), session.terminal(), false);
+    Definitions wanted = DefinitionReader.read(address, settings, session.terminal());
+    Plan plan = Plan.of(wanted, session.api(), session.terminal(), Plan.Mode.USUAL);
     if (!plan.onlyCreates()) {
       plan.lines().forEach(session.terminal()::note);
       throw new Failure(
           ExitCode.REFUSED,
-          "The " + address + " exists, and differs as shown. To change it, use restantectl apply.");
+          "The " + address + " exists, and differs as shown. To change it, use restantectl set.");
     }
-    Applier applier = new Applier(plan, session.api(), session.terminal());
-    applier.run(line -> {});
-    if (applier.exitCode() != ExitCode.OK) {
-      boolean refused = applier.exitCode() == ExitCode.PARTLY;
-      throw new Failure(refused ? ExitCode.REFUSED : applier.exitCode(), applier.problems());
-    }
+    Applier.makeAll(plan, session.api(), session.terminal());
     session.result(
         JsonObject.of("kind", address.kind().word())
             .with("name", address.path())
             .with("created", !plan.isEmpty()),
         plan.isEmpty() ? "The " + address + " exists already." : "Created " + address + ".");
     return ExitCode.OK;
-  }
-
-  private static Map<String, String> grant(String text, Session session) {
-    List<String> parts = List.of(text.split("=", 2));
-    if (parts.size() < 2) {
-      throw Failure.invalid("--grant needs a form such as queue:enqueue=queues/orders.");
-    }
-    return Map.of("domain", session.domain(), "capability", parts.get(0), "resource", parts.get(1));
   }
 }

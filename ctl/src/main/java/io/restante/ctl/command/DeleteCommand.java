@@ -4,7 +4,10 @@ import io.restante.client.http.Request;
 import io.restante.client.json.JsonObject;
 import io.restante.ctl.api.Address;
 import io.restante.ctl.api.Kind;
+import io.restante.ctl.session.Action;
+import io.restante.ctl.session.Session;
 import io.restante.ctl.terminal.ExitCode;
+import io.restante.ctl.terminal.Failure;
 import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -16,7 +19,10 @@ import picocli.CommandLine.Parameters;
     description = "Delete one thing. A principal is disabled for good.",
     footer = {
       "  restantectl delete queue hello --yes",
-      "  restantectl delete topic prices --yes --force"
+      "  restantectl delete topic prices --yes --force",
+      "  restantectl delete record stock lamp --yes",
+      "  restantectl delete latest prices lamp --yes",
+      "  restantectl delete connection CONNECTION_ID --yes"
     })
 final class DeleteCommand implements Action {
   private static final List<Kind> WITH_CONTENT =
@@ -27,11 +33,23 @@ final class DeleteCommand implements Action {
   @Parameters(
       index = "0",
       paramLabel = "KIND",
-      description = "queue, forward, mailbox, topic, group, collection, schedule or principal.")
+      completionCandidates = Kinds.class,
+      description = "${COMPLETION-CANDIDATES}.")
   String kind;
 
-  @Parameters(index = "1", paramLabel = "NAME", description = "For a group: TOPIC/GROUP.")
+  @Parameters(
+      index = "1",
+      paramLabel = "NAME",
+      description =
+          "For a group: TOPIC/GROUP. For a record or a latest event: its collection or topic.")
   String name;
+
+  @Parameters(
+      index = "2",
+      arity = "0..1",
+      paramLabel = "KEY",
+      description = "The key of a record or a latest event.")
+  String key;
 
   @Option(names = "--yes", description = "Confirm the deletion.")
   boolean yes;
@@ -41,9 +59,47 @@ final class DeleteCommand implements Action {
       description = "Also delete the content of a queue, mailbox, topic or collection.")
   boolean force;
 
+  static final class Kinds extends Words {
+    Kinds() {
+      super(KINDS, "record", "latest", "connection");
+    }
+  }
+
   @Override
   public ExitCode run(Session session) {
-    Address address = Address.named(Kind.among(KINDS, kind), session.domain(), name);
+    String word = new Kinds().of(kind);
+    if (List.of("record", "latest").contains(word) == (key == null)) {
+      throw Failure.invalid(
+          "Write: restantectl delete " + word + (key == null ? " NAME KEY" : " NAME"));
+    }
+    return switch (word) {
+      case "record" ->
+          part(
+              session,
+              session.address(name, Kind.COLLECTION).delete("/records/{}", key),
+              "record " + key);
+      case "latest" ->
+          part(
+              session,
+              session.address(name, Kind.TOPIC).delete("/latest/{}", key),
+              "latest event of the key " + key);
+      case "connection" ->
+          part(
+              session,
+              Request.delete("/admin/amqp/connections/{}", name),
+              "AMQP connection " + name);
+      default -> thing(session, Address.named(Kind.among(KINDS, word), session.domain(), name));
+    };
+  }
+
+  private ExitCode part(Session session, Request request, String what) {
+    Session.requireYes(yes, "The deletion of the " + what + " cannot be undone.");
+    session.api().call(request);
+    session.result(JsonObject.of("deleted", true), "Deleted the " + what + ".");
+    return ExitCode.OK;
+  }
+
+  private ExitCode thing(Session session, Address address) {
     Session.requireYes(yes, "The deletion of " + address + " cannot be undone.");
     Request request = session.api().resolve(address).delete();
     session

@@ -3,6 +3,8 @@ package io.restante.ctl.command;
 import io.restante.ctl.definition.DefinitionReader;
 import io.restante.ctl.definition.Export;
 import io.restante.ctl.definition.Visibility;
+import io.restante.ctl.session.Action;
+import io.restante.ctl.session.Session;
 import io.restante.ctl.terminal.ExitCode;
 import io.restante.ctl.terminal.Failure;
 import io.restante.ctl.terminal.Json;
@@ -40,6 +42,9 @@ final class ExportCommand implements Action {
       description = "Write only the part of --domain that your grants show.")
   boolean visible;
 
+  @Option(names = "--without-items", description = "Leave out the content that schedules send.")
+  boolean withoutItems;
+
   @Override
   public ExitCode run(Session session) {
     Terminal terminal = session.terminal();
@@ -57,7 +62,8 @@ final class ExportCommand implements Action {
         .filter(domain -> !visible)
         .ifPresent(domain -> requireAllVisible(session, domain));
     Map<String, Object> document =
-        Export.document(session.api(), terminal, session.chosenDomain().orElse(null));
+        Export.document(
+            session.api(), terminal, session.chosenDomain().orElse(null), !withoutItems);
     List<String> lines =
         session.json() ? List.of(Json.write(document)) : YamlWriter.lines(document);
     if (file == null) {

@@ -1,6 +1,8 @@
 package io.restante.ctl.command;
 
 import io.restante.client.http.Request;
+import io.restante.ctl.session.Action;
+import io.restante.ctl.session.Session;
 import io.restante.ctl.terminal.ExitCode;
 import picocli.CommandLine.Command;
 

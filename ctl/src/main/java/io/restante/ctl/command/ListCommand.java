@@ -5,15 +5,17 @@ import io.restante.client.json.JsonObject;
 import io.restante.ctl.api.Address;
 import io.restante.ctl.api.Api;
 import io.restante.ctl.api.Kind;
+import io.restante.ctl.session.Action;
+import io.restante.ctl.session.Session;
 import io.restante.ctl.terminal.ExitCode;
 import io.restante.ctl.terminal.Failure;
+import io.restante.ctl.terminal.Json;
 import io.restante.ctl.terminal.Texts;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -32,6 +34,28 @@ import picocli.CommandLine.Parameters;
 final class ListCommand implements Action {
   private static final Map<String, String> COLUMNS = columns();
 
+  /** The kind of the thing whose name each of these lists needs. */
+  private static final Map<String, Kind> OWNERS =
+      Map.of(
+          "messages",
+          Kind.QUEUE,
+          "subqueues",
+          Kind.QUEUE,
+          "redrives",
+          Kind.QUEUE,
+          "envelopes",
+          Kind.MAILBOX,
+          "quarantine",
+          Kind.MAILBOX,
+          "records",
+          Kind.COLLECTION,
+          "occurrences",
+          Kind.SCHEDULE,
+          "grants",
+          Kind.PRINCIPAL,
+          "tokens",
+          Kind.PRINCIPAL);
+
   @Parameters(
       index = "0",
       paramLabel = "KIND",
@@ -44,7 +68,7 @@ final class ListCommand implements Action {
       arity = "0..1",
       paramLabel = "OWNER",
       description =
-          "The topic of groups, the queue of messages and subqueues, or the principal of grants and tokens.")
+          "The queue, topic, mailbox, collection, schedule or principal whose parts are listed.")
   String owner;
 
   @Option(names = "--prefix", paramLabel = "TEXT", description = "The beginning of the names.")
@@ -67,11 +91,11 @@ final class ListCommand implements Action {
   public ExitCode run(Session session) {
     Session.requireRange("--limit", limit, 1, Integer.MAX_VALUE);
     String list = listName();
-    boolean needsOwner = Set.of("messages", "subqueues", "grants", "tokens").contains(list);
+    boolean needsOwner = OWNERS.containsKey(list);
     if (needsOwner ? owner == null : owner != null && !list.equals("groups")) {
       throw Failure.invalid(
           needsOwner
-              ? "Name the queue or the principal: restantectl list " + list + " NAME"
+              ? "Name the %s: restantectl list %s NAME".formatted(OWNERS.get(list).word(), list)
               : "list " + list + " takes no name. Use --prefix or --domain.");
     }
     List<JsonObject> items = items(list, session.api(), session.domain());
@@ -100,10 +124,20 @@ final class ListCommand implements Action {
       case "grants", "tokens" ->
           unfiltered(list, api, Request.get("/principals/{}/" + list, api.principalId(owner)));
       case "principals" -> pages(list, api, () -> Request.get("/principals"));
-      case "messages" ->
-          pages(list, api, () -> Address.parse(domain, owner, Kind.QUEUE).get("/messages"));
-      case "subqueues" ->
-          unfiltered(list, api, Address.parse(domain, owner, Kind.QUEUE).get("/subqueues"));
+      case "features" -> unfiltered(list, api, Request.get("/admin/features"));
+      case "connections" -> unfiltered(list, api, Request.get("/admin/amqp/connections"));
+      case "beans" -> unfiltered(list, api, Request.get("/admin/beans"));
+      case "outbox" -> unfiltered("dead", api, Request.get("/admin/outbox"));
+      case "messages", "occurrences" -> pages(list, api, () -> owner(list, domain).get('/' + list));
+      case "subqueues" -> unfiltered(list, api, owner(list, domain).get("/subqueues"));
+      case "redrives" -> unfiltered("jobs", api, owner(list, domain).get("/dead-letters/redrive"));
+      case "envelopes" ->
+          pages(list, api, () -> owner(list, domain).get("/envelopes").query("content", false));
+      case "quarantine" -> pages("envelopes", api, () -> owner(list, domain).get("/quarantine"));
+      case "records" ->
+          pages(list, api, () -> owner(list, domain).get("/records")).stream()
+              .map(each -> Json.without(each, "value"))
+              .toList();
       case "pushes" -> unfiltered(list, api, Request.get("/domains/{}/pushes", domain));
       case "groups" ->
           topics(api, domain).stream()
@@ -111,6 +145,10 @@ final class ListCommand implements Action {
               .toList();
       default -> pages(list, api, () -> Request.get("/domains/{}/" + list, domain));
     };
+  }
+
+  private Address owner(String list, String domain) {
+    return Address.parse(domain, owner, OWNERS.get(list));
   }
 
   private List<Address> topics(Api api, String domain) {
@@ -123,11 +161,11 @@ final class ListCommand implements Action {
         .toList();
   }
 
-  private List<JsonObject> unfiltered(String list, Api api, Request request) {
+  private List<JsonObject> unfiltered(String field, Api api, Request request) {
     if (prefix != null || state != null) {
-      throw Failure.invalid("list " + list + " takes neither --prefix nor --state.");
+      throw Failure.invalid("list " + listName() + " takes neither --prefix nor --state.");
     }
-    return api.call(request).objects(list);
+    return api.call(request).objects(field);
   }
 
   private List<JsonObject> pages(String list, Api api, Supplier<Request> request) {
@@ -166,6 +204,19 @@ final class ListCommand implements Action {
         "tokens",
         "ID=tokenId label CREATED=createdAt EXPIRES=expiresAt USED=lastUsedAt REVOKED=revokedAt");
     all.put("nodes", "NODE=name status version STARTED=startedAt SEEN=seenAt commit");
+    all.put(
+        "redrives", "ID=jobId state redriven skipped SKIPPED-FOR=skippedFor CREATED=createdAt to");
+    all.put(
+        "envelopes", "sequence sender ID=messageId BYTES=bodyBytes ACCEPTED=acceptedAt damaged");
+    all.put("quarantine", "sequence sender ID=messageId BYTES=bodyBytes SINCE=quarantinedAt");
+    all.put("records", "key revision CHANGED=updatedAt EXPIRES=expiresAt");
+    all.put("occurrences", "DUE=dueAt outcome origin ID=messageId");
+    all.put("features", "name enabled SINCE=enabledAt");
+    all.put(
+        "connections",
+        "ID=connectionId PRINCIPAL=principalId address CLIENT-ID=container LINKS=linkCount unsettled");
+    all.put("beans", "application bean source slots IN-USE=slotsInUse ERROR=lastError");
+    all.put("outbox", "id type attempts FAILED=diedAt ERROR=lastError");
     return all;
   }
 }

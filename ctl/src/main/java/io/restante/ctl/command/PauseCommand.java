@@ -4,6 +4,8 @@ import io.restante.client.http.Request;
 import io.restante.client.json.JsonObject;
 import io.restante.ctl.api.Address;
 import io.restante.ctl.api.Kind;
+import io.restante.ctl.session.Action;
+import io.restante.ctl.session.Session;
 import io.restante.ctl.terminal.ExitCode;
 import io.restante.ctl.terminal.Failure;
 import java.util.List;
@@ -25,7 +27,8 @@ class PauseCommand implements Action {
   @Parameters(
       index = "0",
       paramLabel = "KIND",
-      description = "queue, topic, group, schedule or installation.")
+      completionCandidates = Kinds.class,
+      description = "${COMPLETION-CANDIDATES}.")
   String kind;
 
   @Parameters(
@@ -40,6 +43,12 @@ class PauseCommand implements Action {
       description = "End a pause.",
       footer = {"  restantectl resume group prices/billing", "  restantectl resume installation"})
   static final class Resume extends PauseCommand {}
+
+  static final class Kinds extends Words {
+    Kinds() {
+      super(KINDS, "installation");
+    }
+  }
 
   @Override
   public ExitCode run(Session session) {

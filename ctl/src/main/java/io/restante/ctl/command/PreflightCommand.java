@@ -5,11 +5,14 @@ import io.restante.ctl.preflight.Findings;
 import io.restante.ctl.preflight.MachineCheck;
 import io.restante.ctl.preflight.PortCheck;
 import io.restante.ctl.preflight.Variables;
+import io.restante.ctl.session.Action;
+import io.restante.ctl.session.Session;
 import io.restante.ctl.terminal.ExitCode;
 import io.restante.ctl.terminal.Failure;
 import io.restante.ctl.terminal.Input;
 import io.restante.ctl.terminal.Terminal;
 import io.restante.server.EnvironmentFile;
+import io.restante.server.NodeVariables;
 import java.util.HashMap;
 import java.util.Map;
 import picocli.CommandLine.Command;
@@ -40,7 +43,7 @@ final class PreflightCommand implements Action {
     if (file != null) {
       all.putAll(variablesOf(terminal.read(file, EnvironmentFile.LARGEST), findings));
     }
-    Variables variables = new Variables(all);
+    Variables variables = new Variables(resolved(all, terminal));
     new DatabaseCheck(variables, findings, session.timeout()).run();
     new MachineCheck(variables, findings, terminal).run();
     if (!noPorts) {
@@ -56,6 +59,14 @@ final class PreflightCommand implements Action {
           file.name(), file.text(), line -> findings.warn("environment", line));
     } catch (IllegalArgumentException malformed) {
       throw Failure.invalid(malformed.getMessage());
+    }
+  }
+
+  private static Map<String, String> resolved(Map<String, String> variables, Terminal terminal) {
+    try {
+      return NodeVariables.resolve(variables, terminal.path(""));
+    } catch (IllegalArgumentException unusable) {
+      throw Failure.invalid(unusable.getMessage() + '.');
     }
   }
 }

@@ -3,9 +3,11 @@ package io.restante.ctl.command;
 import io.restante.client.json.JsonObject;
 import io.restante.ctl.api.Address;
 import io.restante.ctl.api.Kind;
+import io.restante.ctl.session.Action;
+import io.restante.ctl.session.Moments;
+import io.restante.ctl.session.Session;
 import io.restante.ctl.terminal.ExitCode;
 import io.restante.ctl.terminal.Failure;
-import io.restante.ctl.terminal.Table;
 import io.restante.ctl.terminal.Terminal;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,7 +21,12 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "push",
     description = "Push a queue or a group to an HTTP endpoint.",
-    subcommands = {PushCommand.Set.class, PushCommand.Show.class, PushCommand.Delete.class},
+    subcommands = {
+      PushCommand.Set.class,
+      PushCommand.Show.class,
+      PushCommand.Retry.class,
+      PushCommand.Delete.class
+    },
     footer = {
       "  restantectl push set reports https://reports.example.org/run",
       "  restantectl list pushes"
@@ -57,6 +64,7 @@ final class PushCommand {
 
     @Option(
         names = "--call-timeout",
+        converter = Moments.Seconds.class,
         paramLabel = "SECONDS",
         description = "The limit of a call. Default: 30.")
     Integer timeoutSeconds;
@@ -119,8 +127,33 @@ final class PushCommand {
   static final class Show extends OfSource {
     @Override
     public ExitCode run(Session session) {
-      JsonObject push = session.api().call(source(session).get(PUSH));
-      session.result(push, Table.of(push));
+      return session.show(session.api().call(source(session).get(PUSH)));
+    }
+  }
+
+  @Command(
+      name = "retry",
+      description =
+          "End the back-off of a push. It keeps its settings, and runs as you from now on.",
+      footer = {
+        "  restantectl push retry reports",
+        "  (umask 077; restantectl push retry reports --new-secret > push.secret)"
+      })
+  static final class Retry extends OfSource {
+    @Option(names = "--new-secret", description = "Also change the secret, and print it.")
+    boolean newSecret;
+
+    @Override
+    public ExitCode run(Session session) {
+      Address address = source(session);
+      JsonObject present = session.api().call(address.get(PUSH));
+      JsonObject settings = JsonObject.of("newSecret", newSecret);
+      for (String field : List.of("url", "body", "timeoutSeconds", "concurrency")) {
+        settings = present.has(field) ? settings.withJson(field, present.json(field)) : settings;
+      }
+      JsonObject push = session.api().call(address.put(PUSH, settings));
+      session.terminal().note("The push of the " + address + " sends again.");
+      session.result(push, Stream.ofNullable(push.text("secret")).toList());
       return ExitCode.OK;
     }
   }

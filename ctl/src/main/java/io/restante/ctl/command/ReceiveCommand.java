@@ -3,13 +3,14 @@ package io.restante.ctl.command;
 import io.restante.client.json.JsonObject;
 import io.restante.ctl.api.Address;
 import io.restante.ctl.api.Kind;
+import io.restante.ctl.session.Action;
+import io.restante.ctl.session.Moments;
+import io.restante.ctl.session.Session;
 import io.restante.ctl.terminal.ExitCode;
 import io.restante.ctl.terminal.Json;
 import io.restante.ctl.terminal.Texts;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -41,6 +42,7 @@ final class ReceiveCommand implements Action {
 
   @Option(
       names = "--wait",
+      converter = Moments.Seconds.class,
       paramLabel = "SECONDS",
       description = "How long to wait in total while there is no message. Default: 0.")
   int waitSeconds;
@@ -76,7 +78,7 @@ final class ReceiveCommand implements Action {
     int printed = 0;
     try {
       for (JsonObject item : items) {
-        session.result(withoutToken(item), source.body(item));
+        session.result(Json.without(item, "token"), source.body(item));
         printed++;
       }
     } finally {
@@ -94,12 +96,5 @@ final class ReceiveCommand implements Action {
         source.release(items.subList(finished, items.size()));
       }
     }
-  }
-
-  private static JsonObject withoutToken(JsonObject item) {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    item.names().forEach(field -> fields.put(field, new Json.Raw(item.json(field))));
-    fields.remove("token");
-    return Json.object(fields);
   }
 }

@@ -8,12 +8,14 @@ import io.restante.client.json.JsonObject;
 import io.restante.content.Payloads;
 import io.restante.ctl.api.Address;
 import io.restante.ctl.api.Kind;
+import io.restante.ctl.session.Action;
+import io.restante.ctl.session.Moments;
+import io.restante.ctl.session.Session;
 import io.restante.ctl.terminal.ExitCode;
 import io.restante.ctl.terminal.Failure;
 import io.restante.ctl.terminal.Input;
 import io.restante.ctl.terminal.Json;
 import io.restante.ctl.terminal.Terminal;
-import io.restante.identifier.Times;
 import io.restante.queue.QueuePolicy;
 import java.util.Map;
 import java.util.Objects;
@@ -100,7 +102,10 @@ final class SendCommand implements Action {
       description = "The fairness key of a message, such as a tenant.")
   String fairnessKey;
 
-  @Option(names = "--not-before", paramLabel = "TIME", description = "Delay a message until then.")
+  @Option(
+      names = "--not-before",
+      paramLabel = "TIME",
+      description = "Delay a message until then, or for a time such as 10m.")
   String notBefore;
 
   @Option(names = "--expires-at", paramLabel = "TIME", description = "The end of a message's life.")
@@ -142,8 +147,8 @@ final class SendCommand implements Action {
         .with("orderingKey", key)
         .with("priority", priority)
         .with("fairnessKey", fairnessKey)
-        .with("notBefore", notBefore == null ? null : Times.parse("--not-before", notBefore))
-        .with("expiresAt", expiresAt == null ? null : Times.parse("--expires-at", expiresAt))
+        .with("notBefore", Moments.future("--not-before", notBefore))
+        .with("expiresAt", Moments.future("--expires-at", expiresAt))
         .with("contentType", contentType)
         .withJson("payload", payload(terminal));
   }
@@ -185,8 +190,11 @@ final class SendCommand implements Action {
     Optional<String> fault = Json.fault(input.text());
     if (fault.isPresent()) {
       throw Failure.invalid(
-          "%s is not JSON: %s. Put JSON in single quotes, and use --text for other text."
-              .formatted(input.name(), fault.get()));
+          "%s is not JSON: %s. %s --text for other text."
+              .formatted(
+                  input.name(),
+                  fault.get(),
+                  body == null || body.equals("-") ? "Use" : "Put JSON in single quotes, and use"));
     }
     return input.text();
   }

@@ -2,18 +2,29 @@ package io.restante.ctl.command;
 
 import io.restante.client.json.JsonObject;
 import io.restante.ctl.api.Address;
+import io.restante.ctl.api.Api;
 import io.restante.ctl.api.Kind;
+import io.restante.ctl.session.Action;
+import io.restante.ctl.session.Session;
 import io.restante.ctl.terminal.ExitCode;
-import io.restante.ctl.terminal.Table;
+import io.restante.ctl.terminal.Failure;
+import io.restante.ctl.terminal.Json;
 import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
     name = "show",
-    description = "Show the settings and the counters of one thing.",
-    footer = {"  restantectl show queue orders", "  restantectl show group prices/billing --json"})
+    description = "Show one thing. For a message, also show why it waits.",
+    footer = {
+      "  restantectl show queue orders",
+      "  restantectl show group prices/billing --json",
+      "  restantectl show message orders order-17 --payload",
+      "  restantectl show event prices 1207 --payload",
+      "  restantectl show record stock lamp --payload"
+    })
 final class ShowCommand implements Action {
   private static final List<Kind> KINDS =
       Stream.of(Kind.values()).filter(kind -> kind != Kind.DOMAIN).toList();
@@ -21,18 +32,61 @@ final class ShowCommand implements Action {
   @Parameters(
       index = "0",
       paramLabel = "KIND",
-      description =
-          "queue, forward, mailbox, topic, group, collection, schedule, saga or principal.")
+      completionCandidates = Kinds.class,
+      description = "${COMPLETION-CANDIDATES}.")
   String kind;
 
-  @Parameters(index = "1", paramLabel = "NAME", description = "For a group: TOPIC/GROUP.")
+  @Parameters(
+      index = "1",
+      paramLabel = "NAME",
+      description =
+          "For a group: TOPIC/GROUP. For a message, an event or a record: its queue, topic or collection.")
   String name;
+
+  @Parameters(
+      index = "2",
+      arity = "0..1",
+      paramLabel = "ID",
+      description = "The id of a message, the position of an event, or the key of a record.")
+  String id;
+
+  @Option(
+      names = "--payload",
+      description = "Also show the content of a message, event, record or schedule.")
+  boolean payload;
+
+  static final class Kinds extends Words {
+    Kinds() {
+      super(KINDS, "message", "event", "record");
+    }
+  }
 
   @Override
   public ExitCode run(Session session) {
-    Address address = Address.named(Kind.among(KINDS, kind), session.domain(), name);
-    JsonObject thing = session.api().call(session.api().resolve(address).get(""));
-    session.result(thing, Table.of(thing));
-    return ExitCode.OK;
+    String word = new Kinds().of(kind);
+    if (Kind.named(word).isPresent() != (id == null)) {
+      throw Failure.invalid(
+          "Write: restantectl show " + word + (id == null ? " NAME ID" : " NAME"));
+    }
+    Api api = session.api();
+    return session.show(
+        switch (word) {
+          case "message" -> MessageReport.of(api, session.address(name, Kind.QUEUE), id, payload);
+          case "event" -> shown(api.call(session.address(name, Kind.TOPIC).get("/events/{}", id)));
+          case "record" ->
+              shown(api.call(session.address(name, Kind.COLLECTION).get("/records/{}", id)));
+          default -> thing(api, Address.named(Kind.among(KINDS, word), session.domain(), name));
+        });
+  }
+
+  private JsonObject thing(Api api, Address address) {
+    JsonObject thing = api.call(api.resolve(address).get(""));
+    return payload && address.kind() == Kind.SCHEDULE
+        ? thing.with("send", api.call(address.get("/item")))
+        : thing;
+  }
+
+  private JsonObject shown(JsonObject withContent) {
+    return payload ? withContent : Json.without(withContent, "payload", "headers", "value");
   }
 }

@@ -4,18 +4,27 @@ import io.restante.client.error.RestanteClientException;
 import io.restante.client.http.Request;
 import io.restante.client.json.JsonObject;
 import io.restante.ctl.api.Api;
+import io.restante.ctl.session.Action;
+import io.restante.ctl.session.Session;
 import io.restante.ctl.terminal.ExitCode;
+import io.restante.ctl.terminal.Failure;
 import io.restante.ctl.terminal.Table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 @Command(
     name = "status",
     description = "Show the health of the server, and what needs attention in the domain.",
     footer = {"  restantectl status", "  restantectl status --domain shop --json"})
 final class StatusCommand implements Action {
+  @Option(
+      names = "--require-running",
+      description = "End with the exit code 1 if the installation is paused or restored.")
+  boolean requireRunning;
+
   @Override
   public ExitCode run(Session session) {
     Api api = session.api();
@@ -36,7 +45,23 @@ final class StatusCommand implements Action {
       }
     }
     session.result(status, lines(status));
-    return down ? ExitCode.FOUND : ExitCode.OK;
+    if (down) {
+      return ExitCode.FOUND;
+    }
+    String dispatch =
+        Objects.requireNonNullElse(status.object("caller").text("dispatch"), "RUNNING");
+    if (requireRunning && !dispatch.equals("RUNNING")) {
+      session.terminal().note("The installation is " + dispatch + ".");
+      return ExitCode.FOUND;
+    }
+    // A caller that names no domain may have its grants in another one than main.
+    if (!status.has("overview") && session.namedDomain().isPresent()) {
+      throw new Failure(
+          ExitCode.REFUSED,
+          "NOT_FOUND: The domain %s does not exist, or you have no grant in it."
+              .formatted(session.domain()));
+    }
+    return ExitCode.OK;
   }
 
   /** Returns null if a proxy does not pass the route, which needs no token and is not public. */

@@ -5,9 +5,11 @@ import io.restante.client.json.JsonObject;
 import io.restante.ctl.api.Address;
 import io.restante.ctl.api.Api;
 import io.restante.ctl.api.Kind;
+import io.restante.ctl.session.Action;
+import io.restante.ctl.session.Moments;
+import io.restante.ctl.session.Session;
 import io.restante.ctl.terminal.ExitCode;
 import io.restante.ctl.terminal.Failure;
-import io.restante.identifier.Times;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -39,7 +41,10 @@ final class TailCommand implements Action {
   @Option(names = "--after", paramLabel = "POSITION", description = "Begin after this position.")
   Long after;
 
-  @Option(names = "--from", paramLabel = "TIME", description = "Begin at this time.")
+  @Option(
+      names = "--from",
+      paramLabel = "TIME",
+      description = "Begin at this time, or a length such as 10m ago.")
   String from;
 
   @Option(
@@ -66,7 +71,7 @@ final class TailCommand implements Action {
     Request request =
         from == null
             ? read(topic).query("after", after == null ? start(session.api(), topic) : after)
-            : read(topic).query("from", Times.parse("--from", from));
+            : read(topic).query("from", Moments.past("--from", from));
     long left = max;
     while (true) {
       JsonObject page = session.api().call(request.query("limit", Math.min(PAGE, left)));

@@ -3,9 +3,11 @@ package io.restante.ctl.command;
 import io.restante.client.http.Request;
 import io.restante.client.json.JsonObject;
 import io.restante.ctl.api.Api;
+import io.restante.ctl.session.Action;
+import io.restante.ctl.session.Moments;
+import io.restante.ctl.session.Session;
 import io.restante.ctl.terminal.ExitCode;
 import io.restante.ctl.terminal.Failure;
-import io.restante.identifier.Times;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -30,14 +32,17 @@ final class TokenCommand {
     @Option(names = "--label", paramLabel = "TEXT", description = "A label for administrators.")
     String label;
 
-    @Option(names = "--expires-at", paramLabel = "TIME", description = "The end of its life.")
+    @Option(
+        names = "--expires-at",
+        paramLabel = "TIME",
+        description = "The end of its life, or a length such as 90d.")
     String expiresAt;
 
     @Override
     public ExitCode run(Session session) {
       JsonObject body =
           JsonObject.of("label", label)
-              .with("expiresAt", expiresAt == null ? null : Times.parse("--expires-at", expiresAt));
+              .with("expiresAt", Moments.future("--expires-at", expiresAt));
       String id = session.api().principalId(principal);
       JsonObject issued = session.api().call(Request.post("/principals/{}/tokens", id).body(body));
       session

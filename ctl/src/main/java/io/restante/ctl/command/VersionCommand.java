@@ -3,6 +3,8 @@ package io.restante.ctl.command;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.restante.client.json.JsonObject;
+import io.restante.ctl.session.Action;
+import io.restante.ctl.session.Session;
 import io.restante.ctl.terminal.ExitCode;
 import io.restante.ctl.terminal.Table;
 import java.io.IOException;

@@ -31,6 +31,21 @@ public final class Applier {
     this.terminal = terminal;
   }
 
+  /**
+   * Makes the changes of one definition from the command line.
+   *
+   * @throws Failure if one is not made
+   */
+  public static void makeAll(Plan plan, Api api, Terminal terminal) {
+    plan.notes().forEach(terminal::note);
+    Applier applier = new Applier(plan, api, terminal);
+    applier.run(line -> {});
+    if (applier.exitCode() != ExitCode.OK) {
+      boolean refused = applier.exitCode() == ExitCode.PARTLY;
+      throw new Failure(refused ? ExitCode.REFUSED : applier.exitCode(), applier.problems());
+    }
+  }
+
   /** Makes all changes that are possible, and passes the lines of each one that was made. */
   public void run(Consumer<String> report) {
     List<Change> possible = plan.changes().stream().filter(c -> c.obstacle() == null).toList();

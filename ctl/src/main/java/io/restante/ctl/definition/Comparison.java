@@ -43,7 +43,7 @@ final class Comparison {
         differences.add(new Difference(field, from, to));
       }
     }
-    if (wanted.hasItem()) {
+    if (wanted.hasItem() && !Items.isStored(wanted, present)) {
       differences.add(new Difference(Difference.ITEM, null, "is written from the file"));
     }
     return differences;

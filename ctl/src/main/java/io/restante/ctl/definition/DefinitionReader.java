@@ -3,6 +3,7 @@ package io.restante.ctl.definition;
 import io.restante.ctl.api.Address;
 import io.restante.ctl.api.Kind;
 import io.restante.ctl.terminal.Input;
+import io.restante.ctl.terminal.Terminal;
 import io.restante.ctl.yaml.Node;
 import io.restante.ctl.yaml.YamlException;
 import io.restante.ctl.yaml.YamlReader;
@@ -22,28 +23,36 @@ public final class DefinitionReader {
 
   static final long VERSION = 1;
 
+  /** A file of this version has all pushes, so those that it lacks are pruned. */
+  static final long WITH_PUSHES = 2;
+
   private final FileErrors errors;
   private final Map<Address, Definition> definitions = new HashMap<>();
   private final Set<Section> sections = new LinkedHashSet<>();
 
-  private DefinitionReader(String source) {
-    errors = new FileErrors(source);
+  private final Terminal terminal;
+  private boolean hasAllPushes;
+
+  private DefinitionReader(String source, Terminal terminal) {
+    this.errors = new FileErrors(source);
+    this.terminal = terminal;
   }
 
   /**
    * Returns the definitions of a file.
    *
+   * @param terminal has the variables and files with secrets
    * @throws Failure with the line of each error
    */
-  public static Definitions read(Input file) {
-    DefinitionReader reader = new DefinitionReader(file.name());
+  public static Definitions read(Input file, Terminal terminal) {
+    DefinitionReader reader = new DefinitionReader(file.name(), terminal);
     reader.errors.attempt(() -> reader.document(YamlReader.read(file.text())));
     return reader.result(file.name());
   }
 
   /** Returns one definition. Each of its values is a YAML text. */
-  public static Definitions read(Address address, Map<String, String> settings) {
-    DefinitionReader reader = new DefinitionReader(null);
+  public static Definitions read(Address address, Map<String, String> settings, Terminal terminal) {
+    DefinitionReader reader = new DefinitionReader(null, terminal);
     Map<String, Node> fields = new LinkedHashMap<>();
     settings.forEach(
         (name, value) -> {
@@ -59,6 +68,11 @@ public final class DefinitionReader {
 
   private Definitions result(String source) {
     errors.throwIfAny();
+    if (hasAllPushes) {
+      definitions.keySet().stream()
+          .filter(address -> address.kind() == Kind.QUEUE || address.kind() == Kind.GROUP)
+          .forEach(address -> sections.add(new Section(Kind.PUSH, address.names())));
+    }
     return new Definitions(source, definitions, sections);
   }
 
@@ -72,8 +86,10 @@ public final class DefinitionReader {
   private void part(String key, Node node) {
     switch (key) {
       case "version" -> {
-        if (!Shapes.LONG.read(key, node).equals(VERSION)) {
-          throw new YamlException(node.line(), "This restantectl reads only version: 1.");
+        Object version = Shapes.LONG.read(key, node);
+        hasAllPushes = version.equals(WITH_PUSHES);
+        if (!hasAllPushes && !version.equals(VERSION)) {
+          throw new YamlException(node.line(), "This restantectl reads only version: 1 and 2.");
         }
       }
       case "domains" -> members(new Section(Kind.DOMAIN, List.of()), node);
@@ -109,14 +125,20 @@ public final class DefinitionReader {
       inner.put(kind.plural(), each -> section(new Section(kind, address.names()), each));
     }
     if (address.kind() == Kind.QUEUE) {
-      inner.put("forward", each -> forward(new Address(Kind.FORWARD, address.names()), each));
+      inner.put("forward", each -> sender(new Address(Kind.FORWARD, address.names()), each));
+    }
+    if (address.kind() == Kind.QUEUE || address.kind() == Kind.GROUP) {
+      inner.put("push", each -> sender(new Address(Kind.PUSH, address.names()), each));
     }
     define(address, node, inner);
   }
 
-  private void forward(Address address, Node node) {
+  /** Reads a forward or a push. Without a value, it says that there is none. */
+  private void sender(Address address, Node node) {
     if (!node.isNull()) {
       define(address, node, Map.of());
+    } else if (address.kind() == Kind.PUSH) {
+      sections.add(new Section(Kind.PUSH, address.names()));
     }
   }
 
@@ -142,6 +164,9 @@ public final class DefinitionReader {
       settings.remove("prefix", "");
     }
     settings.values().removeIf(Objects::isNull);
+    if (address.kind() == Kind.PUSH) {
+      settings.replaceAll((key, value) -> Secret.resolve(value, terminal));
+    }
     definitions.put(address, new Definition(address, settings, node));
   }
 }

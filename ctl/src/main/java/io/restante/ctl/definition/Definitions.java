@@ -60,6 +60,11 @@ public final class Definitions {
 
   /** Returns true if the file has the section in which this thing would stand. */
   boolean covers(Address address) {
+    if (address.kind() == Kind.PUSH) {
+      return has(address.parent())
+          ? sections.contains(new Section(Kind.PUSH, address.names()))
+          : covers(address.parent());
+    }
     boolean goesWithParent =
         address.kind() == Kind.FORWARD || (address.kind() == Kind.GROUP && !has(address.parent()));
     return sections.contains(Section.of(goesWithParent ? address.parent() : address));

@@ -8,12 +8,17 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Writes the definitions of a server, sorted by name and with all their settings. */
 public final class Export {
   private final Map<Section, List<Present>> sections;
+
+  private final Set<String> variables = new TreeSet<>();
 
   private Export(Collection<Present> things) {
     sections =
@@ -27,22 +32,46 @@ public final class Export {
    *
    * @param domain null for all domains and the principals
    */
-  public static Map<String, Object> document(Api api, Terminal terminal, String domain) {
-    Export export = new Export(new Installation(api, terminal).whole(domain));
+  public static Map<String, Object> document(
+      Api api, Terminal terminal, String domain, boolean withItems) {
+    Installation server = new Installation(api, terminal);
+    Collection<Present> things = server.whole(domain);
+    for (Present thing : List.copyOf(things)) {
+      if (withItems && thing.address().kind() == Kind.SCHEDULE && !thing.isUnmanaged()) {
+        server
+            .addItem(thing)
+            .ifPresent(
+                why ->
+                    terminal.note(
+                        "The item of %s is left out. %s".formatted(thing.address(), why)));
+      }
+    }
+    Export export = new Export(things);
+    boolean seesPushes = domain == null || Visibility.showsPushes(api, domain);
+    if (!seesPushes) {
+      terminal.note("Pushes may be left out, because you lack queue:manage on queues/*.");
+    }
+    boolean hasPushes = things.stream().anyMatch(thing -> thing.address().kind() == Kind.PUSH);
     Map<String, Object> document = new LinkedHashMap<>();
-    document.put("version", DefinitionReader.VERSION);
+    document.put(
+        "version",
+        seesPushes && hasPushes ? DefinitionReader.WITH_PUSHES : DefinitionReader.VERSION);
     document.put("domains", export.members(new Section(Kind.DOMAIN, List.of())));
     if (domain == null) {
       document.put("principals", export.members(Section.PRINCIPALS));
     }
+    if (!export.variables.isEmpty()) {
+      terminal.note(
+          "To create its pushes, apply needs these variables: "
+              + String.join(", ", export.variables));
+    }
     return document;
   }
 
-  /** The forward of a queue is the only member of its own section. */
   private static Section section(Present thing) {
     Address address = thing.address();
-    return address.kind() == Kind.FORWARD
-        ? new Section(Kind.FORWARD, address.names())
+    return address.kind() == Kind.FORWARD || address.kind() == Kind.PUSH
+        ? new Section(address.kind(), address.names())
         : Section.of(address);
   }
 
@@ -62,8 +91,15 @@ public final class Export {
           Section.OF_DOMAIN.forEach(
               kind -> fields.put(kind.plural(), members(new Section(kind, names))));
       case TOPIC -> fields.put("groups", members(new Section(Kind.GROUP, names)));
-      case QUEUE ->
-          members(new Section(Kind.FORWARD, names)).values().forEach(f -> fields.put("forward", f));
+      case QUEUE, GROUP ->
+          Stream.of(Kind.FORWARD, Kind.PUSH)
+              .forEach(
+                  kind ->
+                      members(new Section(kind, names))
+                          .values()
+                          .forEach(sender -> fields.put(kind.word(), sender)));
+      case PUSH -> fields.putAll(Pushes.exported(thing, variables));
+      case SCHEDULE -> Items.of(thing).ifPresent(item -> fields.put("send", item));
       default -> {}
     }
     return fields;

@@ -138,6 +138,13 @@ final class Fields {
               .add(TEXT, "subject")
               .add(setOf(GRANT), "grants");
       case FORWARD -> fields.add(NAME, "peer domain queue").add(TEXT, "prefix");
+      case PUSH ->
+          fields
+              .add(Secret.TEXT_OR_REFERENCE, "url")
+              .add(choice(List.of("DELIVERY", "PAYLOAD")), "body")
+              .add(INT, "timeoutSeconds concurrency")
+              .add(mapOf(Secret.TEXT_OR_REFERENCE), "headers")
+              .add(Secret.REFERENCE, "secret");
       case SCHEDULE ->
           fields
               .add(TEXT, "cron every")

@@ -1,10 +1,12 @@
 package io.restante.ctl.definition;
 
+import io.restante.client.error.RequestRejectedException;
 import io.restante.client.http.Request;
 import io.restante.client.json.JsonObject;
 import io.restante.ctl.api.Address;
 import io.restante.ctl.api.Api;
 import io.restante.ctl.api.Kind;
+import io.restante.ctl.terminal.Json;
 import io.restante.ctl.terminal.Terminal;
 import java.util.Collection;
 import java.util.HashSet;
@@ -17,6 +19,8 @@ import java.util.function.Supplier;
 
 /** Reads the definitions that a server has. It sees only what the grants of the caller show. */
 final class Installation {
+  private static final Set<String> NO_ITEM = Set.of("FORBIDDEN", "NOT_FOUND", "STORAGE_DAMAGED");
+
   private final Api api;
   private final Terminal terminal;
   private final Map<Address, Present> things = new TreeMap<>();
@@ -49,7 +53,8 @@ final class Installation {
       }
     }
     for (Section section : file.sections()) {
-      if (section.kind() == Kind.PRINCIPAL || (section.kind() != Kind.GROUP && exists(section))) {
+      if (section.kind() == Kind.PRINCIPAL
+          || (Section.OF_DOMAIN.contains(section.kind()) && exists(section))) {
         list(section);
       }
     }
@@ -59,6 +64,9 @@ final class Installation {
       }
       definition.targets().stream().filter(target -> !file.has(target)).forEach(this::find);
       Optional.ofNullable(things.get(definition.address())).ifPresent(this::addGrants);
+      if (definition.hasItem()) {
+        Optional.ofNullable(things.get(definition.address())).ifPresent(this::addItem);
+      }
     }
     if (prune) {
       listSenders(caller);
@@ -119,6 +127,42 @@ final class Installation {
     }
     if (kind == Kind.QUEUE) {
       list(new Section(Kind.FORWARD, section.owner()));
+    }
+    if (kind == Kind.QUEUE || kind == Kind.TOPIC) {
+      listPushes(owner, kind);
+    }
+  }
+
+  /** The list has no pages. If it is cut off, this asks each source. */
+  private void listPushes(Address domain, Kind of) {
+    JsonObject list =
+        api.find(domain.get("/pushes").query("prefix", of.plural() + '/')).orElse(JsonObject.EMPTY);
+    List<JsonObject> pushes = list.objects("pushes");
+    pushes.forEach(
+        push -> add(Address.named(Kind.PUSH, domain.name(), push.text("resource")), push));
+    if (list.has("total") && list.number("total") > pushes.size()) {
+      Kind source = of == Kind.QUEUE ? Kind.QUEUE : Kind.GROUP;
+      List.copyOf(things.keySet()).stream()
+          .filter(each -> each.kind() == source && each.domain().equals(domain.name()))
+          .forEach(each -> find(new Address(Kind.PUSH, each.names())));
+    }
+  }
+
+  /** Adds the item to a schedule. Returns why it cannot, such as a missing grant. */
+  Optional<String> addItem(Present schedule) {
+    try {
+      JsonObject item = api.call(schedule.address().get("/item"));
+      Optional<String> fault =
+          Json.fault(item.toString()).map(why -> "YAML cannot have it, because " + why + ".");
+      if (fault.isEmpty()) {
+        add(schedule.address(), schedule.state().with(Items.FIELD, item));
+      }
+      return fault;
+    } catch (RequestRejectedException refused) {
+      if (!NO_ITEM.contains(refused.codeName())) {
+        throw refused;
+      }
+      return Optional.of(refused.detail());
     }
   }
 

@@ -1,6 +1,7 @@
 package io.restante.ctl.definition;
 
 import io.restante.client.json.JsonObject;
+import io.restante.ctl.api.Address;
 import io.restante.ctl.api.Api;
 import io.restante.ctl.api.Kind;
 import io.restante.ctl.terminal.Terminal;
@@ -15,13 +16,29 @@ public final class Plan {
   private final List<String> notes = new ArrayList<>();
   private int unpruned;
 
-  Plan(Definitions file, Snapshot server, boolean prune) {
+  /**
+   * The options of a plan.
+   *
+   * @param writesSecrets whether the secrets of pushes count as changed
+   */
+  public record Mode(boolean prune, boolean writesSecrets) {
+    public static final Mode USUAL = new Mode(false, false);
+  }
+
+  Plan(Definitions file, Snapshot server, Mode mode) {
     this.file = file;
-    Validation.check(file, server);
-    file.all().forEach(wanted -> compare(wanted, server, prune));
+    file.all().forEach(wanted -> compare(wanted, server, mode));
+    Validation.check(file, server, changes);
     Pruning pruning = new Pruning(file, server);
-    if (prune) {
+    if (mode.prune()) {
       changes.addAll(pruning.deletions());
+      pruning
+          .keptPushes()
+          .forEach(
+              push ->
+                  notes.add(
+                      "The file lacks the %s. It stays, unless the file has version: 2."
+                          .formatted(push)));
     } else {
       unpruned += pruning.extras().size();
     }
@@ -37,8 +54,8 @@ public final class Plan {
    *
    * @throws Failure with the line of each error
    */
-  public static Plan of(Definitions file, Api api, Terminal terminal, boolean prune) {
-    Plan plan = new Plan(file, new Installation(api, terminal).around(file, prune), prune);
+  public static Plan of(Definitions file, Api api, Terminal terminal, Mode mode) {
+    Plan plan = new Plan(file, new Installation(api, terminal).around(file, mode.prune()), mode);
     ScheduleTrial.run(plan, api, terminal);
     return plan;
   }
@@ -73,14 +90,26 @@ public final class Plan {
     return changes;
   }
 
-  private void compare(Definition wanted, Snapshot server, boolean prune) {
+  private void compare(Definition wanted, Snapshot server, Mode mode) {
     Present present = server.get(wanted.address());
-    List<Difference> differences = Comparison.of(wanted, present, false);
+    boolean isPush = wanted.address().kind() == Kind.PUSH;
+    List<Difference> differences =
+        isPush
+            ? Pushes.compare(wanted, present, mode.writesSecrets())
+            : Comparison.of(wanted, present, false);
+    if (isPush && present == null && !wanted.settings().containsKey("secret")) {
+      notes.add(
+          "The %s has no secret, so it gets one that is not shown. For one that you know: restantectl push retry %s --new-secret --domain %s"
+              .formatted(
+                  wanted.address(),
+                  resource(wanted.address().parent()),
+                  wanted.address().domain()));
+    }
     if (present != null && wanted.address().kind() == Kind.PRINCIPAL) {
       List<Difference> withRemovals = Comparison.of(wanted, present, true);
       if (server.isCaller(present)) {
         differences = keepingAccess(present, withRemovals);
-      } else if (prune) {
+      } else if (mode.prune()) {
         differences = withRemovals;
       } else {
         unpruned += withRemovals.size() - differences.size();
@@ -90,6 +119,12 @@ public final class Plan {
       Change change = new Change(wanted, present, differences, null);
       changes.add(new Change(wanted, present, differences, Obstacles.ofChange(change)));
     }
+  }
+
+  private static String resource(Address source) {
+    return source.kind() == Kind.GROUP
+        ? "topics/" + source.parent().name() + "/groups/" + source.name()
+        : source.name();
   }
 
   /** The caller may have signed in with its subject, so a new subject could lock it out too. */

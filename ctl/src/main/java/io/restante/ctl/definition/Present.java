@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /**
  * One thing as the server has it.
@@ -18,6 +19,8 @@ import java.util.TreeMap;
  */
 record Present(Address address, Map<String, Object> settings, JsonObject state) {
   private static final Set<String> TIMES = Set.of("at", "from", "until");
+  private static final Pattern TEMPORARY =
+      Pattern.compile("tmp\\.([0-9a-f]{8}-[0-9a-f-]{27}|.*~\\w+)");
 
   static Present of(Address address, JsonObject state) {
     Map<String, Object> settings = new LinkedHashMap<>();
@@ -41,13 +44,16 @@ record Present(Address address, Map<String, Object> settings, JsonObject state) 
 
   /**
    * Returns true for things that a file does not manage. The first administrator has another name
-   * in each installation. A disabled principal and a schedule that has ended are history.
+   * in each installation. A disabled principal and a schedule that has ended are history. A
+   * temporary resource of JMS ends with its client.
    */
   boolean isUnmanaged() {
     return switch (address.kind()) {
       case PRINCIPAL ->
           isDisabled() || address.name().equals("administrator-" + state.text("principalId"));
       case SCHEDULE -> "ENDED".equals(state.text("state"));
+      case QUEUE, TOPIC, GROUP ->
+          address.names().stream().skip(1).anyMatch(TEMPORARY.asMatchPredicate());
       default -> false;
     };
   }

@@ -29,6 +29,14 @@ final class Pruning {
         .toList();
   }
 
+  /** Returns the pushes that stay because the file says nothing of the pushes of their sources. */
+  List<Address> keptPushes() {
+    return server.things().keySet().stream()
+        .filter(push -> push.kind() == Kind.PUSH && file.has(push.parent()))
+        .filter(push -> !file.has(push) && !file.covers(push))
+        .toList();
+  }
+
   List<Change> deletions() {
     List<Present> extras = extras();
     extras.forEach(thing -> keep(thing.address(), Obstacles.content(thing)));
@@ -50,7 +58,7 @@ final class Pruning {
 
   private void keepForThing(Present thing, Set<Address> gone, Map<String, Address> principals) {
     Address address = thing.address();
-    boolean isPart = address.kind() == Kind.FORWARD || address.kind() == Kind.GROUP;
+    boolean isPart = List.of(Kind.FORWARD, Kind.PUSH, Kind.GROUP).contains(address.kind());
     if (isPart && gone.contains(address.parent()) && obstacles.containsKey(address.parent())) {
       keep(address, "It stays with " + address.parent() + ".");
     }

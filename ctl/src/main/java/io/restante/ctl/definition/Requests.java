@@ -23,6 +23,8 @@ final class Requests {
       principal(change, api);
     } else if (change.wanted() == null) {
       api.call(address.delete());
+    } else if (address.kind() == Kind.PUSH) {
+      api.call(address.put(Pushes.body(change)));
     } else if (address.kind() == Kind.SCHEDULE) {
       long revision = change.present() == null ? 0 : change.present().count("revision");
       api.call(address.put(body(change)).ifRevision(revision));

@@ -6,7 +6,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * All things of one kind in a domain or a topic, or all principals.
+ * All things of one kind in a domain or a topic, or all principals. The forward or the push of a
+ * source is the only member of its own section.
  *
  * @param owner the names of the domain and the topic
  */

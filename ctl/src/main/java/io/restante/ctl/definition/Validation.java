@@ -5,6 +5,7 @@ import io.restante.ctl.api.Kind;
 import io.restante.ctl.terminal.Json;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Identifiers;
+import java.util.List;
 import java.util.Map;
 
 /** Finds the errors of a file that only show beside the state of the server. */
@@ -22,9 +23,14 @@ final class Validation {
   /**
    * @throws Failure with the line of each error
    */
-  static void check(Definitions file, Snapshot server) {
+  static void check(Definitions file, Snapshot server, List<Change> changes) {
     Validation validation = new Validation(file, server);
-    file.all().forEach(validation::check);
+    file.all().stream()
+        .filter(wanted -> wanted.address().kind() != Kind.PUSH)
+        .forEach(validation::check);
+    changes.stream()
+        .filter(change -> change.address().kind() == Kind.PUSH)
+        .forEach(validation::push);
     validation.errors.throwIfAny();
   }
 
@@ -55,6 +61,15 @@ final class Validation {
     }
   }
 
+  /** Only a push that changes needs its secrets. */
+  private void push(Change change) {
+    try {
+      Pushes.body(change);
+    } catch (ValidationFailedException e) {
+      errors.add(change.wanted(), e.getMessage());
+    }
+  }
+
   private static void schedule(Definition wanted, Present present) {
     long plans = Comparison.PLANS.stream().filter(wanted.settings()::containsKey).count();
     require(plans <= 1, "cron, every and at", "exclude each other");
@@ -72,8 +87,7 @@ final class Validation {
     require(
         send.containsKey(content),
         "send",
-        ("needs the field %s. A new schedule, target or item needs the"
-                + " whole item, which export cannot write")
+        "needs the field %s. A new schedule, target or item needs the whole item"
             .formatted(content));
     require(target != Kind.TOPIC || send.containsKey("type"), "send", "needs the field type");
     Json.fault(Json.write(send))

@@ -40,13 +40,22 @@ public final class Visibility {
 
   /** Returns the missing grants, each as {@code capability on pattern}. */
   public static List<String> missingGrants(Api api, String domain) {
-    List<JsonObject> held =
-        api.whoami().objects("grants").stream()
-            .filter(grant -> List.of("*", domain).contains(grant.text("domain")))
-            .toList();
+    List<JsonObject> held = grantsIn(api, domain);
     return NEEDS.stream()
         .filter(need -> held.stream().noneMatch(need::isMetBy))
         .map(need -> need.capabilities().get(0).text() + " on " + need.prefix() + "*")
+        .toList();
+  }
+
+  /** Returns true if the caller sees the pushes of all queues. */
+  static boolean showsPushes(Api api, String domain) {
+    return grantsIn(api, domain).stream()
+        .anyMatch(new Need("queues/", Capability.QUEUE_MANAGE)::isMetBy);
+  }
+
+  private static List<JsonObject> grantsIn(Api api, String domain) {
+    return api.whoami().objects("grants").stream()
+        .filter(grant -> List.of("*", domain).contains(grant.text("domain")))
         .toList();
   }
 }

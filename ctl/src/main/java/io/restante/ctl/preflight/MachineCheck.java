@@ -1,10 +1,9 @@
 package io.restante.ctl.preflight;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.restante.ctl.terminal.Failure;
 import io.restante.ctl.terminal.Json;
 import io.restante.ctl.terminal.Terminal;
+import io.restante.server.NodeVariables;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,7 +20,6 @@ import java.util.Objects;
 public final class MachineCheck {
   private static final String KEYS = "key file";
   private static final int LARGEST_FILE = 1 << 20;
-  private static final int LONGEST_NODE = 23;
 
   private final Variables variables;
   private final Findings findings;
@@ -51,10 +49,10 @@ public final class MachineCheck {
     }
     String node = variables.get("RESTANTE_NODE", "1").strip();
     findings.require(
-        node.getBytes(UTF_8).length <= LONGEST_NODE,
+        node.length() <= NodeVariables.LONGEST_NODE,
         "node",
         "The name of the node is " + node + ".",
-        "RESTANTE_NODE can have at most 23 bytes.");
+        "RESTANTE_NODE can have at most 128 characters.");
     if (variables.has("RESTANTE_DATA_DIR")) {
       Path data = terminal.path(variables.get("RESTANTE_DATA_DIR", "")).toAbsolutePath();
       creatable("data directory", data, "The node keeps its files in " + data + ".");
@@ -83,7 +81,9 @@ public final class MachineCheck {
     }
     String mode = PosixFilePermissions.toString(Files.getPosixFilePermissions(file));
     findings.recommend(
-        mode.endsWith("------"),
+        // Kubernetes gives a Secret to the group of the pod.
+        mode.endsWith("------")
+            || (mode.equals("r--r-----") && variables.has("KUBERNETES_SERVICE_HOST")),
         KEYS,
         file + " has both keysets, and the mode " + mode + ".",
         "Other users must not read it: chmod 600.");
@@ -98,7 +98,7 @@ public final class MachineCheck {
           KEYS,
           file
               + " does not exist. Copy it from another node or its backup. For the very first"
-              + " start, set RESTANTE_KEYS_CREATE=true.");
+              + " start, set RESTANTE_KEYS_CREATE=true, or run: restante keys FILE create");
       return;
     }
     creatable(KEYS, file, "The first start will create " + file + ".");

@@ -24,6 +24,7 @@ public final class PortCheck {
     try (ServerSocket http = new ServerSocket();
         ServerSocket https = new ServerSocket();
         ServerSocket management = new ServerSocket();
+        ServerSocket metrics = new ServerSocket();
         ServerSocket amqp = new ServerSocket();
         ServerSocket amqps = new ServerSocket()) {
       bind(http, plainAddress, "RESTANTE_HTTP_PORT", "8080");
@@ -33,6 +34,13 @@ public final class PortCheck {
           variables.get("RESTANTE_MANAGEMENT_ADDRESS", LOOPBACK),
           "RESTANTE_MANAGEMENT_PORT",
           "9990");
+      if (variables.has("RESTANTE_METRICS_PORT")) {
+        bind(
+            metrics,
+            variables.get("RESTANTE_METRICS_ADDRESS", address),
+            "RESTANTE_METRICS_PORT",
+            "");
+      }
       bindAmqp(amqp, plainAddress, "RESTANTE_AMQP_PORT");
       bindAmqp(amqps, address, "RESTANTE_AMQP_TLS_PORT");
     } catch (IOException e) {

@@ -7,7 +7,7 @@ public enum ExitCode {
   INVALID(2, "The command line or a file is wrong. Nothing was changed."),
   UNREACHABLE(3, "The server cannot be reached, or cannot serve requests now."),
   REFUSED(4, "The server has refused the request."),
-  PARTLY(5, "apply or redrive has not done all of its work."),
+  PARTLY(5, "A command such as apply, redrive or purge has not done all of its work."),
   OUTPUT(6, "The output cannot be written."),
   INTERNAL(7, "An internal error of restantectl.");
 

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Converts between JSON and plain values: maps, lists, strings, longs, doubles and booleans. */
 public final class Json {
@@ -29,9 +30,18 @@ public final class Json {
 
   /** Returns the value of a valid text. */
   public static Object read(String json) {
+    return read(json, false);
+  }
+
+  /** Returns the value of a valid text, with each number as {@link Raw}. */
+  public static Object readExactly(String json) {
+    return read(json, true);
+  }
+
+  private static Object read(String json, boolean exact) {
     try (JsonParser parser = FACTORY.createParser(json)) {
       parser.nextToken();
-      return value(parser);
+      return value(parser, exact);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -54,12 +64,34 @@ public final class Json {
       return Optional.of(
           "it has %s in line %s, column %s"
               .formatted(
-                  e.getOriginalMessage().startsWith("Duplicate") ? "a repeated field" : "an error",
-                  e.getLocation().getLineNr(),
-                  e.getLocation().getColumnNr()));
+                  cause(e, text), e.getLocation().getLineNr(), e.getLocation().getColumnNr()));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  private static String cause(JsonProcessingException error, String text) {
+    String message = error.getOriginalMessage();
+    if (message.startsWith("Duplicate")) {
+      return "a repeated field";
+    }
+    if (message.startsWith("Unexpected end-of-input")) {
+      return "an unclosed bracket or string";
+    }
+    if (message.contains("comment")) {
+      return "a comment";
+    }
+    if (message.startsWith("Unexpected character ('''")) {
+      return "a single quote in place of a double one";
+    }
+    if (message.contains("was expecting comma")) {
+      return "a missing comma";
+    }
+    int at = (int) Math.min(text.length(), Math.max(0, error.getLocation().getCharOffset()));
+    return message.matches("(?s)Unexpected character \\('[}\\]]'.*")
+            && text.substring(0, at).strip().endsWith(",")
+        ? "a comma before the closing bracket"
+        : "an error";
   }
 
   public static String write(Object value) {
@@ -81,25 +113,33 @@ public final class Json {
     return JsonObject.parse(write(fields));
   }
 
-  private static Object value(JsonParser parser) throws IOException {
+  /** Returns an object without some fields. The others keep their exact text. */
+  public static JsonObject without(JsonObject object, String... left) {
+    Map<String, Object> fields = new LinkedHashMap<>();
+    object.names().forEach(field -> fields.put(field, new Raw(object.json(field))));
+    Stream.of(left).forEach(fields::remove);
+    return object(fields);
+  }
+
+  private static Object value(JsonParser parser, boolean exact) throws IOException {
     return switch (parser.currentToken()) {
       case START_OBJECT -> {
         Map<String, Object> fields = new LinkedHashMap<>();
         for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
           parser.nextToken();
-          fields.put(name, value(parser));
+          fields.put(name, value(parser, exact));
         }
         yield fields;
       }
       case START_ARRAY -> {
         List<Object> items = new ArrayList<>();
         while (parser.nextToken() != JsonToken.END_ARRAY) {
-          items.add(value(parser));
+          items.add(value(parser, exact));
         }
         yield items;
       }
-      case VALUE_NUMBER_INT -> parser.getLongValue();
-      case VALUE_NUMBER_FLOAT -> parser.getDoubleValue();
+      case VALUE_NUMBER_INT -> exact ? new Raw(parser.getText()) : parser.getLongValue();
+      case VALUE_NUMBER_FLOAT -> exact ? new Raw(parser.getText()) : parser.getDoubleValue();
       case VALUE_TRUE, VALUE_FALSE -> parser.getBooleanValue();
       case VALUE_NULL -> null;
       default -> parser.getText();

@@ -7,7 +7,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.restante.ctl.api.Kind;
 import io.restante.ctl.terminal.Input;
 import io.restante.ctl.terminal.Json;
+import io.restante.ctl.terminal.Terminal;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -62,7 +65,7 @@ class DefinitionReaderTest {
   @ParameterizedTest
   @MethodSource("savedForms")
   void fileGivesTheSameDefinitionsInEachFormInWhichItIsSaved(byte[] saved) {
-    assertThat(DefinitionReader.read(new Input("f.yaml", saved)).all())
+    assertThat(read(new Input("f.yaml", saved)).all())
         .extracting(Definition::settings)
         .containsExactly(
             Map.of(),
@@ -137,7 +140,7 @@ class DefinitionReaderTest {
   void otherEncodingIsRefusedWithItsLine() {
     Input latin = new Input("f.yaml", CLEAN.getBytes(StandardCharsets.ISO_8859_1));
 
-    assertThatThrownBy(() -> DefinitionReader.read(latin))
+    assertThatThrownBy(() -> read(latin))
         .hasMessageStartingWith("f.yaml:7: This line is not UTF-8");
   }
 
@@ -165,7 +168,7 @@ class DefinitionReaderTest {
     String page = Files.readString(Path.of("../docs/operations/definitions.md"));
     String example = page.replaceFirst("(?s).*?```yaml\n(.*?)```.*", "$1");
 
-    Plan plan = new Plan(read(example), new Snapshot(Map.of(), "me"), false);
+    Plan plan = new Plan(read(example), new Snapshot(Map.of(), "me"), new Plan.Mode(false, false));
 
     assertThat(plan.changes())
         .extracting(change -> change.address().kind())
@@ -173,6 +176,12 @@ class DefinitionReaderTest {
   }
 
   static Definitions read(String text) {
-    return DefinitionReader.read(new Input("f.yaml", text.getBytes(UTF_8)));
+    return read(new Input("f.yaml", text.getBytes(UTF_8)));
+  }
+
+  private static Definitions read(Input file) {
+    OutputStream nowhere = OutputStream.nullOutputStream();
+    return DefinitionReader.read(
+        file, new Terminal(InputStream.nullInputStream(), nowhere, nowhere, Map.of(), Path.of("")));
   }
 }

@@ -146,6 +146,7 @@ class PlanTest {
   }
 
   private Plan planOfFile(String file, boolean prune) {
-    return new Plan(DefinitionReaderTest.read(file), new Snapshot(server, "me"), prune);
+    return new Plan(
+        DefinitionReaderTest.read(file), new Snapshot(server, "me"), new Plan.Mode(prune, false));
   }
 }

@@ -1,8 +1,8 @@
-package io.restante.ctl.command;
+package io.restante.ctl.session;
 
 import io.restante.ctl.terminal.ExitCode;
 
 /** A command. Picocli has set its options before it runs. */
-interface Action {
+public interface Action {
   ExitCode run(Session session);
 }

@@ -1,4 +1,4 @@
-package io.restante.ctl.command;
+package io.restante.ctl.session;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -17,9 +17,9 @@ import picocli.CommandLine.ScopeType;
       "  restantectl send --help",
       "",
       "The token comes from RESTANTE_TOKEN or --token-file. Without a URL and a token,",
-      "restantectl uses the development server of .restante/run.json."
+      "restantectl uses the current context, or the development server of .restante/run.json."
     })
-final class Root {
+public final class Root {
   @Option(
       names = "--url",
       paramLabel = "URL",
@@ -42,6 +42,13 @@ final class Root {
   String caFile;
 
   @Option(
+      names = "--context",
+      paramLabel = "NAME",
+      scope = ScopeType.INHERIT,
+      description = "A named connection. Default: RESTANTE_CONTEXT.")
+  String context;
+
+  @Option(
       names = {"-d", "--domain"},
       paramLabel = "NAME",
       scope = ScopeType.INHERIT,
@@ -50,6 +57,7 @@ final class Root {
 
   @Option(
       names = "--timeout",
+      converter = Moments.Seconds.class,
       paramLabel = "SECONDS",
       scope = ScopeType.INHERIT,
       description = "The time for a request. Default: 30.")

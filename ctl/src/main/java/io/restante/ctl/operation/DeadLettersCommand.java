@@ -1,8 +1,10 @@
-package io.restante.ctl.command;
+package io.restante.ctl.operation;
 
 import io.restante.client.json.JsonObject;
 import io.restante.ctl.api.Address;
 import io.restante.ctl.api.Kind;
+import io.restante.ctl.session.Action;
+import io.restante.ctl.session.Session;
 import io.restante.ctl.terminal.ExitCode;
 import java.util.List;
 import java.util.stream.Stream;
@@ -12,13 +14,18 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     name = "dead-letters",
-    description = "List and redrive dead letters.",
-    subcommands = {DeadLettersCommand.Listing.class, RedriveCommand.class},
+    description = "List, redrive and discard dead letters.",
+    subcommands = {
+      DeadLettersCommand.Listing.class,
+      RedriveCommand.class,
+      DeadLettersCommand.Stop.class,
+      DiscardCommand.class
+    },
     footer = {
       "  restantectl dead-letters list orders",
       "  restantectl dead-letters redrive orders --all"
     })
-final class DeadLettersCommand {
+public final class DeadLettersCommand {
   @Command(
       name = "list",
       description = "List the dead letters of a queue or a group, or count those of the domain.",
@@ -69,6 +76,28 @@ final class DeadLettersCommand {
           .flatMap(List::stream)
           .limit(limit)
           .toList();
+    }
+  }
+
+  @Command(
+      name = "stop",
+      description = "Stop a redrive job. Redriven messages stay redriven.",
+      footer = {
+        "  restantectl list redrives orders",
+        "  restantectl dead-letters stop orders JOB_ID"
+      })
+  static final class Stop implements Action {
+    @Parameters(index = "0", paramLabel = "QUEUE", description = "The queue of the job.")
+    String queue;
+
+    @Parameters(index = "1", paramLabel = "JOB_ID", description = "The id of the job.")
+    String job;
+
+    @Override
+    public ExitCode run(Session session) {
+      return session.done(
+          session.address(queue, Kind.QUEUE).delete("/dead-letters/redrive/{}", job),
+          "Stopped the job " + job + ".");
     }
   }
 }

@@ -1,0 +1,109 @@
+package io.restante.ctl.operation;
+
+import io.restante.client.http.Request;
+import io.restante.client.json.JsonObject;
+import io.restante.ctl.api.Api;
+import io.restante.ctl.session.Action;
+import io.restante.ctl.session.Moments;
+import io.restante.ctl.session.Session;
+import io.restante.ctl.terminal.ExitCode;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+@Command(
+    name = "audit",
+    description = "List who has changed what, and who was refused, in all domains or in --domain.",
+    footer = {
+      "  restantectl audit --since 10m",
+      "  restantectl audit --resource queues/orders --action 'queue.*'",
+      "  restantectl audit --principal shop --outcome FORBIDDEN --json"
+    })
+public final class AuditCommand implements Action {
+  @Option(
+      names = "--since",
+      paramLabel = "TIME",
+      description = "From this time, or a length such as 10m ago.")
+  String since;
+
+  @Option(names = "--before", paramLabel = "TIME", description = "Before this time.")
+  String before;
+
+  @Option(names = "--principal", paramLabel = "NAME", description = "Its name or id.")
+  String principal;
+
+  @Option(
+      names = "--action",
+      paramLabel = "ACTION",
+      description = "An action, or its beginning and *.")
+  String action;
+
+  @Option(names = "--resource", paramLabel = "PATH", description = "Such as queues/orders.")
+  String resource;
+
+  @Option(
+      names = "--message",
+      paramLabel = "ID",
+      description = "With --resource: one of its messages.")
+  String message;
+
+  @Option(names = "--outcome", paramLabel = "OUTCOME", description = "Such as DONE or FORBIDDEN.")
+  String outcome;
+
+  @Option(
+      names = "--limit",
+      paramLabel = "N",
+      description = "The most records, newest first. Default: 50.")
+  int limit = 50;
+
+  @Override
+  public ExitCode run(Session session) {
+    Session.requireRange("--limit", limit, 1, Integer.MAX_VALUE);
+    Instant from = Moments.past("--since", since);
+    Instant to = Moments.past("--before", before);
+    Api api = session.api();
+    String principalId = principal == null ? null : api.principalId(principal);
+    List<JsonObject> records =
+        api.pages(
+            () ->
+                Request.get("/admin/audit")
+                    .query("from", from)
+                    .query("to", to)
+                    .query("principal", principalId)
+                    .query("action", action)
+                    .query("domain", session.chosenDomain().orElse(null))
+                    .query("resource", resource)
+                    .query("messageId", message)
+                    .query("outcome", outcome == null ? null : outcome.toUpperCase(Locale.ROOT)),
+            "records",
+            limit);
+    session.table(
+        "records",
+        "at principal action domain resource outcome detail",
+        session.json() ? records : withNames(records, api));
+    return ExitCode.OK;
+  }
+
+  private static List<JsonObject> withNames(List<JsonObject> records, Api api) {
+    Map<String, String> names = new HashMap<>();
+    return records.stream()
+        .map(
+            each ->
+                each.with(
+                    "principal",
+                    Optional.ofNullable(each.text("principalId"))
+                        .map(id -> names.computeIfAbsent(id, unknown -> name(id, api)))
+                        .orElse(null)))
+        .toList();
+  }
+
+  /** Applications on the server may use ids without a principal. */
+  private static String name(String id, Api api) {
+    return api.find(Request.get("/principals/{}", id)).map(found -> found.text("name")).orElse(id);
+  }
+}

@@ -1,0 +1,94 @@
+package io.restante.ctl.operation;
+
+import io.restante.client.http.Request;
+import io.restante.client.json.JsonObject;
+import io.restante.ctl.api.Address;
+import io.restante.ctl.api.Api;
+import io.restante.ctl.api.Kind;
+import io.restante.ctl.session.Session;
+import io.restante.ctl.terminal.ExitCode;
+import io.restante.ctl.terminal.Failure;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The arguments that select dead letters. */
+final class DeadLetterChoice {
+  private static final int GROUP_BATCH = 1_000;
+
+  @Parameters(paramLabel = "SOURCE", description = "A queue or topics/NAME/groups/NAME.")
+  String source;
+
+  @Option(
+      names = "--id",
+      paramLabel = "ID",
+      description = "One message, or one position of a group.")
+  String id;
+
+  @Option(names = "--reason", paramLabel = "REASON", description = "All with this reason.")
+  String reason;
+
+  @Option(names = "--all", description = "All dead letters.")
+  boolean all;
+
+  @Option(names = "--dry-run", description = "Only count.")
+  boolean dryRun;
+
+  Address address(Session session) {
+    if (Stream.of(id != null, reason != null, all).filter(chosen -> chosen).count() != 1) {
+      throw Failure.invalid("Select the dead letters with one of --id, --reason and --all.");
+    }
+    return session.address(source, Kind.QUEUE, Kind.GROUP);
+  }
+
+  boolean hasReason(JsonObject dead) {
+    return reason == null || reason.equals(dead.text("reason"));
+  }
+
+  /** Returns the message of {@code --id}, which must be a dead letter. */
+  JsonObject one(Address queue, Api api) {
+    JsonObject message =
+        api.find(queue.get("/messages/{}", id))
+            .orElseThrow(
+                () ->
+                    new Failure(
+                        ExitCode.REFUSED,
+                        "NOT_FOUND: The %s has no message %s, or you cannot see it. See: restantectl dead-letters list %s"
+                            .formatted(queue, id, source)));
+    if (!Set.of("DEAD_LETTERED", "PENDING_DEAD_LETTER").contains(message.text("state"))) {
+      throw new Failure(
+          ExitCode.REFUSED, id + " is no dead letter. It is " + message.text("state") + ".");
+    }
+    return message;
+  }
+
+  /**
+   * Redrives or discards dead letters of a group, and returns their number. Selects first, so that
+   * an event that fails again during this command is not changed twice.
+   *
+   * @param field the field of the answer with the number
+   */
+  long change(Address group, Session session, int max, String verb, String field) {
+    List<Long> positions =
+        session.api().pages(() -> group.get("/dead-letters"), "deadLetters").stream()
+            .filter(dead -> !dead.flag("redriven") && hasReason(dead))
+            .filter(dead -> id == null || id.equals(dead.json("position")))
+            .map(dead -> dead.number("position"))
+            .limit(max)
+            .toList();
+    if (id != null && positions.isEmpty()) {
+      throw new Failure(
+          ExitCode.REFUSED, "The group has no dead letter at the position " + id + ".");
+    }
+    long changed = dryRun ? positions.size() : 0;
+    for (int first = 0; !dryRun && first < positions.size(); first += GROUP_BATCH) {
+      List<Long> batch = positions.subList(first, Math.min(positions.size(), first + GROUP_BATCH));
+      Request request = group.post("/dead-letters/" + verb).body(JsonObject.of("positions", batch));
+      changed += session.api().call(request).number(field);
+      session.terminal().progress("Done for " + changed + " of " + positions.size() + ".");
+    }
+    return changed;
+  }
+}

@@ -1,0 +1,110 @@
+package io.restante.ctl.operation;
+
+import io.restante.client.json.JsonObject;
+import io.restante.ctl.api.Address;
+import io.restante.ctl.api.Kind;
+import io.restante.ctl.session.Action;
+import io.restante.ctl.session.Moments;
+import io.restante.ctl.session.Session;
+import io.restante.ctl.terminal.ExitCode;
+import io.restante.ctl.terminal.Failure;
+import io.restante.ctl.terminal.Texts;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    name = "purge",
+    description = "Remove the waiting messages of a queue, or the first events of a topic.",
+    footer = {
+      "  restantectl purge orders --yes",
+      "  restantectl purge orders --before 1h --yes",
+      "  restantectl purge topics/prices --through 1200 --yes"
+    })
+public final class PurgeCommand implements Action {
+  @Parameters(
+      arity = "1..2",
+      paramLabel = "TARGET",
+      description = "A queue or topics/NAME. Also: queue NAME, topic NAME.")
+  List<String> target;
+
+  @Option(
+      names = "--before",
+      paramLabel = "TIME",
+      description = "For a queue: only those sent until then. Default: now.")
+  String before;
+
+  @Option(
+      names = "--through",
+      paramLabel = "POSITION",
+      description = "For a topic: the last one to remove. Default: all.")
+  Long through;
+
+  @Option(
+      names = "--force",
+      description = "For a topic: also events that groups need. These groups stop until a seek.")
+  boolean force;
+
+  @Option(names = "--yes", description = "Confirm the purge.")
+  boolean yes;
+
+  @Override
+  public ExitCode run(Session session) {
+    Address address = session.address(String.join("/", target), Kind.QUEUE, Kind.TOPIC);
+    boolean isQueue = address.kind() == Kind.QUEUE;
+    if (isQueue ? through != null || force : before != null) {
+      throw Failure.invalid(
+          "--before is only for queues. --through and --force are only for topics.");
+    }
+    Instant until = Moments.past("--before", before);
+    Session.requireYes(yes, "The purge of " + address + " cannot be undone.");
+    return isQueue ? queue(address, until, session) : topic(address, session);
+  }
+
+  /** Each request has the time of the first one, so that the purge ends although producers send. */
+  private static ExitCode queue(Address queue, Instant until, Session session) {
+    // The server takes a later time as its own now, whatever this machine's clock says.
+    JsonObject body =
+        JsonObject.of("before", until == null ? Instant.now().plus(Duration.ofDays(1)) : until);
+    JsonObject answer;
+    long purged = 0;
+    do {
+      answer = session.api().call(queue.post("/purge").body(body));
+      purged += answer.number("purged");
+      body = JsonObject.of("before", answer.text("before"));
+      session.terminal().progress("Purged " + purged + ".");
+    } while (answer.flag("hasMore"));
+    session.result(
+        answer.with("purged", purged),
+        "Purged %s of %s. Leased messages and dead letters stay."
+            .formatted(Texts.count(purged, "message"), queue));
+    return ExitCode.OK;
+  }
+
+  private ExitCode topic(Address topic, Session session) {
+    long last =
+        through == null ? session.api().call(topic.get("")).number("lastPosition") : through;
+    JsonObject body = JsonObject.of("through", last).with(force ? "force" : "upToNeeded", true);
+    JsonObject answer = JsonObject.EMPTY;
+    long events = 0;
+    for (boolean more = through != null || last > 0; more; more = answer.flag("hasMore")) {
+      answer = session.api().call(topic.post("/purge").body(body));
+      events += answer.number("events");
+      session.terminal().progress("Purged " + events + ".");
+    }
+    JsonObject needed = answer.object("neededBy");
+    session.result(
+        JsonObject.of("events", events).with("neededBy", needed),
+        "Purged %s of %s.%s"
+            .formatted(
+                Texts.count(events, "event"),
+                topic,
+                needed == null
+                    ? ""
+                    : " The group " + needed.text("group") + " needs the next one."));
+    return needed == null ? ExitCode.OK : ExitCode.PARTLY;
+  }
+}

@@ -1,0 +1,78 @@
+package io.restante.ctl.operation;
+
+import io.restante.client.json.JsonObject;
+import io.restante.ctl.api.Address;
+import io.restante.ctl.api.Kind;
+import io.restante.ctl.session.Action;
+import io.restante.ctl.session.Moments;
+import io.restante.ctl.session.Session;
+import io.restante.ctl.terminal.ExitCode;
+import io.restante.ctl.terminal.Failure;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    name = "seek",
+    description = "Move a group to another place in its topic. Its leases end.",
+    footer = {
+      "  restantectl seek prices/billing --time 2h --resume --yes",
+      "  restantectl seek prices/billing --after 1200 --yes",
+      "  restantectl seek prices/billing --end --resume --yes"
+    })
+public final class SeekCommand implements Action {
+  @Parameters(paramLabel = "GROUP", description = "TOPIC/GROUP.")
+  String name;
+
+  @Option(names = "--after", paramLabel = "POSITION", description = "After this position.")
+  Long after;
+
+  @Option(
+      names = "--time",
+      paramLabel = "TIME",
+      description = "At this time, or a length such as 2h ago.")
+  String time;
+
+  @Option(names = "--beginning", description = "Before the first event.")
+  boolean beginning;
+
+  @Option(names = "--end", description = "After the last event.")
+  boolean end;
+
+  @Option(names = "--resume", description = "Deliver at once. Otherwise the group is paused.")
+  boolean resume;
+
+  @Option(names = "--yes", description = "Confirm the seek.")
+  boolean yes;
+
+  @Override
+  public ExitCode run(Session session) {
+    if (Stream.of(after != null, time != null, beginning, end).filter(chosen -> chosen).count()
+        != 1) {
+      throw Failure.invalid("Name the place with one of --after, --time, --beginning and --end.");
+    }
+    Address group = session.address(name, Kind.GROUP);
+    Object place = JsonObject.of("after", after).with("time", Moments.past("--time", time));
+    if (beginning || end) {
+      place = end ? "END" : "BEGINNING";
+    }
+    Session.requireYes(
+        yes, "The group skips the events before the place, and delivers all later ones.");
+    JsonObject body =
+        JsonObject.of("to", place)
+            .with("expectedGeneration", session.api().call(group.get("")).number("generation"))
+            .with("resume", resume);
+    JsonObject moved = session.api().call(group.post("/seek").body(body));
+    session.result(
+        moved,
+        "Moved %s after the position %s.%s"
+            .formatted(
+                group,
+                moved.number("checkpoint"),
+                moved.flag("paused")
+                    ? " It is paused until: restantectl resume group " + group.shortName()
+                    : ""));
+    return ExitCode.OK;
+  }
+}

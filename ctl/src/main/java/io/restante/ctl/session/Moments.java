@@ -1,0 +1,67 @@
+package io.restante.ctl.session;
+
+import io.restante.ctl.terminal.Failure;
+import io.restante.error.ValidationFailedException;
+import io.restante.identifier.Times;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.TypeConversionException;
+
+/** Reads times and lengths of time as people type them. */
+public final class Moments {
+  private static final Pattern LENGTH = Pattern.compile("(?:\\d{1,9} ?[smhdw] ?){1,5}");
+  private static final Pattern PART = Pattern.compile("(\\d+) ?([smhdw])");
+  private static final Map<String, Long> SECONDS =
+      Map.of("s", 1L, "m", 60L, "h", 3_600L, "d", 86_400L, "w", 604_800L);
+
+  private Moments() {}
+
+  /** Reads an option in seconds, such as {@code 90} or {@code 1m30s}. */
+  public static final class Seconds implements ITypeConverter<Integer> {
+    @Override
+    public Integer convert(String text) {
+      return (text.strip().matches("[+-]?\\d{1,10}")
+              ? Optional.of(Long.parseLong(text.strip()))
+              : seconds(text.strip()))
+          .filter(seconds -> Math.abs(seconds) <= Integer.MAX_VALUE)
+          .orElseThrow(() -> new TypeConversionException("give seconds, or a length such as 10m"))
+          .intValue();
+    }
+  }
+
+  /** Returns a time, or null for null. A length such as {@code 10m} counts back from now. */
+  public static Instant past(String option, String text) {
+    return text == null ? null : at(option, text.strip().replaceFirst("^-| ago$", ""), -1);
+  }
+
+  /** Returns a time, or null for null. A length such as {@code 10m} counts on from now. */
+  public static Instant future(String option, String text) {
+    return text == null ? null : at(option, text.strip().replaceFirst("^(\\+|in )", ""), 1);
+  }
+
+  private static Instant at(String option, String text, int direction) {
+    Optional<Long> length = text.equals("now") ? Optional.of(0L) : seconds(text);
+    if (length.isPresent()) {
+      return Times.require(option, Instant.now().plusSeconds(direction * length.get()));
+    }
+    try {
+      return Times.parse(option, text);
+    } catch (ValidationFailedException wrong) {
+      throw Failure.invalid(wrong.getMessage() + ". Or give a length: 90s, 10m, 1h30m, 7d.");
+    }
+  }
+
+  private static Optional<Long> seconds(String text) {
+    return Optional.of(text)
+        .filter(LENGTH.asMatchPredicate())
+        .map(
+            length ->
+                PART.matcher(length)
+                    .results()
+                    .mapToLong(part -> Long.parseLong(part.group(1)) * SECONDS.get(part.group(2)))
+                    .sum());
+  }
+}
