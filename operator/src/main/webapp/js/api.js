@@ -1,4 +1,4 @@
-/** The only file that calls the server. The token is in this file's memory, and nowhere else. */
+/** The only file that calls the server. */
 
 import { fill } from "./html.js";
 import { Signal } from "./signal.js";
@@ -43,9 +43,14 @@ export function setToken(value) {
  * @throws {Problem}
  */
 export async function sendForText(call) {
+  const url = urlOf(call);
+  // A browser would resolve such a path, and so send the request to another resource.
+  if (new URL(url).pathname !== url.split("?")[0].replace(/^\w+:\/\/[^/]*/, "") || /\/(\/|$)/.test(pathOf(call))) {
+    throw new Problem({ code: "PAGE", detail: fill(T.noSuchPath, { path: pathOf(call) }) });
+  }
   let response, text;
   try {
-    response = await fetch(BASE + call.path, {
+    response = await fetch(url, {
       method: call.method,
       headers: { ...headersOf(call), ...(token && { Authorization: `Bearer ${token}` }) },
       body: call.body === undefined ? undefined : bodyOf(call),
@@ -85,7 +90,7 @@ export async function send(call) {
  */
 export function curl(call) {
   const parts = [
-    `curl${call.method === "GET" ? "" : ` -X ${call.method}`} ${quoted(BASE + call.path)}`,
+    `curl${call.method === "GET" ? "" : ` -X ${call.method}`} ${quoted(urlOf(call))}`,
     '-H "Authorization: Bearer $TOKEN"',
     ...Object.entries(headersOf(call)).map(([name, value]) => `-H ${quoted(`${name}: ${value}`)}`),
     ...(call.body === undefined ? [] : [`-d ${quoted(bodyOf(call))}`]),
@@ -104,6 +109,21 @@ export function withQuery(path, parameters) {
     .filter(([, value]) => value !== undefined && value !== null && value !== "")
     .map(([name, value]) => `${name}=${encodeURIComponent(value)}`);
   return query.length === 0 ? path : `${path}${path.includes("?") ? "&" : "?"}${query.join("&")}`;
+}
+
+/** @param {Call} call */
+function pathOf(call) {
+  return call.path.split("?")[0];
+}
+
+/**
+ * Browsers resolve the valid ids `.` and `..` in a path. The API also takes them with a space before them.
+ *
+ * @param {Call} call
+ */
+function urlOf(call) {
+  const path = pathOf(call);
+  return BASE + path.replace(/\/(\.\.?)(?=\/|$)/g, "/%20$1") + call.path.slice(path.length);
 }
 
 /** @param {Call} call */

@@ -127,6 +127,7 @@ export const T = {
   version: "Version",
   whyItIsNotDelivered: "Why it is not delivered",
   whyItReceivesNothing: "Why it receives nothing",
+  defaultIs: "Default: {value}",
 
   // actions/forwards.js
   createForward: "Create forward",
@@ -145,6 +146,9 @@ export const T = {
   sourceQueue: "Source queue",
   targetDomain: "Target domain",
   targetQueue: "Target queue",
+
+  // actions/headers.js
+  wrongHeader: "Header {number} needs a name that no other one has, a colon, and a value.",
 
   // actions/installation.js
   pushes: "Pushes",
@@ -168,29 +172,28 @@ export const T = {
   // actions/kinds.js
   acknowledgements: "Acknowledgements",
   afterADeadLetter: "After a dead letter",
-  default: "Default",
   encryptBodies: "Encrypt bodies",
   firstRetry: "First retry after (ms)",
   keepTheLatestEventOfEachKey: "Keep the latest event of each key",
-  largestEnvelope: "Largest envelope (bytes)",
-  largestPayload: "Largest payload (bytes)",
-  largestRecord: "Largest record (bytes)",
+  largestEnvelope: "Largest envelope",
+  largestPayload: "Largest payload",
+  largestRecord: "Largest record",
   lateAfter: "Late after (seconds)",
   lateOccurrencesToSend: "Late occurrences to send",
   longestLease: "Longest lease (seconds)",
   longestRetry: "Longest retry delay (ms)",
   deadLetterLimit: "Dead letter limit",
-  deadLetterSizeLimit: "Dead letter size limit (bytes)",
+  deadLetterSizeLimit: "Dead letter size limit",
   envelopeLimit: "Envelope limit",
   eventLimit: "Event limit",
   groupLimit: "Group limit",
   inFlightLimit: "In-flight limit",
   messageLimit: "Message limit",
   recordLimit: "Record limit",
-  sizeLimit: "Size limit (bytes)",
+  sizeLimit: "Size limit",
   inFlightLimitPerKey: "Leases for each fairness key (0: no limit)",
   leaseRateLimit: "Leases per second (0: no limit)",
-  inFlightSizeLimit: "In-flight size limit (bytes)",
+  inFlightSizeLimit: "In-flight size limit",
   ordering: "Ordering",
   overlap: "Overlap",
   pinFor: "Kept for groups at most (seconds)",
@@ -241,6 +244,41 @@ export const T = {
   subjectMeans: "Tokens of the identity provider with this subject act as this principal.",
   subjectOf: "Set the subject of {name}",
   tokenFor: "Issue a token for {name}",
+
+  // actions/protection.js
+  partNoun: ["part", "parts"],
+  protect: "Protect",
+  protectIt: "Set the protected parts of {resource}",
+  protectMeans:
+    "Protects {count}, also in stored content. From then on, consumers need the grant protected:read to get them, and producers protected:write to send them. The capability admin includes neither.",
+  protectedFields: "Fields",
+  protectedFieldsHint: "One JSON Pointer in each line, such as /card or /items/*/price",
+  protectedHeaders: "Names of headers",
+  protectedHeadersHint: "One in each line",
+  protectsNothing: "Nothing is protected.",
+  removalNeedsRead: "To remove a protected part, you need the grant protected:read.",
+
+  // actions/pushes.js
+  deletePush: "Delete push",
+  deletePushMeans: "Nothing more is pushed, and the secret is lost. The messages wait for other consumers.",
+  deletePushOf: "Delete the push of {resource}",
+  retryPush: "Retry the push of {resource}",
+  callsAtOnce: "Calls at once, on each node",
+  copySecret: "The endpoint verifies each call with this secret. Copy it now. No page shows it again.",
+  createAnotherSecret: "Create another secret",
+  editPush: "Edit push",
+  headersEnd: "The stored headers are removed: {names}.",
+  headersStay: "The stored headers stay: {names}.",
+  httpHeaders: "HTTP headers",
+  httpHeadersHint: "One in each line, such as Authorization: Bearer …",
+  pushIsSet: "The push is set.",
+  pushMeans: "Each message goes to this URL, also those that wait already. The answer of the endpoint settles it.",
+  removeTheStoredHeaders: "Remove the stored headers",
+  setPush: "Set push",
+  setPushOf: "Set the push of {resource}",
+  timeLimit: "Time limit (seconds)",
+  url: "URL",
+  urlHint: "Its host must be in the setting restante.push.allowed-hosts",
 
   // actions/queues.js
   atMost: "At most",
@@ -330,6 +368,22 @@ export const T = {
   sentCount: "Sent {count}.",
   timeZone: "Time zone",
 
+  // actions/sending.js
+  eventId: "Event id",
+  format: "Format",
+  headersHint: "One in each line, such as region: eu",
+  json: "JSON",
+  payload: "Payload",
+  payloadIsNotJson: "The payload is not JSON: {cause}. Correct it, or choose the format Text.",
+  protectedNeedsWrite: "Content with a protected part needs the grant protected:write, which you lack.",
+  publishEvent: "Publish event",
+  publishMeans: "Readers and groups get this event like any other.",
+  publishTo: "Publish an event to {resource}",
+  sendMeans: "Consumers get this message like any other.",
+  sendMessage: "Send message",
+  sendTo: "Send a message to {resource}",
+  text: "Text",
+
   // actions/topics.js
   aTime: "A time",
   afterAPosition: "After a position",
@@ -370,12 +424,17 @@ export const T = {
   // api.js
   noAnswer: "The server has not answered.",
   strangeAnswer: "The server or a proxy has answered with the status {status}.",
+  noSuchPath: "Nothing was sent, because {path} is not the path of a resource.",
 
   // components/action-dialog.js
   close: "Close",
   counting: "Counting…",
   preview: "Preview",
   typeName: "Type {name} to confirm",
+  moreSettings: "More settings",
+
+  // components/boundary.js
+  cannotShow: "The console cannot show this part: {error}",
 
   // components/chart.js
   chartOf: "Chart: {title}. The table below has its figures.",
@@ -424,6 +483,7 @@ export const T = {
   pages: "Pages",
   signOut: "Sign out",
   skipToTheContent: "Skip to the content",
+  menu: "Menu",
 
   // components/grant-editor.js
   addGrant: "Add grant",
@@ -448,6 +508,11 @@ export const T = {
   countersAreInconsistent: "Counters are inconsistent",
   inconsistentMeans: "The resource accepts no writes until an administrator repairs it.",
 
+  // components/input.js
+  decimalRule: "{label} must be a number such as 2 or 1.5, without a separator of thousands.",
+  sizeRule: "{label} must be a size such as 500, 64 KiB, 1.5 GiB or 10 MB.",
+  wholeNumberRule: "{label} must be a whole number such as 5 or 100,000.",
+
   // components/loaded.js
   changedSince: "Changed since you looked. Nothing was done.",
   dataOf: "The data below are from {time}.",
@@ -467,6 +532,8 @@ export const T = {
   retriedAt: "Its next attempt is at {time}.",
   waitsForRepair: "The queue waits for a repair.",
   waitsToPark: "It has no attempts left. The setting {limit} leaves no room for another dead letter.",
+  itsForwardFails: "The forward of the queue fails",
+  pushFails: "The push of the queue fails",
 
   // components/page.js
   pagesAbove: "Pages above",
@@ -479,14 +546,16 @@ export const T = {
   pageNumber: "Page {number}",
   previous: "Previous",
 
+  // components/protection.js
+  and: "and",
+  mayNeedProtected: "If {resource} has protected parts, you also need {grants} on it.",
+  needsProtected:
+    "{resource} has protected parts, so you need {grants} on it. The capability admin does not include this. An administrator grants it under Access.",
+
   // components/push-notice.js
   damagedUrl: "a URL that is damaged",
-  deletePush: "Delete push",
-  deletePushMeans: "Nothing more is pushed, and the secret is lost. The messages wait for other consumers.",
-  deletePushOf: "Delete the push of {resource}",
   lastAcceptedCall: "Last accepted call",
   pushedTo: "Pushed to {host}",
-  retryPush: "Retry the push of {resource}",
 
   // components/reason-table.js
   atLeast: "at least {count}",
@@ -503,6 +572,11 @@ export const T = {
   targetIsGone: "The target does not exist, or the sender has no grant on it.",
   targetIsPaused: "The target is paused.",
   targetNeedsRepair: "The target needs a repair.",
+  endpointIsAway: "The target accepts no connection.",
+  endpointIsLate: "The target does not answer in time.",
+  hostIsNotAllowed: "The allowed hosts lack the target or its address.",
+  hostIsUnknown: "The name of the host is unknown.",
+  tlsFails: "TLS fails, or the certificate is not trusted.",
 
   // components/settings.js
   no: "No",
@@ -541,6 +615,9 @@ export const T = {
   standsStill: "Stands still",
   timedOut: "Timed out",
   whatHappens: "What happens",
+  keyNoun: ["ordering key", "ordering keys"],
+  keysBlocked: "Keys blocked",
+  keysBlockedSince: "Dead letters hold up the messages of {count}, since {since}",
 
   // pages/audit.js
   amqpAny: "AMQP: connections",
@@ -725,6 +802,10 @@ export const T = {
   redriveWasStopped: "Redrive was stopped",
   skippedCount: "{count} skipped",
   toQueue: "to {queue}",
+  skippedConflict: "Skipped, because the target has another message with the id: {count}",
+  skippedDamaged: "Skipped, because the content is damaged: {count}",
+  skippedExpired: "Skipped, because they have expired: {count}",
+  skippedRefused: "Skipped, because the target has refused them with {code}: {count}",
 
   // pages/queue-messages.js
   attemptsOf: "{attempts} of {most}",
@@ -738,7 +819,7 @@ export const T = {
 
   // pages/queue.js
   forwardNeedsGrant:
-    "A forward receives the messages of this queue. To see its target and its state, you need the grant transfer:operate.",
+    "A forward receives the messages of this queue. To see its target, you need the grant transfer:operate.",
   forwardedTo: "Forwarded to {target}",
   noConsumer: "No consumer receives from this queue",
   noConsumerMeans:
@@ -803,9 +884,13 @@ export const T = {
   signInWithYourOrganization: "Sign in with your organization",
   token: "Token",
   tokenEnded: "Your token has expired, or was revoked. Sign in again.",
-  tokenHint: "It stays in the memory of this tab. After a reload, the page asks again.",
+  tokenHint: "This tab keeps it until you sign out or close the tab.",
   tokenRefused: "This token is not valid. It may have expired, or be incomplete.",
   versionIs: "Version {version}",
+
+  // pages/topic-events.js
+  afterThePosition: "After the position",
+  noSuchEvents: "The topic has no such events.",
 
   // pages/topic.js
   createGroup: "Create group",

@@ -19,15 +19,16 @@
  */
 
 /**
- * An input of a form. Its value is undefined while it is empty.
+ * An input of a form. Its value is undefined while it is empty, and NaN while its text is not the number that it needs.
  *
  * @typedef {object} Field
  * @property {string} name
  * @property {string} label
- * @property {"text" | "number" | "time" | "flag" | "json"} [type]
+ * @property {"text" | "url" | "number" | "decimal" | "size" | "time" | "flag" | "lines"} [type]
  * @property {[string, string][]} [choices] the value and the label of each
  * @property {string[]} [suggestions]
  * @property {string} [hint]
+ * @property {number | string | null} [usual] the default of a setting. Null stands for no limit
  * @property {boolean} [required]
  * @property {(value: any, change: (value: any) => void) => View} [editor] replaces the usual input
  */
@@ -40,7 +41,11 @@
  * @property {string} label the text of the button that opens the dialog
  * @property {string} title
  * @property {Field[]} [fields]
+ * @property {number} [firstFields] the number of fields before those that the dialog shows on request
  * @property {Item} [values] the first values of the fields
+ * @property {(values: Item) => string | false | undefined} [refusal] says why the action cannot be done with the values
+ * @property {(values: Item) => [string, ...string[]]} [ifProtected] a resource, and the capabilities that the action
+ *     needs on it if it has protected parts
  * @property {(values: Item) => Call} [preview] changes nothing, and returns the numbers for the description
  * @property {boolean} [previewOnClick] true if each preview is stored, so it must not run after each key
  * @property {(values: Item, preview: Item) => View} describe says what will happen

@@ -11,9 +11,9 @@ import { callOf } from "./resources.js";
 
 /** @type {Field[]} */
 const TARGET = [
-  { name: "peer", label: T.peer, hint: T.emptyForHere },
   { name: "domain", label: T.targetDomain, required: true },
   { name: "queue", label: T.targetQueue, required: true },
+  { name: "peer", label: T.peer, hint: T.emptyForHere },
   { name: "prefix", label: T.prefixOfMessageIds },
 ];
 
@@ -38,6 +38,8 @@ export function createForward() {
       title: T.createForward,
       primary: true,
       fields: [{ name: "source", label: T.sourceQueue, required: true }, ...TARGET],
+      firstFields: 3,
+      ifProtected: ({ source }) => [`queues/${source}`, "protected:read"],
       values: { domain: address.value.domain },
       describe: () =>
         html`<p>${T.forwardMeans}</p>
@@ -60,6 +62,7 @@ export function forwardActions(forward) {
       Boolean(forward.failing) && {
         label: T.retryNow,
         title: fill(T.retryForward, { source }),
+        ifProtected: () => [source, "protected:read"],
         describe: () =>
           html`<p>${fill(T.retryForwardMeans, { waiting })}</p>
             ${runsAsYou()}`,
@@ -70,6 +73,7 @@ export function forwardActions(forward) {
       title: fill(T.editForward, { source }),
       fields: TARGET,
       values: forward,
+      ifProtected: () => [source, "protected:read"],
       describe: runsAsYou,
       button: () => T.save,
       call: putForward,

@@ -1,6 +1,7 @@
 /** The settings of each kind of resource, as the fields of its `PUT`. */
 
 import { choicesOf } from "../components/input.js";
+import { fill } from "../html.js";
 import { T } from "../text.js";
 /** @import { Field } from "../types.js" */
 
@@ -8,13 +9,20 @@ import { T } from "../text.js";
 export const SEE_QUEUE = ["queue:manage", "queue:inspect"];
 export const SEE_TOPIC = ["topic:manage", "topic:read"];
 
+const KIB = 1_024;
+const MIB = 1_024 * KIB;
+const GIB = 1_024 * MIB;
+
 /**
+ * The name of a size ends with its unit.
+ *
  * @param {string} name
  * @param {string} label
+ * @param {number | null} [usual]
  * @returns {Field}
  */
-export function numberField(name, label) {
-  return { name, label, type: "number" };
+export function numberField(name, label, usual) {
+  return { name, label, usual, type: name.endsWith("Bytes") ? "size" : "number" };
 }
 
 /**
@@ -23,75 +31,78 @@ export function numberField(name, label) {
  * @param {string[]} values the first one is the default
  * @returns {Field}
  */
-function choiceField(name, label, values) {
-  return { name, label, choices: [["", T.default], ...choicesOf(values)] };
+export function choiceField(name, label, values) {
+  const choices = choicesOf(values);
+  return { name, label, usual: values[0], choices: [["", fill(T.defaultIs, { value: choices[0][1] })], ...choices] };
 }
 
+/** @type {Field[]} */
 const DELIVERY = [
-  numberField("maxAttempts", T.attempts),
-  numberField("maxLeaseSeconds", T.longestLease),
+  numberField("maxAttempts", T.attempts, 5),
   choiceField("ordering", T.ordering, ["COMPETING", "STRICT_PER_KEY"]),
-  numberField("retryBaseMillis", T.firstRetry),
-  numberField("retryMaxMillis", T.longestRetry),
-  numberField("retryFactor", T.retryFactor),
+  numberField("maxLeaseSeconds", T.longestLease, 300),
+  numberField("retryBaseMillis", T.firstRetry, 1_000),
+  numberField("retryMaxMillis", T.longestRetry, 300_000),
+  { name: "retryFactor", label: T.retryFactor, type: "decimal", usual: 2 },
   choiceField("retryJitter", T.retryJitter, ["NONE", "FULL"]),
 ];
 
+/** @type {Field[]} */
 export const QUEUE_FIELDS = [
   ...DELIVERY,
   choiceField("parkedHead", T.afterADeadLetter, ["CONTINUE", "BLOCK"]),
-  numberField("maxStoredMessages", T.messageLimit),
-  numberField("maxStoredBytes", T.sizeLimit),
-  numberField("maxInFlightMessages", T.inFlightLimit),
-  numberField("maxInFlightBytes", T.inFlightSizeLimit),
-  numberField("maxInFlightPerKey", T.inFlightLimitPerKey),
-  numberField("maxLeasesPerSecond", T.leaseRateLimit),
-  numberField("maxDeadLetterMessages", T.deadLetterLimit),
-  numberField("maxDeadLetterBytes", T.deadLetterSizeLimit),
-  numberField("payloadLimitBytes", T.largestPayload),
+  numberField("maxStoredMessages", T.messageLimit, 100_000),
+  numberField("maxStoredBytes", T.sizeLimit, GIB),
+  numberField("maxInFlightMessages", T.inFlightLimit, 1_000),
+  numberField("maxInFlightBytes", T.inFlightSizeLimit, 64 * MIB),
+  numberField("maxInFlightPerKey", T.inFlightLimitPerKey, 0),
+  { name: "maxLeasesPerSecond", label: T.leaseRateLimit, type: "decimal", usual: 0 },
+  numberField("maxDeadLetterMessages", T.deadLetterLimit, null),
+  numberField("maxDeadLetterBytes", T.deadLetterSizeLimit, null),
+  numberField("payloadLimitBytes", T.largestPayload, 256 * KIB),
 ];
 
 export const GROUP_FIELDS = [
   ...DELIVERY,
   choiceField("parkedHead", T.afterADeadLetter, ["CONTINUE", "BLOCK", "PAUSE"]),
-  numberField("maxWindow", T.windowSize),
-  numberField("maxDeadLetters", T.deadLetterLimit),
+  numberField("maxWindow", T.windowSize, 10_000),
+  numberField("maxDeadLetters", T.deadLetterLimit, 1_000),
 ];
 
 /** @type {Field[]} */
 export const TOPIC_FIELDS = [
-  numberField("maxEvents", T.eventLimit),
-  numberField("maxBytes", T.sizeLimit),
-  numberField("payloadLimitBytes", T.largestPayload),
+  numberField("maxEvents", T.eventLimit, 100_000),
+  numberField("maxBytes", T.sizeLimit, GIB),
+  numberField("payloadLimitBytes", T.largestPayload, 256 * KIB),
   choiceField("whenFull", T.whenFull, ["REFUSE", "DROP_OLDEST", "DROP_FINISHED"]),
-  numberField("retainSeconds", T.retainFor),
-  numberField("pinSeconds", T.pinFor),
-  numberField("maxGroups", T.groupLimit),
+  numberField("retainSeconds", T.retainFor, null),
+  numberField("pinSeconds", T.pinFor, null),
+  numberField("maxGroups", T.groupLimit, 1_000),
   { name: "latestPerKey", label: T.keepTheLatestEventOfEachKey, type: "flag" },
 ];
 
 /** @type {Field[]} */
 export const MAILBOX_FIELDS = [
   choiceField("retention", T.retention, ["TIMED", "UNTIL_FINALIZED"]),
-  numberField("defaultTtlSeconds", T.timeToLive),
-  numberField("maxPendingCount", T.envelopeLimit),
-  numberField("maxPendingBytes", T.sizeLimit),
-  numberField("maxEnvelopeBytes", T.largestEnvelope),
+  numberField("defaultTtlSeconds", T.timeToLive, 604_800),
+  numberField("maxPendingCount", T.envelopeLimit, 1_000),
+  numberField("maxPendingBytes", T.sizeLimit, 64 * MIB),
+  numberField("maxEnvelopeBytes", T.largestEnvelope, 256 * KIB),
   choiceField("acknowledgements", T.acknowledgements, ["NONE", "FINALIZED"]),
   { name: "encrypted", label: T.encryptBodies, type: "flag" },
 ];
 
 export const COLLECTION_FIELDS = [
-  numberField("maxRecords", T.recordLimit),
-  numberField("maxBytes", T.sizeLimit),
-  numberField("maxRecordBytes", T.largestRecord),
-  numberField("ttlSeconds", T.timeToLive),
+  numberField("maxRecords", T.recordLimit, 100_000),
+  numberField("maxBytes", T.sizeLimit, 256 * MIB),
+  numberField("maxRecordBytes", T.largestRecord, 64 * KIB),
+  numberField("ttlSeconds", T.timeToLive, null),
 ];
 
 export const SCHEDULE_FIELDS = [
-  numberField("catchUp", T.lateOccurrencesToSend),
-  numberField("graceSeconds", T.lateAfter),
-  numberField("ttlSeconds", T.timeToLive),
-  numberField("spreadSeconds", T.spreadOver),
+  numberField("catchUp", T.lateOccurrencesToSend, 1),
+  numberField("graceSeconds", T.lateAfter, 60),
+  numberField("ttlSeconds", T.timeToLive, null),
+  numberField("spreadSeconds", T.spreadOver, 0),
   choiceField("overlap", T.overlap, ["ALLOW", "SKIP", "REPLACE"]),
 ];

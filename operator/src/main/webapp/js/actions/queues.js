@@ -13,6 +13,9 @@ import { callOf, pauseOrResume } from "./resources.js";
 export const MESSAGES = T.messageNoun;
 export const DEAD_LETTERS = T.deadLetterNoun;
 
+/** A redrive of protected parts needs both. */
+export const READ_AND_WRITE = ["protected:read", "protected:write"];
+
 /** The greatest `max` of a redrive. */
 const ALL = 1_000_000;
 
@@ -87,6 +90,7 @@ export function redriveQueue(resource, { reasons, ...filter } = {}) {
         ...(may("queue:consume", resource) ? [{ name: "to", label: T.moveToTheQueue, hint: T.emptyForOwn }] : []),
       ],
       values: { ratePerSecond: 100, ...filter },
+      ifProtected: () => [resource, ...READ_AND_WRITE],
       preview: (values) => redrive(values, { dryRun: true }),
       useless: (_, count) => count.redriven === 0,
       describe: ({ reason, to }, count) => html`
@@ -150,6 +154,7 @@ export function messageActions(queue, message) {
     allowed("redrive", "deadletter:redrive", parked, {
       label: T.redrive,
       title: fill(T.redriveIt, { id }),
+      ifProtected: () => [`queues/${queue}`, ...READ_AND_WRITE],
       primary: true,
       describe: () => html`
         <p>${fill(T.willRedrive, { count: counted(1, MESSAGES) })}</p>

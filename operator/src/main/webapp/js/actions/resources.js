@@ -62,6 +62,7 @@ export function createResource(label, list, fields, defaults = {}) {
     title: label,
     primary: true,
     fields: [{ name: "name", label: T.name, required: true }, ...fields],
+    firstFields: 3,
     values: defaults,
     preview: (values) => ({ method: "GET", path: inDomain(list, { prefix: values.name, limit: 1 }) }),
     useless: exists,

@@ -66,9 +66,11 @@ export function createSchedule() {
       primary: true,
       fields: [
         { name: "name", label: T.name, required: true },
-        ...PLAN,
-        { name: "send", label: T.itemToSend, type: "json", required: true, hint: T.itemHint },
+        PLAN[0],
+        { name: "send", label: T.itemToSend, type: "lines", required: true, hint: T.itemHint },
+        ...PLAN.slice(1),
       ],
+      firstFields: 3,
       values: { timeZone: Intl.DateTimeFormat().resolvedOptions().timeZone },
       previewOnClick: true,
       preview: (values) => put(values, "?dryRun=true"),

@@ -5,7 +5,7 @@ import { fill, html } from "../html.js";
 import { may } from "../session.js";
 import { T } from "../text.js";
 import { numberField } from "./kinds.js";
-import { DEAD_LETTERS } from "./queues.js";
+import { DEAD_LETTERS, READ_AND_WRITE } from "./queues.js";
 import { callOf, pauseOrResume } from "./resources.js";
 /** @import { Action, Field, Item } from "../types.js" */
 
@@ -16,7 +16,16 @@ const BATCH = 1_000;
 
 /** @param {string} resource the path of a group */
 export function managesGroup(resource) {
-  return may("group:manage", resource) && may("topic:read", resource.split("/groups/")[0]);
+  return may("group:manage", resource) && may("topic:read", topicOf(resource));
+}
+
+/**
+ * Returns the topic of a group. Any other resource stays as it is.
+ *
+ * @param {string} resource
+ */
+export function topicOf(resource) {
+  return resource.split("/").slice(0, 2).join("/");
 }
 
 /**
@@ -182,6 +191,7 @@ export function deadEventActions(resource, { count, reason, positions }) {
     {
       label: T.redrive,
       title: fill(T.redriveOf, { resource }),
+      ifProtected: () => [topicOf(resource), ...READ_AND_WRITE],
       describe: () => fill(T.redriveEventsMeans, { which }),
       button: () => fill(T.redriveCount, { count: most }),
       ...repeated("redrive", "redriven"),

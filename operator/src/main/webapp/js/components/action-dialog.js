@@ -7,8 +7,10 @@ import { Signal } from "../signal.js";
 import { T } from "../text.js";
 import { openAction } from "./actions.js";
 import { Curl } from "./curl.js";
-import { Input } from "./input.js";
+import { Input, wrongNumberIn } from "./input.js";
 import { ProblemNotice } from "./loaded.js";
+import { Notice } from "./notice.js";
+import { useProtection } from "./protection.js";
 import { useRun } from "./run.js";
 import { UserText } from "./user-text.js";
 /** @import { Action, Field, Item } from "../types.js" */
@@ -44,13 +46,17 @@ function ActionDialog({ action }) {
   const dialog = useRef(/** @type {HTMLDialogElement | null} */ (null));
   const [values, setValues] = useState(action.values ?? {});
   const [typedName, setTypedName] = useState(/** @type {string | undefined} */ (undefined));
-  const complete = (action.fields ?? []).every((field) => !field.required || values[field.name] !== undefined);
+  const fields = action.fields ?? [];
+  const filled = fields.every((field) => !field.required || values[field.name] !== undefined);
+  const protection = useProtection(filled ? action.ifProtected?.(values) : undefined);
+  const refusal = protection.refusal ?? wrongNumberIn(fields, values) ?? (filled && action.refusal?.(values));
+  const complete = filled && !refusal && !protection.waits;
   const preview = usePreview(action, values, complete);
   const run = useRun(action);
   useLayoutEffect(() => dialog.current?.showModal(), []);
 
-  const numbers = preview.answer;
-  const asksFirst = !numbers && action.previewOnClick;
+  const numbers = refusal || protection.waits ? undefined : preview.answer;
+  const asksFirst = !numbers && !refusal && action.previewOnClick;
   const ready = complete && numbers && typedName === action.confirmName && !action.useless?.(values, numbers);
   const problem = run.problem ?? preview.problem;
 
@@ -68,10 +74,25 @@ function ActionDialog({ action }) {
     else refreshAll();
   }
 
+  /** @param {Field[]} shown */
+  const fieldset = (shown) => html`
+    <fieldset class="fields" disabled=${run.busy}>
+      ${shown.map(
+        (field) =>
+          html`<${Input}
+            key=${field.name}
+            field=${field}
+            value=${values[field.name]}
+            onChange=${(/** @type {unknown} */ value) => setValues((last) => ({ ...last, [field.name]: value }))}
+          />`,
+      )}
+    </fieldset>
+  `;
+
   return html`
     <dialog
       ref=${dialog}
-      class=${(action.fields?.length ?? 0) > 6 || action.fields?.[0]?.editor ? "broad" : ""}
+      class=${fields.length > 6 || fields[0]?.editor ? "broad" : ""}
       aria-labelledby="dialog-title"
       onClose=${() => openAction.set(undefined)}
     >
@@ -80,17 +101,21 @@ function ActionDialog({ action }) {
         ${
           !run.ended &&
           html`
-            <fieldset class="fields" disabled=${run.busy}>
-              ${action.fields?.map(
-                (field) =>
-                  html`<${Input}
-                    key=${field.name}
-                    field=${field}
-                    value=${values[field.name]}
-                    onChange=${(/** @type {unknown} */ value) => setValues((last) => ({ ...last, [field.name]: value }))}
-                  />`,
-              )}
-            </fieldset>
+            ${fieldset(fields.slice(0, action.firstFields))}
+            ${
+              action.firstFields &&
+              html`<details>
+                <summary>${T.moreSettings}</summary>
+                ${fieldset(fields.slice(action.firstFields))}
+              </details>`
+            }
+            ${
+              refusal &&
+              html`<div role="alert">
+                <${Notice} tone="bad"><${UserText} text=${refusal} /><//>
+              </div>`
+            }
+            ${protection.warning && html`<${Notice}><${UserText} text=${protection.warning} /><//>`}
             <div class="effect" aria-live="polite">
               ${numbers ? action.describe(values, numbers) : complete && !asksFirst && !problem && T.counting}
             </div>
@@ -107,7 +132,7 @@ function ActionDialog({ action }) {
         <div role="status">
           ${run.answers.length > 0 && action.result && html`<div class="effect">${action.result(run.answers)}</div>`}
         </div>
-        ${problem && html`<${ProblemNotice} problem=${withLabel(problem, action.fields ?? [])} />`}
+        ${problem && html`<${ProblemNotice} problem=${withLabel(problem, fields)} />`}
         ${
           !run.ended &&
           complete &&

@@ -1,8 +1,9 @@
-import { useEffect, useRef } from "preact/hooks";
+import { useEffect, useRef, useState } from "preact/hooks";
 import { address, go, pageLink } from "../address.js";
 import { SLOWLY, useData } from "../data.js";
 import { counted } from "../format.js";
 import { fill, html } from "../html.js";
+import { forgetToken } from "../kept-token.js";
 import { forgetProvider } from "../provider.js";
 import { OF_DOMAIN, OF_INSTALLATION, pageOf } from "../routes.js";
 import { isAdministrator, operator, ownGrants } from "../session.js";
@@ -11,6 +12,7 @@ import { switchTheme, theme } from "../theme.js";
 import { ActionHost } from "./action-dialog.js";
 import { openAction } from "./actions.js";
 import { Badge } from "./badge.js";
+import { Boundary } from "./boundary.js";
 import { DispatchBanner, PauseBanner } from "./dispatch.js";
 /** @import { Section } from "../routes.js" */
 /** @import { Item } from "../types.js" */
@@ -21,20 +23,23 @@ export function Frame() {
   const self = useData("/whoami", { every: SLOWLY, ofPage: false }).data;
   const main = useRef(/** @type {HTMLElement | null} */ (null));
   const place = [domain, ...parts].join("/");
+  const [unfolded, setUnfolded] = useState(false);
   useEffect(() => self && operator.set(self), [self]);
   useEffect(() => {
     if (parts.length === 0) go(pageLink("overview", {}, domain || firstDomain()), true);
     openAction.set(undefined);
+    setUnfolded(false);
     window.scrollTo(0, 0);
     // A screen reader continues at the new page, and the next Tab too.
     main.current?.focus({ preventScroll: true });
   }, [place]);
   if (parts.length === 0) return null;
   return html`
-    <div class="frame">
+    <div class="frame ${unfolded ? "" : "folded"}">
       <header class="top">
         <button class="skip" onClick=${() => main.current?.focus()}>${T.skipToTheContent}</button>
         <a class="brand" href=${pageLink("overview")}><img src="logo.svg" alt="" />${T.product}</a>
+        <button class="menu" aria-expanded=${unfolded} onClick=${() => setUnfolded(!unfolded)}>${T.menu}</button>
         <${DomainChoice} domain=${domain} section=${parts[0]} />
         <span class="spacer"></span>
         ${isAdministrator() && html`<${NodeSummary} />`}
@@ -52,9 +57,9 @@ export function Frame() {
       </nav>
       <main ref=${main} tabindex="-1">
         <${isAdministrator() ? DispatchBanner : PauseBanner} />
-        <div key=${place}>${pageOf(parts)}</div>
+        <div key=${place}><${Boundary}>${pageOf(parts)}<//></div>
       </main>
-      <${ActionHost} />
+      <${Boundary} key=${place}><${ActionHost} /><//>
     </div>
   `;
 }
@@ -129,6 +134,7 @@ function firstDomain() {
 }
 
 function signOut() {
+  forgetToken();
   forgetProvider();
   location.reload();
 }

@@ -1,8 +1,13 @@
 import { useId, useState } from "preact/hooks";
-import { html } from "../html.js";
+import { numberText } from "../format.js";
+import { fill, html } from "../html.js";
+import { exactSizeText, readNumber } from "../numbers.js";
 import { T } from "../text.js";
 import { stateText } from "./badge.js";
 /** @import { Field, Item } from "../types.js" */
+
+/** @type {Record<string, string>} the rule for each type of number */
+const NUMBERS = { number: T.wholeNumberRule, decimal: T.decimalRule, size: T.sizeRule };
 
 /**
  * A field with its label. Texts lose their outer spaces, and times are local.
@@ -14,8 +19,14 @@ export function Input({ field, value, onChange }) {
   // The typed text stays as it is while it stands for the value, so that the cursor does not jump.
   const [typed, setTyped] = useState("");
   if (field.editor) return field.editor(value, onChange);
-  const common = { id, required: field.required, "aria-describedby": field.hint && `${id}-hint` };
-  const text = valueOf(field, typed) === value ? typed : textOf(field, value);
+  const hint = field.hint ?? (field.usual !== undefined && !field.choices && usualText(field));
+  const common = {
+    id,
+    required: field.required,
+    "aria-describedby": hint ? `${id}-hint` : undefined,
+    "aria-invalid": Number.isNaN(value),
+  };
+  const text = Object.is(valueOf(field, typed), value) ? typed : textOf(field, value);
   /** @param {Item} event */
   const onInput = (event) => {
     setTyped(event.target.value);
@@ -30,15 +41,15 @@ export function Input({ field, value, onChange }) {
     `;
   } else if (field.type === "flag") {
     control = html`<input ...${common} type="checkbox" checked=${Boolean(value)} onChange=${() => onChange(!value)} />`;
-  } else if (field.type === "json") {
+  } else if (field.type === "lines") {
     control = html`<textarea ...${common} rows="3" spellcheck=${false} value=${text} onInput=${onInput}></textarea>`;
   } else {
-    const type = field.type === "time" ? "datetime-local" : (field.type ?? "text");
+    // An input of the type number drops the characters that it does not expect, so 1,5 would be 15.
     control = html`
       <input
         ...${common}
-        type=${type}
-        step=${type === "number" ? "any" : undefined}
+        type=${field.type === "time" ? "datetime-local" : "text"}
+        inputmode=${field.type === "number" || field.type === "decimal" ? "decimal" : undefined}
         list=${field.suggestions && `${id}-list`}
         autocomplete="off"
         spellcheck=${false}
@@ -51,9 +62,26 @@ export function Input({ field, value, onChange }) {
   return html`
     <div class="field ${field.type ?? ""}">
       <label for=${id}>${field.label}</label>
-      ${control}${field.hint && html`<small id="${id}-hint">${field.hint}</small>`}
+      ${control}${hint && html`<small id="${id}-hint">${hint}</small>`}
     </div>
   `;
+}
+
+/**
+ * Returns why the text in one of the fields is no number, or undefined.
+ *
+ * @param {Field[]} fields
+ * @param {Item} values
+ */
+export function wrongNumberIn(fields, values) {
+  const wrong = fields.find((field) => Number.isNaN(values[field.name]));
+  return wrong && fill(NUMBERS[wrong.type ?? ""], { label: wrong.label });
+}
+
+/** @param {Field} field */
+function usualText({ type, usual }) {
+  if (usual === null) return fill(T.defaultIs, { value: T.noLimit.toLowerCase() });
+  return fill(T.defaultIs, { value: type === "size" ? exactSizeText(Number(usual)) : numberText(Number(usual)) });
 }
 
 /**
@@ -81,7 +109,7 @@ export function choicesOf(states) {
 function valueOf(field, text) {
   if (text.trim() === "") return undefined;
   if (field.type === "time") return new Date(text).toJSON() ?? undefined;
-  return field.type === "number" ? Number(text) : text.trim();
+  return (field.type ?? "") in NUMBERS ? readNumber(field, text.trim()) : text.trim();
 }
 
 /**
@@ -89,6 +117,7 @@ function valueOf(field, text) {
  * @param {any} value
  */
 function textOf(field, value) {
+  if (value !== undefined && field.type === "size") return exactSizeText(value);
   if (value === undefined || field.type !== "time") return String(value ?? "");
   const time = new Date(value);
   return new Date(time.getTime() - time.getTimezoneOffset() * 60_000).toJSON()?.slice(0, 16) ?? "";

@@ -22,4 +22,10 @@ const CAUSES = {
   FORBIDDEN: T.senderLostGrant,
   DISPATCH_PAUSED: T.targetIsPaused,
   RECOVERY_REQUIRED: T.targetNeedsRepair,
+  CONNECT_FAILED: T.endpointIsAway,
+  HOST_UNKNOWN: T.hostIsUnknown,
+  TLS_FAILED: T.tlsFails,
+  TIMEOUT: T.endpointIsLate,
+  HOST_NOT_ALLOWED: T.hostIsNotAllowed,
+  ADDRESS_NOT_ALLOWED: T.hostIsNotAllowed,
 };

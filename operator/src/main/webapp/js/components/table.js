@@ -42,7 +42,7 @@ export function Table({ label, columns, rows, keyOf, empty }) {
           ${rows.slice(page * MAX_ROWS, (page + 1) * MAX_ROWS).map(
             (row) =>
               html`<tr key=${keyOf(row)}>
-                ${columns.map((column) => html`<td class=${column.style}>${column.cell(row)}</td>`)}
+                ${columns.map((column) => html`<td class=${column.style} data-label=${column.label}>${column.cell(row)}</td>`)}
               </tr>`,
           )}
         </tbody>

@@ -28,6 +28,11 @@ const REASONS = {
     label: T.standsStill,
     explain: ({ count }, since) => rich(T.notReceived, { count: counted(count, MESSAGES), since }),
   },
+  KEYS_BLOCKED: {
+    tone: "bad",
+    label: T.keysBlocked,
+    explain: ({ count }, since) => rich(T.keysBlockedSince, { count: counted(count, T.keyNoun), since }),
+  },
   INCONSISTENT: {
     tone: "bad",
     label: T.inconsistent,
@@ -77,13 +82,21 @@ export const ATTENTION_COLUMNS = [
   actionColumn(({ reason, resource }) => {
     if (reason === "INCONSISTENT") return checkAndRepair(resource);
     if (reason === "PAUSED") return [pauseQueue(resource, true)];
-    return [reason === "DEAD_LETTERS" && resource.startsWith("queues/") && redriveQueue(resource)];
+    return [needsRedrive(reason, resource) && redriveQueue(resource)];
   }),
 ];
 
 /** @param {Item} entry */
 function labelOf({ reason, count }) {
   return reason === "NEARLY_FULL" && count >= 100 ? T.full : (REASONS[reason]?.label ?? stateText(reason));
+}
+
+/**
+ * @param {string} reason
+ * @param {string} resource
+ */
+function needsRedrive(reason, resource) {
+  return ["DEAD_LETTERS", "KEYS_BLOCKED"].includes(reason) && resource.startsWith("queues/");
 }
 
 /** @param {string} resource */
@@ -99,5 +112,5 @@ function linkOf({ reason, resource }) {
   if (reason === "TIMED_OUT") return pageLink("sagas", { state: reason });
   if (reason === "FAILING" && resource.startsWith("queues/") && !may(SEE_QUEUE, resource))
     return pageLink("forwards", { prefix: resource.split("/")[1] });
-  return pageLink(resource, { show: reason === "DEAD_LETTERS" && resource.startsWith("queues/") ? "dead" : undefined });
+  return pageLink(resource, { show: needsRedrive(reason, resource) ? "dead" : undefined });
 }

@@ -1,4 +1,5 @@
 import { COLLECTION_FIELDS } from "../actions/kinds.js";
+import { protect } from "../actions/protection.js";
 import { callOf, deleteResource, editResource, ifRevision } from "../actions/resources.js";
 import { inDomain, parameter } from "../address.js";
 import { ResourceAccess } from "../components/access.js";
@@ -29,6 +30,7 @@ export function CollectionPage({ name }) {
   const records = state.data?.recordCount;
   const actions = state.data && [
     editResource(resource, state.data, COLLECTION_FIELDS),
+    protect(resource, state.data),
     deleteResource(resource, "record:manage", records > 0 && counted(records, T.recordNoun)),
   ];
   return html`
@@ -73,6 +75,7 @@ function Records({ resource }) {
       may("record:write", resource) && {
         label: T.delete,
         title: fill(T.deleteRecord, { key: record.key }),
+        ifProtected: () => [resource, "protected:write"],
         danger: true,
         describe: () => fill(T.deleteRecordMeans, { revision: record.revision }),
         call: () => ifRevision(callOf("DELETE", pathOf(record)), record.revision),

@@ -1,7 +1,8 @@
 import { GROUP_FIELDS } from "../actions/kinds.js";
+import { setPush } from "../actions/pushes.js";
 import { DEAD_LETTERS } from "../actions/queues.js";
 import { callOf, editResource } from "../actions/resources.js";
-import { deadEventActions, groupActions, managesGroup } from "../actions/topics.js";
+import { deadEventActions, groupActions, managesGroup, topicOf } from "../actions/topics.js";
 import { inDomain, pageLink } from "../address.js";
 import { ResourceAccess } from "../components/access.js";
 import { ResourceAudit } from "../components/audit-table.js";
@@ -15,7 +16,7 @@ import { Notice } from "../components/notice.js";
 import { Page } from "../components/page.js";
 import { PagedTable } from "../components/paged-table.js";
 import { Panel } from "../components/panel.js";
-import { PushNotice } from "../components/push-notice.js";
+import { PushNotice, usePush } from "../components/push-notice.js";
 import { ReasonTable } from "../components/reason-table.js";
 import { Settings } from "../components/settings.js";
 import { actionColumn, numberColumn, textColumn, timeColumn } from "../components/table.js";
@@ -25,6 +26,7 @@ import { counted, durationText, NONE, numberText } from "../format.js";
 import { fill, html } from "../html.js";
 import { may } from "../session.js";
 import { T } from "../text.js";
+import { payloadColumn } from "./topic-events.js";
 /** @import { Action, Item } from "../types.js" */
 
 const CHARTS = [
@@ -53,6 +55,7 @@ export function GroupPage({ name, part }) {
   const state = useData(
     !onlyDeadLetters && inDomain(`topics/${encodeURIComponent(name)}/groups/${encodeURIComponent(part)}`),
   );
+  const push = usePush(!onlyDeadLetters && resource);
   const deadLetters = readsDeadLetters && html`<${DeadEvents} resource=${resource} />`;
   return html`
     <${Page}
@@ -62,7 +65,7 @@ export function GroupPage({ name, part }) {
         [name, `topics/${name}`],
       ]}
       badges=${state.data && html`<${State} of=${stateOf(state.data)} />`}
-      actions=${state.data && actionsOf(resource, state.data)}
+      actions=${state.data && actionsOf(resource, state.data, push)}
     >
       ${
         onlyDeadLetters
@@ -70,7 +73,7 @@ export function GroupPage({ name, part }) {
           : html`<${Loaded} state=${state}>
               ${(/** @type {Item} */ group) => html`
                 <${WhyIdle} resource=${resource} group=${group} />
-                <${PushNotice} resource=${resource} consume="group:consume" />
+                ${push && html`<${PushNotice} push=${push} />`}
                 <${Facts}
                   large
                   of=${[
@@ -120,13 +123,15 @@ function filterText(filter) {
 /**
  * @param {string} resource
  * @param {Item} group
- * @returns {Action[]}
+ * @param {Item | null} [push]
+ * @returns {(Action | false)[]}
  */
-function actionsOf(resource, group) {
+function actionsOf(resource, group, push) {
   const content = fill(T.lagAndDead, { dead: counted(group.deadLetters, DEAD_LETTERS) });
   return [
     ...groupActions(group),
     editResource(resource, group, GROUP_FIELDS, { expectedGeneration: group.generation }),
+    push === null && setPush(resource),
     {
       label: T.delete,
       title: fill(T.deleteIt, { resource }),
@@ -151,6 +156,7 @@ function DeadEvents({ resource }) {
       label: T.state,
       cell: (/** @type {Item} */ event) => html`<${State} of=${event.redriven ? "REDRIVEN" : "DEAD_LETTERED"} />`,
     },
+    ...(may("topic:read", topicOf(resource)) ? [payloadColumn(topicOf(resource))] : []),
     actionColumn((event) => deadEventActions(resource, { count: 1, positions: [event.position] })),
   ];
   return html`

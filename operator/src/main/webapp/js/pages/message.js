@@ -24,6 +24,8 @@ export function MessagePage({ name, part: id }) {
   const resource = `queues/${name}`;
   const state = useData(inDomain(messagePath(encodeURIComponent(name), id)));
   const message = state.data;
+  const queue = useData(inDomain(`queues/${encodeURIComponent(name)}`));
+  const failing = queue.data?.failingSenders;
   return html`
     <${Page}
       title=${id}
@@ -38,11 +40,12 @@ export function MessagePage({ name, part: id }) {
         ${(/** @type {Item} */ loaded) => html`
           ${
             !loaded.finishedAt &&
+            (queue.data || queue.problem) &&
             html`<${Notice}
-              tone=${loaded.notDeliverable?.why === "PARKED" ? "bad" : "info"}
+              tone=${loaded.notDeliverable?.why === "PARKED" || failing ? "bad" : "info"}
               title=${T.whyItIsNotDelivered}
             >
-              <${Obstacle} queue=${name} message=${loaded} looksAtHead />
+              <${Obstacle} queue=${name} message=${loaded} failing=${failing} looksAtHead />
             <//>`
           }
           <${Panel} title=${T.message}><${Facts} of=${factsOf(name, loaded)} /><//>

@@ -104,7 +104,7 @@ function MessageTable({ queue, query }) {
     {
       label: T.whyItIsNotDelivered,
       style: "wide",
-      cell: (message) => html`<${Obstacle} queue=${name} message=${message} />`,
+      cell: (message) => html`<${Obstacle} queue=${name} message=${message} failing=${queue.failingSenders} />`,
     },
     {
       label: T.attempts,

@@ -10,6 +10,9 @@ import { T } from "../text.js";
 /** An ended redrive stays on the page for this time. */
 const SHOWN_MILLIS = 10 * 60_000;
 
+/** @type {Record<string, string>} */
+const SKIPPED_FOR = { EXPIRED: T.skippedExpired, CONFLICT: T.skippedConflict, STORAGE_DAMAGED: T.skippedDamaged };
+
 /**
  * The running redrives of a queue, and the last one that has ended.
  *
@@ -42,6 +45,10 @@ function RedriveProgress({ resource, job }) {
       actions=${[runs && stopRedrive(resource, job)]}
     >
       <p>${facts.filter(Boolean).join(", ")}</p>
+      ${Object.entries(job.skippedFor ?? {}).map(
+        ([code, count]) =>
+          html`<p>${fill(SKIPPED_FOR[code] ?? T.skippedRefused, { count: numberText(count), code })}</p>`,
+      )}
       ${runs && html`<progress max=${job.max} value=${job.redriven} aria-label=${T.progress}></progress>`}
     <//>
   `;

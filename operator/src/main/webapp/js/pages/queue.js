@@ -1,7 +1,10 @@
 import { forwardActions } from "../actions/forwards.js";
 import { QUEUE_FIELDS, SEE_QUEUE } from "../actions/kinds.js";
+import { protect } from "../actions/protection.js";
+import { setPush } from "../actions/pushes.js";
 import { MESSAGES, pauseQueue, purgeQueue } from "../actions/queues.js";
 import { deleteResource, editResource } from "../actions/resources.js";
+import { sendMessage } from "../actions/sending.js";
 import { inDomain } from "../address.js";
 import { ResourceAccess } from "../components/access.js";
 import { ResourceAudit } from "../components/audit-table.js";
@@ -15,7 +18,7 @@ import { Notice } from "../components/notice.js";
 import { Obstacle } from "../components/obstacle.js";
 import { Page } from "../components/page.js";
 import { Panel } from "../components/panel.js";
-import { PushNotice } from "../components/push-notice.js";
+import { PushNotice, usePush } from "../components/push-notice.js";
 import { Refusal } from "../components/refusal.js";
 import { Settings } from "../components/settings.js";
 import { SLOWLY, useData } from "../data.js";
@@ -43,46 +46,56 @@ export function QueuePage({ name }) {
   const onlyDeadLetters = !may(SEE_QUEUE, `queues/${name}`) && may("deadletter:read", `queues/${name}`);
   const state = useData(!onlyDeadLetters && inDomain(resource));
   const queue = state.data;
+  const push = usePush(may("queue:manage", `queues/${name}`) && `queues/${name}`);
   return html`
     <${Page}
       title=${name}
       above=${[[T.queues, "queues"]]}
       badges=${queue && html`<${State} of=${stateOf(queue)} />`}
-      actions=${queue && actionsOf(queue)}
+      actions=${queue && actionsOf(queue, push)}
     >
       ${may(["deadletter:read", "deadletter:redrive"], `queues/${name}`) && state.problem?.code !== "NOT_FOUND" && html`<${Redrives} resource=${resource} />`}
       ${
         onlyDeadLetters
           ? html`<${Panel} title=${T.deadLetters}><${QueueDeadLetters} name=${name} /><//>`
           : html`<${Loaded} state=${state}
-              >${(/** @type {Item} */ loaded) => html`<${QueueBody} queue=${loaded} />`}<//
+              >${(/** @type {Item} */ loaded) => html`<${QueueBody} queue=${loaded} push=${push} />`}<//
             >`
       }
     <//>
   `;
 }
 
-/** @param {Item} queue */
-function actionsOf(queue) {
+/**
+ * @param {Item} queue
+ * @param {Item | null} [push]
+ */
+function actionsOf(queue, push) {
   const resource = `queues/${queue.queue}`;
   return [
+    sendMessage(queue),
     pauseQueue(resource, queue.paused),
     may("queue:manage", resource) && editResource(resource, queue, QUEUE_FIELDS),
+    push === null && setPush(resource),
+    may("queue:manage", resource) && protect(resource, queue),
     purgeQueue(queue),
     deleteResource(resource, "queue:manage", queue.storedMessages > 0 && counted(queue.storedMessages, MESSAGES)),
   ];
 }
 
-/** @param {{queue: Item}} props */
-function QueueBody({ queue }) {
+/** @param {{queue: Item, push?: Item | null}} props */
+function QueueBody({ queue, push }) {
   const resource = `queues/${queue.queue}`;
   const percent = Math.floor(
     100 * Math.max(queue.storedMessages / queue.maxStoredMessages, queue.storedBytes / queue.maxStoredBytes),
   );
   return html`
     <${Standstill} queue=${queue} />
-    <${may("transfer:operate", resource) ? ForwardNotice : ListedForwardNotice} name=${queue.queue} />
-    ${may("queue:manage", resource) && html`<${PushNotice} resource=${resource} consume="queue:consume" />`}
+    <${may("transfer:operate", resource) ? ForwardNotice : ListedForwardNotice}
+      name=${queue.queue}
+      failing=${failingOf(queue, "forward")}
+    />
+    ${push ? html`<${PushNotice} push=${push} />` : html`<${FailingPush} of=${failingOf(queue, "push")} />`}
     <${Facts}
       large
       of=${[
@@ -123,7 +136,7 @@ function Standstill({ queue }) {
   if (first?.notDeliverable) {
     return html`
       <${Notice} title=${fill(T.oldestWaits, { age })}>
-        <${Obstacle} queue=${queue.queue} message=${first} looksAtHead />
+        <${Obstacle} queue=${queue.queue} message=${first} failing=${queue.failingSenders} looksAtHead />
       <//>
     `;
   }
@@ -131,6 +144,7 @@ function Standstill({ queue }) {
   return (
     waits &&
     !received &&
+    !queue.failingSenders &&
     queue.inFlightMessages === 0 &&
     html` <${Notice} title=${T.noConsumer}> ${fill(T.noConsumerMeans, { age })} <//> `
   );
@@ -156,16 +170,33 @@ function ForwardNotice({ name }) {
 /**
  * Says as much of a forward as the list of queues shows, to an operator who may not read the forward.
  *
- * @param {{name: string}} props
+ * @param {{name: string, failing?: Item}} props
  */
-function ListedForwardNotice({ name }) {
+function ListedForwardNotice({ name, failing }) {
   const listed = useData(inDomain("queues", { prefix: name, limit: 1 })).data?.queues[0];
   const fails = listed?.forward === "FAILING";
   return (
     listed?.queue === name &&
     listed.forward &&
     html`<${Notice} tone=${fails ? "bad" : "info"} title=${fails ? T.forwardFails : T.forwarded}>
-      ${T.forwardNeedsGrant}
+      ${failing && html`<p><${Refusal} of=${failing} /></p>`}${T.forwardNeedsGrant}
     <//>`
   );
+}
+
+/**
+ * Shows that the push fails, to an operator who may not read the push.
+ *
+ * @param {{of?: Item}} props
+ */
+function FailingPush({ of }) {
+  return of && html`<${Notice} tone="bad" title=${T.pushFails}><${Refusal} of=${of} /><//>`;
+}
+
+/**
+ * @param {Item} queue
+ * @param {string} kind
+ */
+function failingOf(queue, kind) {
+  return queue.failingSenders?.find((/** @type {Item} */ sender) => sender.kind === kind);
 }

@@ -5,12 +5,14 @@ import { Notice } from "../components/notice.js";
 import { UserText } from "../components/user-text.js";
 import { commitText } from "../format.js";
 import { fill, html } from "../html.js";
+import { forgetToken, keepToken, keptToken } from "../kept-token.js";
 import { beginSignIn, finishSignIn, rememberProvider, takeReturning } from "../provider.js";
 import { consoleSettings, operator } from "../session.js";
 import { T } from "../text.js";
 /** @import { Item } from "../types.js" */
 
 refusedToken.watch(() => {
+  forgetToken();
   setToken("");
   operator.set(undefined);
 });
@@ -31,7 +33,8 @@ export function SignInPage() {
   function submit(event) {
     event.preventDefault();
     // Operators often copy the whole header.
-    enter(event.target.elements.token.value.trim().replace(/^(Authorization:\s*)?Bearer\s+/i, "")).catch(fail);
+    const token = event.target.elements.token.value.trim().replace(/^(Authorization:\s*)?Bearer\s+/i, "");
+    enter(token, keepToken).catch(fail);
   }
 
   if (state.waits) return null;
@@ -78,20 +81,25 @@ export function SignInPage() {
   `;
 }
 
-/** Finishes a sign-in at the identity provider, or repeats one. Returns the state of the page if it stays. */
+/** Finishes a sign-in at the identity provider, or repeats the last one. Returns the state of the page if it stays. */
 async function arrive() {
   const ended = refusedToken.value;
   consoleSettings.set(await send({ method: "GET", path: "/operator" }));
   const signedIn = await finishSignIn();
   if (signedIn) {
     try {
-      await enter(signedIn.accessToken);
-      rememberProvider();
+      forgetToken();
+      await enter(signedIn.accessToken, rememberProvider);
       return { waits: true };
     } catch (failure) {
       if (Problem.of(failure).code !== "UNAUTHENTICATED") throw failure;
       return { subject: signedIn.subject };
     }
+  }
+  const kept = keptToken();
+  if (kept) {
+    await enter(kept, keepToken);
+    return { waits: true };
   }
   const offer = consoleSettings.value.signIn;
   if (takeReturning() && offer?.authorizationEndpoint) {
@@ -101,14 +109,19 @@ async function arrive() {
   return { problem: ended && new Problem({ detail: T.tokenEnded }) };
 }
 
-/** @param {string} token */
-async function enter(token) {
+/**
+ * @param {string} token
+ * @param {(token: string) => void} remember prepares the sign-in after a reload
+ */
+async function enter(token, remember) {
   const refusal = { code: "UNAUTHENTICATED", detail: T.tokenRefused };
   // A browser cannot send other characters in a header.
   if (!/^[!-~]+$/.test(token)) throw new Problem(refusal);
   setToken(token);
   try {
-    operator.set(await send({ method: "GET", path: "/whoami" }));
+    const self = await send({ method: "GET", path: "/whoami" });
+    remember(token);
+    operator.set(self);
   } catch (failure) {
     setToken("");
     throw Problem.of(failure).code === refusal.code ? new Problem(refusal) : failure;

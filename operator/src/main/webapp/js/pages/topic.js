@@ -1,5 +1,7 @@
 import { GROUP_FIELDS, TOPIC_FIELDS } from "../actions/kinds.js";
+import { protect } from "../actions/protection.js";
 import { createResource, deleteResource, editResource, pauseOrResume } from "../actions/resources.js";
+import { publishEvent } from "../actions/sending.js";
 import { EVENTS, groupActions, purgeTopic } from "../actions/topics.js";
 import { inDomain } from "../address.js";
 import { ResourceAccess } from "../components/access.js";
@@ -23,6 +25,7 @@ import { counted, NONE, numberText, sizeText } from "../format.js";
 import { fill, html } from "../html.js";
 import { may, maySome } from "../session.js";
 import { T } from "../text.js";
+import { TopicEvents } from "./topic-events.js";
 /** @import { Column } from "../components/table.js" */
 /** @import { Item } from "../types.js" */
 
@@ -65,6 +68,7 @@ export function TopicPage({ name }) {
           />
           ${may("topic:read", resource) && maySome("group:manage", `${resource}/groups/`) && html`<${Groups} resource=${resource} />`}
           <${Charts} path=${inDomain(`${resource}/samples`)} charts=${CHARTS} />
+          ${may("topic:read", resource) && html`<${TopicEvents} topic=${topic} />`}
           <${ResourceAccess} resource=${resource} />
           <${Settings} of=${topic} fields=${TOPIC_FIELDS} />
           <${ResourceAudit} resource=${resource} />
@@ -83,12 +87,14 @@ function actionsOf(resource, topic) {
   const events = topic.storedEvents + topic.latestEvents;
   const content = fill(T.eventsAndGroups, { events: counted(events, EVENTS), groups: counted(topic.groups, GROUPS) });
   return [
+    publishEvent(topic),
     manages &&
       pauseOrResume(resource, topic.paused, {
         pause: T.pauseTopicMeans,
         resume: T.resumeTopicMeans,
       }),
     manages && editResource(resource, topic, TOPIC_FIELDS),
+    manages && protect(resource, topic),
     purgeTopic(topic),
     deleteResource(resource, "topic:manage", events + topic.groups > 0 && content),
   ];

@@ -22,6 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** What all pages do: with few grants, with users' texts, and when requests fail. */
 class BehaviourIT extends BrowserCase {
   private static final String MARKUP = "<img/src=x/onerror=alert(1)><b>&amp;";
+  private static final String STORED =
+      "document.cookie + localStorage.length + sessionStorage.length";
 
   @Test
   void operatorWithFewGrantsSeesOnlyWhatTheyAllowAndIsNeverRefused() {
@@ -127,15 +129,52 @@ class BehaviourIT extends BrowserCase {
   }
 
   @Test
-  void tokenIsOnlyInMemoryAndItsEndReturnsToTheSignIn() {
+  void errorStaysWithinItsPage() {
+    queue("orders", Map.of());
+    tab.page()
+        .route(
+            "**/queues/orders/messages?*",
+            route -> route.fulfill(new Route.FulfillOptions().setBody("{}")));
+
+    open("queues/orders").shows("The console cannot show this part");
+
+    tab.page().locator("nav.side").getByText("Queues").click();
+    tab.shows("1 queue").begin(tab.head(), "Create queue").confirm("Close");
+  }
+
+  @Test
+  void phoneHasAFoldedMenuAndTheCountsOfAList() {
+    park(queue("orders", Map.of("maxAttempts", 1)), "NO_STOCK", 7);
+    open("queues").shows("1 queue").page().setViewportSize(390, 800);
+    Locator menu = tab.page().locator("nav.side");
+
+    assertThat(menu).isHidden();
+    assertThat(tab.row("orders").locator("[data-label='Dead letters']")).hasText("7");
+    assertThat(tab.row("orders").locator("[data-label='Dead letters']")).isInViewport();
+    tab.inspect("phone-queues");
+    Tab.button(tab.page().locator("header"), "Menu").click();
+    tab.inspect("phone-menu");
+    menu.getByText("Dead letters").click();
+    tab.shows("NO_STOCK");
+    assertThat(menu).isHidden();
+    tab.show(at("queues/orders"), "NO_STOCK-6").inspect("phone-queue");
+  }
+
+  @Test
+  void tabKeepsTheTokenAndItsEndReturnsToTheSignIn() {
     TestPrincipal operator = domain.principal(domain.grant("admin", "*"));
     tab.expecting("401").load(at("queues")).page().locator("#token").fill("rst_wrong");
     tab.page().keyboard().press("Enter");
     tab.shows("This token is not valid")
         .enter(" Bearer " + operator.token() + " ")
         .shows("has no queues");
-    assertThat(tab.page().evaluate("document.cookie + localStorage.length + sessionStorage.length"))
-        .isEqualTo("00");
+    assertThat(tab.page().evaluate(STORED)).isEqualTo("01");
+    tab.page().reload();
+    tab.shows("has no queues");
+    Tab.button(tab.page().locator("header"), "Sign out").click();
+    assertThat(tab.page().locator("#token")).isVisible();
+    assertThat(tab.page().evaluate(STORED)).isEqualTo("00");
+    tab.enter(operator.token());
 
     domain
         .admin()
@@ -143,6 +182,7 @@ class BehaviourIT extends BrowserCase {
         .expect(204);
 
     tab.shows("Your token has expired, or was revoked");
+    assertThat(tab.page().evaluate(STORED)).isEqualTo("00");
   }
 
   @Test

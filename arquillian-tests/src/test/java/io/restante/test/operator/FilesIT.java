@@ -46,6 +46,13 @@ class FilesIT {
   }
 
   @Test
+  void rootOfTheApplicationLeadsToThePage() {
+    Reply root = RestClient.at(TestServer.rootUri().resolve("/restante")).get("/").expect(302);
+
+    assertThat(root.header("Location").orElseThrow()).endsWith("operator/");
+  }
+
+  @Test
   void addressWithoutTheLastSlashLeadsToThePage() {
     assertThat(files.get("").expect(302).header("Location").orElseThrow())
         .endsWith("/restante/operator/");

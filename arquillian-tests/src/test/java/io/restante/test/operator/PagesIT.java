@@ -61,6 +61,7 @@ class PagesIT extends BrowserCase {
   private void showQueues() {
     look("overview", "overview", "none received since");
     assertThat(tab.row("queues/shipping")).containsText("Stands still");
+    assertThat(tab.row("Keys blocked")).containsText("queues/invoices");
     assertThat(tab.main().locator("canvas")).hasCount(2);
     tab.main().getByText("Show the figures as a table").click();
     assertThat(tab.main().locator("details tbody tr").nth(MINUTES - 1)).isVisible();
@@ -82,6 +83,13 @@ class PagesIT extends BrowserCase {
     Tab.button(tab.main(), "Show").click();
     tab.shows("These protected parts are left out: /card").inspect("message");
     assertThat(tab.main()).not().containsText("0000 0000");
+    tab.begin(tab.head(), "Redrive")
+        .says("you need protected:read and protected:write on it")
+        .inspect("missing-grant");
+    assertThat(Tab.button(tab.dialog(), "Redrive")).isDisabled();
+    tab.confirm("Close");
+    look("queue-with-forward", "queues/export", "The forward of the queue fails");
+    assertThat(tab.main()).not().containsText("Nothing in the queue blocks it");
     look("forwards", "forwards", "The target is full.");
   }
 
@@ -162,7 +170,7 @@ class PagesIT extends BrowserCase {
       tab.shows("q-1050");
 
       tab.page().reload();
-      tab.enter(TestServer.adminToken()).shows("q-1050").shows("Page 2");
+      tab.shows("q-1050").shows("Page 2");
       tab.page().goBack();
       tab.shows("q-1000").expecting("400").show(at("queues?prefix=q-2&cursor=expired"), "q-2000");
     } finally {

@@ -136,6 +136,12 @@ public final class Tab implements AutoCloseable {
     return this;
   }
 
+  /** Shows the further fields of the dialog. */
+  Tab more() {
+    dialog().getByText("More settings").click();
+    return this;
+  }
+
   Tab says(String text) {
     assertThat(dialog()).containsText(text);
     return this;

@@ -1,0 +1,110 @@
+/** The actions that send a message or publish an event, such as one for a test. */
+
+import { pageLink } from "../address.js";
+import { messagePath } from "../components/links.js";
+import { randomText } from "../format.js";
+import { fill, html } from "../html.js";
+import { may } from "../session.js";
+import { T } from "../text.js";
+import { headersOf, wrongHeaderIn } from "./headers.js";
+import { callOf } from "./resources.js";
+/** @import { Action, Field, Item } from "../types.js" */
+
+/** @type {Field} */
+const PAYLOAD = { name: "payload", label: T.payload, type: "lines", required: true };
+
+/** @type {Field} */
+const FORMAT = {
+  name: "contentType",
+  label: T.format,
+  choices: [
+    ["", T.json],
+    ["text/plain", T.text],
+  ],
+};
+
+/** @type {Field} */
+const HEADERS = { name: "headers", label: T.headers, type: "lines", hint: T.headersHint };
+
+/**
+ * @param {Item} queue
+ * @returns {Action | false}
+ */
+export function sendMessage(queue) {
+  const resource = `queues/${queue.queue}`;
+  const keys =
+    queue.ordering === "STRICT_PER_KEY" ? [{ name: "orderingKey", label: T.orderingKey, required: true }] : [];
+  return (
+    may("queue:enqueue", resource) && {
+      ...sending(resource, queue, "messages", T.sendMeans),
+      label: T.sendMessage,
+      title: fill(T.sendTo, { resource }),
+      fields: [PAYLOAD, FORMAT, ...keys, { name: "messageId", label: T.messageId, required: true }, HEADERS],
+      values: { messageId: newId() },
+      next: may("queue:inspect", resource)
+        ? (values) => pageLink(messagePath(queue.queue, values.messageId))
+        : undefined,
+    }
+  );
+}
+
+/**
+ * @param {Item} topic
+ * @returns {Action | false}
+ */
+export function publishEvent(topic) {
+  const resource = `topics/${topic.topic}`;
+  return (
+    may("topic:publish", resource) && {
+      ...sending(resource, topic, "events", T.publishMeans),
+      label: T.publishEvent,
+      title: fill(T.publishTo, { resource }),
+      fields: [
+        PAYLOAD,
+        FORMAT,
+        { name: "type", label: T.type, required: true },
+        { name: "key", label: T.key },
+        { name: "eventId", label: T.eventId, required: true },
+        HEADERS,
+      ],
+      values: { eventId: newId() },
+    }
+  );
+}
+
+/**
+ * @param {string} resource
+ * @param {Item} settings
+ * @param {string} route
+ * @param {string} effect
+ * @returns {Pick<Action, "refusal" | "describe" | "call">}
+ */
+function sending(resource, settings, route, effect) {
+  const lacksGrant = settings.protected && !may("protected:write", resource);
+  return {
+    refusal: (values) => (!values.contentType && wrongJson(values.payload)) || wrongHeaderIn(values),
+    describe: () =>
+      html`<p>${effect}</p>
+        ${lacksGrant && html`<p><strong>${T.protectedNeedsWrite}</strong></p>`}`,
+    call: ({ payload, headers, ...others }) => {
+      const fields = JSON.stringify({ ...others, headers: headersOf(headers) }).slice(0, -1);
+      // The payload goes as it was typed, so its numbers keep their digits.
+      const json = others.contentType ? JSON.stringify(payload) : payload;
+      return callOf("POST", `${resource}/${route}`, `${fields},"payload":${json}}`);
+    },
+  };
+}
+
+/** @param {string} text */
+function wrongJson(text) {
+  try {
+    JSON.parse(text);
+    return false;
+  } catch (failure) {
+    return fill(T.payloadIsNotJson, { cause: Object(failure).message });
+  }
+}
+
+function newId() {
+  return `test-${randomText().slice(0, 12)}`;
+}

@@ -1,0 +1,50 @@
+/** Numbers and sizes as operators type them. A text that has no meaning, or two, is NaN. */
+
+/** @import { Field } from "./types.js" */
+
+/** Groups of three digits, as the console shows them. A point is no separator, because 1.000 may mean 1. */
+const GROUPED = /^[1-9]\d{0,2}([,_'\s])\d{3}(\1\d{3})*$/;
+const DECIMAL = /^(\d+[.,]?|\d*[.,]\d+)(e[+-]?\d+)?$/i;
+const SIZE = /^(.*?)\s*(?:([KMGT])(i?)B?|B|bytes?)$/i;
+const PREFIXES = "KMGT";
+
+/**
+ * @param {Field} field
+ * @param {string} text without outer spaces
+ */
+export function readNumber(field, text) {
+  const plain = text.normalize("NFKC").replace(/^\+/, "");
+  if (field.type === "decimal") return decimalOf(plain);
+  const size = field.type === "size" && SIZE.exec(plain);
+  const value = size ? sizeOf(size) : wholeOf(plain);
+  return Number.isSafeInteger(value) ? value : NaN;
+}
+
+/**
+ * Returns a size in the largest unit that keeps its value.
+ *
+ * @param {number} bytes
+ */
+export function exactSizeText(bytes) {
+  const power = [4, 3, 2, 1].find((each) => bytes > 0 && bytes % 1024 ** each === 0);
+  return power ? `${bytes / 1024 ** power} ${PREFIXES[power - 1]}iB` : `${bytes} B`;
+}
+
+/** @param {string[]} parts */
+function sizeOf([, number, prefix, binary]) {
+  if (!prefix) return wholeOf(number);
+  const unit = (binary ? 1024 : 1000) ** (PREFIXES.indexOf(prefix.toUpperCase()) + 1);
+  return Math.round(decimalOf(number) * unit);
+}
+
+/** @param {string} text */
+function wholeOf(text) {
+  if (GROUPED.test(text)) return Number(text.replace(/\D/g, ""));
+  return /\.\d{3}$/.test(text) ? NaN : decimalOf(text);
+}
+
+/** @param {string} text in which 1,500 could be one and a half, or a thousand times as much */
+function decimalOf(text) {
+  const value = DECIMAL.test(text) && !GROUPED.test(text) ? Number(text.replace(",", ".")) : NaN;
+  return Number.isFinite(value) ? value : NaN;
+}
