@@ -14,6 +14,8 @@
 
   <properties>
     <restante.project>${maven.multiModuleProjectDirectory}</restante.project>
+    <version.kubernetes-client>24.0.0</version.kubernetes-client>
+    <version.snakeyaml>2.4</version.snakeyaml>
     <restante.with.javadoc>false</restante.with.javadoc>
     <test.server.artifact>${project.build.directory}/restante-${project.version}/maven/io/restante/restante-test-server/${project.version}/restante-test-server-${project.version}</test.server.artifact>
     <phase.test.server>none</phase.test.server>
@@ -140,6 +142,19 @@
     <dependency>
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <!-- Its classes are generated from the schemas of Kubernetes, and validate the manifests. -->
+    <dependency>
+      <groupId>io.kubernetes</groupId>
+      <artifactId>client-java-api</artifactId>
+      <version>${version.kubernetes-client}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.yaml</groupId>
+      <artifactId>snakeyaml</artifactId>
+      <version>${version.snakeyaml}</version>
       <scope>test</scope>
     </dependency>
   </dependencies>

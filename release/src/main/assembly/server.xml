@@ -34,8 +34,15 @@
       <directoryMode>0755</directoryMode>
     </fileSet>
     <fileSet>
-      <directory>${restante.project}/docs/monitoring</directory>
-      <outputDirectory>docs/monitoring</outputDirectory>
+      <directory>${restante.project}</directory>
+      <outputDirectory>.</outputDirectory>
+      <!-- The operations manual, and the pages to which it leads. -->
+      <includes>
+        <include>docs/**</include>
+        <include>CHANGELOG.md</include>
+        <include>UPGRADING.md</include>
+        <include>jms-config/README.md</include>
+      </includes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>

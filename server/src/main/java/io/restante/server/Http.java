@@ -1,6 +1,7 @@
 package io.restante.server;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -37,6 +38,11 @@ final class Http {
     return send(HttpRequest.newBuilder(uri).timeout(LIMIT).build()).body();
   }
 
+  /** Returns the response to a GET request, whatever its status. The caller closes its body. */
+  static HttpResponse<InputStream> open(URI uri) throws IOException {
+    return send(HttpRequest.newBuilder(uri).timeout(LIMIT).build(), BodyHandlers.ofInputStream());
+  }
+
   /** Sends a JSON document with PUT. Returns the response, whatever its status. */
   static HttpResponse<String> put(URI uri, String token, String json) throws IOException {
     return send(
@@ -49,8 +55,13 @@ final class Http {
   }
 
   private static HttpResponse<String> send(HttpRequest request) throws IOException {
+    return send(request, BodyHandlers.ofString());
+  }
+
+  private static <T> HttpResponse<T> send(HttpRequest request, HttpResponse.BodyHandler<T> body)
+      throws IOException {
     try {
-      return CLIENT.send(request, BodyHandlers.ofString());
+      return CLIENT.send(request, body);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IOException("Interrupted while waiting for " + request.uri(), e);

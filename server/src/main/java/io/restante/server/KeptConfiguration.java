@@ -59,7 +59,7 @@ record KeptConfiguration(WildFlyHome home, Path base) {
   }
 
   private void apply(List<String> scripts, Map<String, String> variables) throws IOException {
-    RunRestante.say("Updating the configuration of WildFly: " + String.join(", ", scripts));
+    Output.say("Updating the configuration of WildFly: " + String.join(", ", scripts));
     Path copy = draftOf(configuration());
     List<String> commands =
         List.of(

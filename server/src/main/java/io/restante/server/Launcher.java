@@ -21,8 +21,9 @@ public final class Launcher {
 
   private static final String HELP =
       """
-      Usage: restante dev [--port PORT] [--data-dir DIRECTORY] [--demo]
-             restante run [--environment FILE]
+      Usage: restante dev [--port PORT] [--data-dir DIRECTORY] [--demo] [-DNAME=VALUE]...
+             restante run [--environment FILE] [-DNAME=VALUE]...
+             restante keys FILE create|list|add|primary|remove
              restante version
 
       dev  Starts Restante with an embedded MariaDB, for development. Ctrl-C stops both.
@@ -34,6 +35,12 @@ public final class Launcher {
         --environment FILE    reads variables from the file. They take precedence over the environment
         Required: RESTANTE_DB_URL, RESTANTE_DB_PASSWORD, RESTANTE_NODE, RESTANTE_KEYS_FILE and
         RESTANTE_DATA_DIR. The file deploy/environment.example explains these and other variables.
+
+      -DNAME=VALUE sets a setting for this start, such as -Drestante.start-restored=true.
+
+      keys  Creates, shows or changes a key file. It needs no database, and prints no key.
+        restante keys /etc/restante/keys.json create
+        restante keys /etc/restante/keys.json add encryption
 
       Exit codes: 1 after a failure, 2 if an option or a variable must be corrected.""";
 
@@ -56,11 +63,15 @@ public final class Launcher {
     if (arguments.isEmpty()) {
       throw new IllegalArgumentException("A command is missing.\n\n" + HELP);
     }
-    List<String> options = arguments.subList(1, arguments.size());
+    List<String> rest = arguments.subList(1, arguments.size());
+    List<String> properties = rest.stream().filter(each -> each.matches("(?s)-D[^=].*")).toList();
+    List<String> options = rest.stream().filter(each -> !properties.contains(each)).toList();
     boolean help = options.contains("--help") || options.contains("-h");
     switch (help ? "help" : arguments.get(0)) {
-      case "dev" -> dev(Options.parse(options, Set.of("--port", "--data-dir"), Set.of("--demo")));
-      case "run" -> run(Options.parse(options, Set.of("--environment"), Set.of()));
+      case "dev" ->
+          dev(Options.parse(options, Set.of("--port", "--data-dir"), Set.of("--demo")), properties);
+      case "run" -> run(Options.parse(options, Set.of("--environment"), Set.of()), properties);
+      case "keys" -> System.exit(KeysCommand.run(ear(Distribution.current()), rest));
       case "version", "--version", "-V" ->
           System.out.println("Restante " + Launcher.class.getPackage().getImplementationVersion());
       case "help", "--help", "-h" -> System.out.println(HELP);
@@ -70,7 +81,7 @@ public final class Launcher {
     }
   }
 
-  private static void dev(Map<String, String> options) {
+  private static void dev(Map<String, String> options, List<String> properties) {
     String port = options.get("--port");
     int httpPort = port == null ? 0 : ServerPorts.parse("--port", port);
     String platform = System.getProperty("os.name") + " " + System.getProperty("os.arch");
@@ -86,18 +97,26 @@ public final class Launcher {
     RunRestante.run(
         new RunOptions(
             distribution,
-            distribution.wildFly().resolve(BaseDirectory.PACKED_EAR),
+            ear(distribution),
             data.toAbsolutePath().normalize(),
             httpPort,
-            options.containsKey("--demo")));
+            options.containsKey("--demo"),
+            properties));
   }
 
-  private static void run(Map<String, String> options) {
+  private static void run(Map<String, String> options, List<String> properties) {
     Map<String, String> variables = new HashMap<>(System.getenv());
     if (options.containsKey("--environment")) {
       variables.putAll(EnvironmentFile.read(Path.of(options.get("--environment"))));
     }
-    RunNode.run(Distribution.current(), new NodeSettings(variables));
+    if (NodeSettings.logsJson(variables)) {
+      Output.useJson();
+    }
+    RunNode.run(Distribution.current(), new NodeSettings(variables, properties));
+  }
+
+  private static Path ear(Distribution distribution) {
+    return distribution.wildFly().resolve(BaseDirectory.PACKED_EAR);
   }
 
   private static String describe(UncheckedIOException e) {
@@ -112,7 +131,7 @@ public final class Launcher {
   }
 
   private static void fail(String message, int code) {
-    System.err.println("restante: " + message);
+    Output.error(message);
     System.exit(code);
   }
 }

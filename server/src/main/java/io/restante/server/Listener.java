@@ -16,11 +16,15 @@ record Listener(String address, int port, String variable) {
     try {
       return new ServerSocket(port, 1, InetAddress.getByName(address));
     } catch (IOException e) {
-      throw new IllegalStateException(
-          "Cannot listen on %s: %s. Correct the address, or choose another port with %s"
-              .formatted(authority(), e.getMessage(), variable),
-          e);
+      throw cannotListen(e);
     }
+  }
+
+  IllegalStateException cannotListen(IOException cause) {
+    return new IllegalStateException(
+        "Cannot listen on %s: %s. Correct the address, or choose another port with %s"
+            .formatted(authority(), cause.getMessage(), variable),
+        cause);
   }
 
   boolean isIpv6() {

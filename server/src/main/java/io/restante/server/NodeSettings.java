@@ -3,9 +3,10 @@ package io.restante.server;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.Stream;
 
 /** The variables of {@code bin/restante run}. An empty variable counts as not set. */
@@ -17,8 +18,11 @@ final class NodeSettings {
       List.of("RESTANTE_DB_URL", "RESTANTE_DB_PASSWORD", NODE, KEYS_FILE, Launcher.DATA_DIRECTORY);
   private static final String LOOPBACK = "127.0.0.1";
 
-  /** The limit of WildFly's transaction manager for the name of a node. */
+  /** The limit of WildFly's transaction manager for the id of a node. */
   private static final int NODE_BYTES = 23;
+
+  /** How long a stop waits for running requests. A long poll ends at once. */
+  private static final int DRAIN_SECONDS = 30;
 
   /** The limits for deserialization that WildFly's {@code standalone.conf} sets. */
   private static final String SERIAL_FILTER =
@@ -28,17 +32,24 @@ final class NodeSettings {
   private final Listener http;
   private final Listener https;
   private final Listener management;
+  private final Optional<Listener> metrics;
+  private final List<String> logOptions;
+  private final List<String> properties;
 
-  NodeSettings(Map<String, String> environment) {
-    variables = new HashMap<>(environment);
+  /**
+   * @param properties those of the command line, each as {@code -Dname=value}
+   */
+  NodeSettings(Map<String, String> environment, List<String> properties) {
+    this.properties = properties;
+    variables = NodeVariables.resolve(environment, Path.of(""));
     requireVariables();
     if (!value("RESTANTE_DB_URL", "").startsWith("jdbc:mariadb:")) {
       throw new IllegalArgumentException(
           "RESTANTE_DB_URL must begin with jdbc:mariadb:, as in jdbc:mariadb://db:3306/restante");
     }
-    if (node().getBytes(StandardCharsets.UTF_8).length > NODE_BYTES) {
+    if (node().length() > NodeVariables.LONGEST_NODE) {
       throw new IllegalArgumentException(
-          NODE + " is '" + node() + "', but may have at most " + NODE_BYTES + " bytes");
+          NODE + " may have at most " + NodeVariables.LONGEST_NODE + " characters");
     }
     // WildFly has another working directory.
     Stream.of(KEYS_FILE, TlsKeyStore.FILE, Launcher.DATA_DIRECTORY)
@@ -54,6 +65,33 @@ final class NodeSettings {
     management =
         listener(
             value("RESTANTE_MANAGEMENT_ADDRESS", LOOPBACK), "RESTANTE_MANAGEMENT_PORT", "9990");
+    metrics =
+        Optional.of("RESTANTE_METRICS_PORT")
+            .filter(this::isSet)
+            .map(port -> listener(value("RESTANTE_METRICS_ADDRESS", address), port, ""));
+    logOptions =
+        List.of(
+            "-Dzip.log.json=" + logsJson(variables),
+            "-Dzip.log.text=" + !logsJson(variables),
+            "-Dzip.log.level="
+                + choice(variables, "RESTANTE_WILDFLY_LOG_LEVEL", "INFO", "WARN", "ERROR"));
+  }
+
+  static boolean logsJson(Map<String, String> variables) {
+    return choice(variables, "RESTANTE_LOG_FORMAT", "text", "json").equals("json");
+  }
+
+  /** Returns the word that a variable has, in any case. The first word is the default. */
+  private static String choice(Map<String, String> variables, String name, String... words) {
+    String value = variables.getOrDefault(name, "").strip();
+    return Stream.of(words)
+        .filter(word -> value.isEmpty() || word.equalsIgnoreCase(value))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException(
+                    "%s is '%s', but must be one of: %s"
+                        .formatted(name, value, String.join(", ", words))));
   }
 
   Map<String, String> variables() {
@@ -64,12 +102,25 @@ final class NodeSettings {
     return value(NODE, "");
   }
 
+  /** Returns the name of the node if it is short enough, and otherwise a hash of it. */
+  String transactionId() {
+    byte[] name = node().getBytes(StandardCharsets.UTF_8);
+    return name.length <= NODE_BYTES
+        ? node()
+        : UUID.nameUUIDFromBytes(name).toString().replace("-", "").substring(0, NODE_BYTES);
+  }
+
   Path data() {
     return Path.of(variables.get(Launcher.DATA_DIRECTORY));
   }
 
   List<Listener> listeners() {
     return List.of(http, https, management);
+  }
+
+  /** Opens the port that has only the metrics, if its variable is set. */
+  Optional<MetricsPort> openMetrics() {
+    return metrics.map(own -> new MetricsPort(own, management));
   }
 
   /** Returns the options of WildFly's JVM. Those of the operator are the last, so they win. */
@@ -82,14 +133,18 @@ final class NodeSettings {
     options.add("-Djdk.serialFilter=" + SERIAL_FILTER);
     options.add("-Dorg.jboss.logmanager.nocolor=true");
     options.add("-Djava.net.preferIPv4Stack=" + listeners().stream().noneMatch(Listener::isIpv6));
+    options.add("-Dorg.wildfly.sigterm.suspend.timeout=" + DRAIN_SECONDS);
+    options.addAll(logOptions);
     options.addAll(JavaOptions.words(value("RESTANTE_JAVA_OPTS", "")));
+    options.addAll(properties);
     return options;
   }
 
   List<String> serverArguments() {
     return List.of(
         "-Djboss.node.name=" + node(),
-        "-Djboss.tx.node.id=" + node(),
+        "-Djboss.tx.node.id=" + transactionId(),
+        "-Drestante.node.name=" + node(),
         "-Djboss.bind.address=" + https.address(),
         "-Djboss.bind.address.http=" + http.address(),
         "-Djboss.bind.address.management=" + management.address(),

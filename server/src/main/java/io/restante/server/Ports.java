@@ -66,7 +66,8 @@ public final class Ports {
     }
   }
 
-  private static boolean take(int port) {
+  /** Returns true if the port is free, and no other caller and no other JVM has got it. */
+  static boolean take(int port) {
     return isFree(port) && TAKEN.add(port) && reserve(port);
   }
 

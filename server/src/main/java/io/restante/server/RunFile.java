@@ -1,5 +1,7 @@
 package io.restante.server;
 
+import static io.restante.server.Output.quoted;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -166,9 +168,5 @@ final class RunFile {
 
   private String baseUrl() {
     return server.rootUri().resolve("v1").toString();
-  }
-
-  private static String quoted(String text) {
-    return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
   }
 }

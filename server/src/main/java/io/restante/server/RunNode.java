@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.wildfly.core.launcher.StandaloneCommandBuilder;
 
 /**
@@ -19,6 +20,7 @@ final class RunNode {
   /** The exit code with which WildFly asks for a new start, after {@code shutdown --restart}. */
   private static final int RESTART = 10;
 
+  /** WildFly drains on SIGTERM, for half of this time at most. */
   private static final Duration STOP_GRACE = Duration.ofMinutes(1);
 
   /** The deployment scanner gives up after ten minutes. */
@@ -55,9 +57,18 @@ final class RunNode {
   private void runUntilStopped() {
     Runtime.getRuntime().addShutdownHook(new Thread(this::stop, "stop-restante"));
     if (WildFlyServer.stopLeftover(base)) {
-      RunRestante.say("Stopped the WildFly of an earlier run");
+      Output.say("Stopped the WildFly of an earlier run");
     }
-    requireFree(settings.listeners());
+    Optional<MetricsPort> metrics = settings.openMetrics();
+    try {
+      requireFree(settings.listeners());
+      runWildFly();
+    } finally {
+      metrics.ifPresent(MetricsPort::close);
+    }
+  }
+
+  private void runWildFly() {
     while (start()) {
       awaitDeployment();
       process.awaitEnd();
@@ -82,7 +93,7 @@ final class RunNode {
       // Only once, because the operator may add users or remove this one.
       ManagementUser.of(base).writeTo(base.resolve("configuration"));
     }
-    RunRestante.say("Starting " + settings.node() + ": " + settings.addresses());
+    Output.say("Starting " + settings.node() + ": " + settings.addresses());
     List<String> command =
         StandaloneCommandBuilder.of(home.path())
             .setBaseDirectory(base)

@@ -13,8 +13,15 @@ import java.util.Set;
  * @param data the directory with the data, which is kept between runs
  * @param httpPort the port that the user chose, or 0
  * @param demo whether the shop of the demo runs
+ * @param properties system properties for the server, each as {@code -Dname=value}
  */
-record RunOptions(Distribution distribution, Path ear, Path data, int httpPort, boolean demo) {
+record RunOptions(
+    Distribution distribution,
+    Path ear,
+    Path data,
+    int httpPort,
+    boolean demo,
+    List<String> properties) {
 
   private static final int USUAL_PORT = 8080;
   private static final String EAR = "restante.ear";
@@ -38,7 +45,7 @@ record RunOptions(Distribution distribution, Path ear, Path data, int httpPort, 
     }
     Path root = Path.of(System.getProperty(ROOT_DIR, "")).toAbsolutePath();
     Path data = root.resolve(System.getProperty(DATA_DIR, ".restante")).normalize();
-    return new RunOptions(Distribution.current(), ear, data, wantedPort(), isDemo());
+    return new RunOptions(Distribution.current(), ear, data, wantedPort(), isDemo(), List.of());
   }
 
   /**
@@ -75,7 +82,7 @@ record RunOptions(Distribution distribution, Path ear, Path data, int httpPort, 
    */
   int freeHttpPort() {
     if (httpPort == 0) {
-      return Ports.isFree(USUAL_PORT) ? USUAL_PORT : Ports.free();
+      return Ports.take(USUAL_PORT) ? USUAL_PORT : Ports.free();
     }
     if (!Ports.isFree(httpPort)) {
       String option = distribution.isPacked() ? "--port" : "-Drestante.http.port=…";

@@ -50,7 +50,7 @@ public final class RunRestante {
    * options are system properties: see {@link RunOptions}.
    */
   public static void main(String... arguments) {
-    RunOptions.warnings(System.getProperties().stringPropertyNames()).forEach(RunRestante::say);
+    RunOptions.warnings(System.getProperties().stringPropertyNames()).forEach(Output::say);
     run(RunOptions.fromSystemProperties());
   }
 
@@ -72,7 +72,7 @@ public final class RunRestante {
   private void runUntilStopped() {
     Runtime.getRuntime().addShutdownHook(new Thread(this::stop, "stop-restante"));
     try {
-      say("Data in " + options.data());
+      Output.say("Data in " + options.data());
       RunFile.delete(file("run.json"));
       prepareDatabase();
       // WildFly needs its database only after some seconds, so both start at the same time.
@@ -99,7 +99,7 @@ public final class RunRestante {
     requireNotStopping();
     // Before its database, which stops with the next statements, so that it can end cleanly.
     if (WildFlyServer.stopLeftover(file("wildfly"))) {
-      say("Stopped the WildFly of an earlier run");
+      Output.say("Stopped the WildFly of an earlier run");
     }
     boolean isNew = !Files.exists(file("mariadb"));
     // The user may have chosen a data directory that others can read.
@@ -119,19 +119,20 @@ public final class RunRestante {
 
   private synchronized void startDatabase() {
     requireNotStopping();
-    say("Starting MariaDB");
+    Output.say("Starting MariaDB");
     database.start();
   }
 
   private synchronized void startServer() {
     requireNotStopping();
-    say("Starting WildFly");
+    Output.say("Starting WildFly");
     WildFlyServer.Builder builder =
         WildFlyServer.in(WildFlyHome.of(options.distribution()), file("wildfly"))
             .ear(options.ear())
             .longLived()
             .jvmOptions(QUICK_START)
             .jvmOptions(JavaOptions.words(System.getenv().getOrDefault("RESTANTE_JAVA_OPTS", "")))
+            .jvmOptions(options.properties())
             .database(database)
             .httpPort(options.freeHttpPort())
             .environment(switchesOfScripts())
@@ -179,14 +180,14 @@ public final class RunRestante {
       content.close();
     }
     if (server != null) {
-      say("Stopping WildFly");
+      Output.say("Stopping WildFly");
       server.stop();
     }
     if (database != null && database.isRunning()) {
-      say("Stopping MariaDB");
+      Output.say("Stopping MariaDB");
       database.stop();
     }
-    say("Stopped");
+    Output.say("Stopped");
   }
 
   private void requireStopping() {
@@ -208,9 +209,5 @@ public final class RunRestante {
 
   private Path file(String name) {
     return options.data().resolve(name);
-  }
-
-  static void say(String what) {
-    System.out.println("[restante] " + what);
   }
 }

@@ -38,7 +38,10 @@ record ServerPorts(int offset, int http, int management) {
    * to a number that must be positive.
    */
   static ServerPorts withHttp(int http) {
-    boolean usual = IntStream.of(OTHERS).allMatch(Ports::isFree);
+    // A server that starts at the same moment has not bound its ports yet, but it has taken them.
+    // The HTTP port may be taken by the caller, and is then still this server's.
+    Ports.take(http);
+    boolean usual = IntStream.of(OTHERS).allMatch(Ports::take);
     int offset = usual ? 0 : Ports.offsetBetween(1, Math.min(http - 1, 20_000), OTHERS);
     return new ServerPorts(offset, http, MANAGEMENT + offset);
   }

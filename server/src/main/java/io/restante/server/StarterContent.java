@@ -1,6 +1,6 @@
 package io.restante.server;
 
-import static io.restante.server.RunRestante.say;
+import static io.restante.server.Output.say;
 
 import io.restante.server.demo.Shop;
 import java.io.IOException;

@@ -2,11 +2,13 @@ package io.restante.server;
 
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 
 /** Polling for conditions outside of this JVM, which cannot notify it. */
 final class Waiting {
 
   private static final long PAUSE_MILLIS = 50;
+  private static final int MOST_ROUNDS = 20;
 
   private Waiting() {}
 
@@ -20,6 +22,25 @@ final class Waiting {
       pause();
     }
     return true;
+  }
+
+  /**
+   * Waits until the condition is true. The time limit begins again if the steps have risen within
+   * it. Returns false after a whole limit without a step, or after 20 limits.
+   */
+  static boolean whileProgress(Duration limit, LongSupplier steps, BooleanSupplier condition) {
+    long done = 0;
+    for (int round = 0; round < MOST_ROUNDS; round++) {
+      if (until(limit, condition)) {
+        return true;
+      }
+      long before = done;
+      done = steps.getAsLong();
+      if (done <= before) {
+        break;
+      }
+    }
+    return false;
   }
 
   private static void pause() {

@@ -26,7 +26,7 @@ import org.wildfly.core.launcher.StandaloneCommandBuilder;
  */
 public final class WildFlyServer implements AutoCloseable {
 
-  /** The time after which a start counts as failed. */
+  /** The time without progress after which a start counts as failed. */
   public static final Duration START_LIMIT = Duration.ofMinutes(6);
 
   private static final Duration STOP_GRACE = Duration.ofMinutes(1);
@@ -85,9 +85,7 @@ public final class WildFlyServer implements AutoCloseable {
       throw new IllegalStateException("WildFly is already running, process id " + pid());
     }
     provision();
-    process =
-        ServerProcess.start(
-            "WildFly " + node, base.resolve("log/console.log"), command(), base, environment);
+    process = ServerProcess.start("WildFly " + node, output(), command(), base, environment);
     return this;
   }
 
@@ -101,8 +99,19 @@ public final class WildFlyServer implements AutoCloseable {
    * the EAR.
    */
   public WildFlyServer awaitReady(URI uri) {
+    StartLog log = new StartLog(output());
     boolean answered =
-        Waiting.until(START_LIMIT, () -> Http.answers(uri) || !isRunning() || deploymentFailed());
+        Waiting.whileProgress(
+            START_LIMIT, log::steps, () -> Http.answers(uri) || !isRunning() || deploymentFailed());
+    if (!answered || !isRunning() || deploymentFailed()) {
+      log.portInUse()
+          .ifPresent(
+              port -> {
+                throw new IllegalStateException(
+                    "Port %s is in use. Start again, or stop the program that has it. The log is %s"
+                        .formatted(port, output()));
+              });
+    }
     if (!isRunning()) {
       throw process.failure("ended while it started");
     }
@@ -113,7 +122,7 @@ public final class WildFlyServer implements AutoCloseable {
       throw process.failure("did not deploy the EAR");
     }
     if (!answered) {
-      throw process.failure("was not ready at " + uri + " in " + START_LIMIT.toSeconds() + " s");
+      throw process.failure("is not ready at " + uri + ", and makes no progress");
     }
     return this;
   }
@@ -219,6 +228,10 @@ public final class WildFlyServer implements AutoCloseable {
    */
   public Path dataDirectory() {
     return base.resolve("data");
+  }
+
+  private Path output() {
+    return base.resolve("log/console.log");
   }
 
   private ManagementUser console() {

@@ -3,12 +3,17 @@ package io.restante.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class NodeSettingsTest {
 
@@ -28,14 +33,14 @@ class NodeSettingsTest {
     variables.put("RESTANTE_HTTPS_PORT", "8444");
     variables.put("RESTANTE_MANAGEMENT_PORT", "9991");
 
-    assertThat(new NodeSettings(variables).listeners())
+    assertThat(settings().listeners())
         .map(Listener::authority)
         .containsExactly("[::1]:8081", "[::1]:8444", "127.0.0.1:9991");
   }
 
   @Test
   void relativePathsBeginInTheCallersDirectory() {
-    assertThat(new NodeSettings(variables).variables())
+    assertThat(settings().variables())
         .containsEntry("RESTANTE_KEYS_FILE", Path.of("keys.json").toAbsolutePath().toString());
   }
 
@@ -43,7 +48,9 @@ class NodeSettingsTest {
   @CsvSource({
     "RESTANTE_DB_PASSWORD, '', Set RESTANTE_DB_PASSWORD.",
     "RESTANTE_DB_URL, mysql://127.0.0.1/restante, must begin with jdbc:mariadb:",
-    "RESTANTE_NODE, a-name-with-twenty-four-b, at most 23 bytes",
+    "RESTANTE_DB_PASSWORD_FILE, password, Set only one of",
+    "RESTANTE_ADMIN_TOKEN_FILE, missing, cannot read such a file",
+    "RESTANTE_LOG_FORMAT, xml, must be one of",
     "RESTANTE_HTTPS_PORT, 65536, must be 1 to 65535",
     "RESTANTE_TLS_KEYSTORE, server.p12, Set RESTANTE_TLS_PASSWORD."
   })
@@ -51,7 +58,42 @@ class NodeSettingsTest {
     variables.put(name, value);
 
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> new NodeSettings(variables))
+        .isThrownBy(this::settings)
         .withMessageContaining(explanation);
+  }
+
+  @Test
+  void longNamesHaveDifferentIdsThatTheTransactionManagerTakes() {
+    assertThat(settings().transactionId()).isEqualTo("node1");
+    variables.put("RESTANTE_NODE", "restante-production-europe-0");
+    String first = settings().transactionId();
+    variables.put("RESTANTE_NODE", "restante-production-europe-1");
+
+    assertThat(settings().transactionId()).hasSize(23).isNotEqualTo(first);
+    variables.put("RESTANTE_NODE", "n".repeat(129));
+    assertThatIllegalArgumentException().isThrownBy(this::settings).withMessageContaining("128");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {" pa$s#ü", " pa$s#ü\n", "\uFEFF pa$s#ü\r\n\r\n"})
+  void secretIsTheLineOfItsFile(String content, @TempDir Path directory) throws IOException {
+    Path file = Files.writeString(directory.resolve("password"), content);
+    variables.remove("RESTANTE_DB_PASSWORD");
+    variables.put("RESTANTE_DB_PASSWORD_FILE", file.toString());
+
+    assertThat(settings().variables()).containsEntry("RESTANTE_DB_PASSWORD", " pa$s#ü");
+  }
+
+  @Test
+  void addressesOfKubernetesServicesAreNoPorts() {
+    variables.put("RESTANTE_AMQP_PORT", "tcp://10.0.0.7:5672");
+    variables.put("RESTANTE_HTTP_PORT", "tcp://10.0.0.8:80");
+
+    assertThat(settings().variables()).doesNotContainKey("RESTANTE_AMQP_PORT");
+    assertThat(settings().listeners().get(0).port()).isEqualTo(8080);
+  }
+
+  private NodeSettings settings() {
+    return new NodeSettings(variables, List.of());
   }
 }

@@ -17,7 +17,8 @@ import java.util.concurrent.TimeUnit;
  * JVM is killed: the end of the JVM closes the input of a shell, which then stops the server.
  */
 final class DevServer {
-  private static final Duration START_LIMIT = Duration.ofMinutes(5);
+  /** The launcher ends earlier by itself if the start makes no progress. */
+  private static final Duration START_LIMIT = Duration.ofMinutes(30);
 
   /** The data stays after a failed start, for its logs. A stop by a signal has the code 143. */
   private static final String SCRIPT =

@@ -1,0 +1,39 @@
+package io.restante.server;
+
+import java.time.Instant;
+
+/** The lines of the launcher itself, as text or in the form of WildFly's JSON log. */
+final class Output {
+  private static volatile boolean json;
+
+  private Output() {}
+
+  static void useJson() {
+    json = true;
+  }
+
+  static void say(String what) {
+    System.out.println(json ? record("INFO", what) : "[restante] " + what);
+  }
+
+  static void error(String what) {
+    System.err.println(json ? record("ERROR", what) : "restante: " + what);
+  }
+
+  static String record(String level, String message) {
+    return "{\"timestamp\":\"%s\",\"loggerName\":\"io.restante.server\",\"level\":\"%s\",\"message\":%s}"
+        .formatted(Instant.now(), level, quoted(message));
+  }
+
+  /** Returns a JSON string. */
+  static String quoted(String text) {
+    StringBuilder string = new StringBuilder("\"");
+    for (char c : text.toCharArray()) {
+      if (c == '"' || c == '\\') {
+        string.append('\\');
+      }
+      string.append(c < ' ' ? "\\u%04x".formatted((int) c) : c);
+    }
+    return string.append('"').toString();
+  }
+}
