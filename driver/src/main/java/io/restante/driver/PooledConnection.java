@@ -7,7 +7,6 @@ import org.mariadb.jdbc.Configuration;
 import org.mariadb.jdbc.Connection;
 import org.mariadb.jdbc.Driver;
 import org.mariadb.jdbc.client.Context;
-import org.mariadb.jdbc.client.impl.StandardClient;
 import org.mariadb.jdbc.client.util.ClosableLock;
 import org.mariadb.jdbc.util.constants.ServerStatus;
 
@@ -36,8 +35,7 @@ final class PooledConnection extends CommitCheckingConnection {
     }
     ClosableLock lock = new ClosableLock();
     return host.disablePipeline()
-        ? new CommitCheckingConnection(
-            host, lock, new StandardClient(host, host.addresses().get(0), lock, false))
+        ? new CommitCheckingConnection(host, lock, new BatchClient(host, lock))
         : new PooledConnection(host, lock, new SparingClient(host, lock));
   }
 

@@ -8,7 +8,6 @@ import java.util.Queue;
 import org.mariadb.jdbc.Configuration;
 import org.mariadb.jdbc.Statement;
 import org.mariadb.jdbc.client.Completion;
-import org.mariadb.jdbc.client.impl.StandardClient;
 import org.mariadb.jdbc.client.util.ClosableLock;
 import org.mariadb.jdbc.message.ClientMessage;
 import org.mariadb.jdbc.message.client.ExecutePacket;
@@ -22,7 +21,7 @@ import org.mariadb.jdbc.util.constants.ServerStatus;
  * <p>In a transaction, a batch of one row does not wait for its reply if its statement ends with
  * {@link #AHEAD}. The next statement reads both replies, and throws the first failure.
  */
-final class SparingClient extends StandardClient {
+final class SparingClient extends BatchClient {
   static final String AHEAD = "/* ahead */";
 
   /** So few replies always fit into the buffers of the socket. */
@@ -37,7 +36,7 @@ final class SparingClient extends StandardClient {
   private boolean owesAutoCommit;
 
   SparingClient(Configuration host, ClosableLock lock) throws SQLException {
-    super(host, host.addresses().get(0), lock, false);
+    super(host, lock);
   }
 
   void committed() {

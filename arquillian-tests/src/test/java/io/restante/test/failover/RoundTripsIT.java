@@ -16,6 +16,8 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.mariadb.jdbc.Configuration;
 
 /** The driver saves round trips, and its users see the same results as without that. */
@@ -132,6 +134,33 @@ class RoundTripsIT {
     connection.rollback();
 
     assertThat(rows()).isZero();
+  }
+
+  /** The pool keeps statements open longer than the cache of Connector/J, which has 250. */
+  @ParameterizedTest
+  @CsvSource({"1, ''", "2, ''", "1, /* bulk */", "2, /* bulk */"})
+  void statementWhoseFirstBatchFailedOutlivesTheCache(int rows, String comment)
+      throws SQLException {
+    try (PreparedStatement kept =
+        connection.prepareStatement("INSERT INTO round_trip (id) VALUES (?) " + comment)) {
+      requireDuplicate(() -> insertAll(kept, 1, rows));
+      for (int other = 0; other < 300; other++) {
+        try (PreparedStatement query = connection.prepareStatement("SELECT " + other)) {
+          query.execute();
+        }
+      }
+      insertAll(kept, 10, rows);
+    }
+
+    assertThat(number("SELECT COUNT(*) FROM round_trip WHERE id >= 10", 1)).isEqualTo(rows);
+  }
+
+  private static void insertAll(PreparedStatement insert, int first, int rows) throws SQLException {
+    for (int id = first; id < first + rows; id++) {
+      insert.setInt(1, id);
+      insert.addBatch();
+    }
+    insert.executeBatch();
   }
 
   private static void requireDuplicate(ThrowingCallable call) {
