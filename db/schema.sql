@@ -577,6 +577,7 @@ CREATE TABLE `queue_redrive` (
   `include_pending` tinyint(1) NOT NULL DEFAULT 0,
   `done_pending` bigint(20) NOT NULL DEFAULT 0,
   `stopped` tinyint(1) NOT NULL DEFAULT 0,
+  `skipped_for` varchar(1024) CHARACTER SET ascii COLLATE ascii_nopad_bin DEFAULT NULL,
   PRIMARY KEY (`id`),
   UNIQUE KEY `queue_redrive_id` (`redrive_id`),
   KEY `queue_redrive_queue` (`queue_id`),

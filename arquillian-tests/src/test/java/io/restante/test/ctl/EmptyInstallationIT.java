@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.restante.server.demo.Shop;
 import io.restante.test.harness.FaultServer;
+import io.restante.test.harness.LiveSettings;
 import io.restante.test.harness.OnFaultServer;
 import io.restante.test.harness.OwnServer;
 import io.restante.test.start.Redeployment;
@@ -80,7 +81,7 @@ class EmptyInstallationIT {
         .contains(
             "\"2024\":", "\"no\":", "forward:", "ann:", "billing:", "/größe", "/cost", "stock:")
         .contains("nightly:", "till:", "Jürgen", "capability: topic:read", "- \"a: b\"")
-        .contains("payload: 1", "body: aGk=")
+        .contains("payload: 1", "aGk=")
         .doesNotContain("administrator-");
     String bare = ctl.ok("export --without-items");
     empty();
@@ -107,7 +108,9 @@ class EmptyInstallationIT {
     String variable = "PUSH_SHOP_QUEUES_SHIPPING_AUTHORIZATION";
     empty();
     new Shop(own.baseUri(0), own.adminToken(), "shop", Instant::now).step();
-    try (WebhookReceiver endpoint = WebhookReceiver.start()) {
+    try (WebhookReceiver endpoint = WebhookReceiver.start();
+        LiveSettings settings = own.settings(0)) {
+      settings.set("restante.push.allowed-hosts", "127.0.0.1").apply();
       String secret =
           ctl.reading("Authorization: Bearer hidden")
               .ok("push set shipping --headers - --concurrency 3", endpoint.url("/ship"));

@@ -168,7 +168,7 @@ class WriteRoutesIT {
     ctl.ok("mailbox quarantine bob 1");
     ctl.ok("mailbox quarantine bob 2");
     assertThat(ctl.json("list quarantine bob").findValuesAsText("messageId")).hasSize(2);
-    StoredBodies.of(mailbox).flip(1, 20);
+    StoredBodies.of(mailbox).flipQuarantined(1, 20);
     ctl.ok("mailbox release bob 1");
     ctl.ok("mailbox drop bob 2 --yes");
     prints("mailbox shorten bob 1d --yes", "lets 1 expire earlier");
