@@ -160,14 +160,20 @@ class KubernetesIT {
                 + "slow");
     awaitAnswers(writers.get(0), writers.get(0).output().lines().count() + 30);
 
+    Command refusal =
+        machine.start(
+            "until curl -si http://debian:8080/restante/health/ready | grep -A9 '^HTTP/1.1 503'; do :; done");
+
     node.terminate();
 
+    assertThat(refusal.awaitExit(0)).contains("Connection: close", "Retry-After");
     assertThat(poll.awaitExit(0)).contains("\"deliveries\":[]");
     assertThat(slow.awaitExit(0)).isEqualTo("201\n");
     long stored = 1;
     for (Command writer : writers) {
       String statuses = writer.awaitExit(0).replace("\n", " ");
-      assertThat(statuses).matches("(201 )++(503 )*+000 ");
+      // In its last moment, WildFly answers 404 on a connection that is still open.
+      assertThat(statuses).matches("(201 )++(503 )*+(404 ){0,9}000 ");
       stored += statuses.lastIndexOf("201") / 4 + 1;
     }
     assertThat(machine.run("mariadb -Ne 'SELECT COUNT(*) FROM restante.record'").strip())

@@ -104,7 +104,7 @@ class RunbooksIT {
         .endsWith("1\n3\n");
 
     // The old key may not be retired for ten minutes. So the last step must be refused, and undone.
-    machine.run(steps.get(4).replaceFirst("restart$", ""));
+    machine.run(steps.get(0) + "\n" + steps.get(4).replaceFirst("restart$", ""));
     String run =
         "setpriv --reuid restante --regid restante --init-groups"
             + " /opt/restante/bin/restante run --environment /etc/restante/environment";

@@ -88,7 +88,11 @@ class EmptyInstallationIT {
 
     assertThat(ctl.reading(bare).run("apply -").expect(2).err()).contains("has 3 errors");
     assertThat(ctl.json("list domains").findValuesAsText("domain")).containsExactly("main");
-    ctl.reading(first).ok("apply -");
+    // The topic has protected parts, which admin may not read.
+    assertThat(ctl.reading(first).run("apply -").expect(2).err()).contains("weekly", "has 1 error");
+    ctl.reading(
+            first.replaceAll("send:\n( +)topic:", "send:\n$1payload: {}\n$1type: tick\n$1topic:"))
+        .ok("apply -");
 
     assertThat(ctl.ok("export")).isEqualTo(first);
     assertThat(ctl.reading(first).ok("apply - --prune")).isEqualTo("Made 0 changes.\n");
@@ -105,7 +109,7 @@ class EmptyInstallationIT {
   @Test
   void demoWithPushesMovesToAnEmptyInstallation() throws SQLException {
     Ctl ctl = Ctl.at(own.baseUri(0), own.adminToken(), directory).with("RESTANTE_DOMAIN", "shop");
-    String variable = "PUSH_SHOP_QUEUES_SHIPPING_AUTHORIZATION";
+    String variable = "PUSH_SHOP_SHIPPING_AUTHORIZATION";
     empty();
     new Shop(own.baseUri(0), own.adminToken(), "shop", Instant::now).step();
     try (WebhookReceiver endpoint = WebhookReceiver.start();
@@ -124,7 +128,7 @@ class EmptyInstallationIT {
       Ctl file = ctl.reading(export.out());
       assertThat(file.run("apply -").expect(2).err()).contains(variable, "Nothing was changed.");
       file.with(variable, "Bearer moved")
-          .with("PUSH_SHOP_TOPICS_PRICES_GROUPS_SEARCH_URL", endpoint.url("/?key=moved"))
+          .with("PUSH_SHOP_PRICES_SEARCH_URL", endpoint.url("/?key=moved"))
           .ok("apply -");
 
       assertThat(ctl.ok("export")).isEqualTo(export.out());
@@ -136,7 +140,7 @@ class EmptyInstallationIT {
                   assertThat(endpoint.callsTo("/ship"))
                       .anyMatch(call -> call.header("Authorization").equals("Bearer moved")));
       assertThat(ctl.reading("domains: {shop: {queues: }}").run("diff - --prune").out())
-          .contains("delete push shop/queues/shipping");
+          .contains("delete push shop/shipping");
     } finally {
       // Later tests share this server, and expect no work of others.
       empty();

@@ -53,7 +53,8 @@ final class RecordingProxy implements AutoCloseable {
       if (!method.equals("GET")) {
         writes.add(method + " " + exchange.getRequestURI().getRawPath());
         if (refusing) {
-          String problem = "{\"code\":\"CONFLICT\",\"status\":409,\"detail\":\"Not passed on.\"}";
+          String problem =
+              "{\"code\":\"CONFLICT\",\"retryable\":false,\"detail\":\"Not passed on.\"}";
           answer(
               exchange, 409, "application/problem+json", problem.getBytes(StandardCharsets.UTF_8));
           return;

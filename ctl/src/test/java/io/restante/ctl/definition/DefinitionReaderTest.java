@@ -181,7 +181,10 @@ class DefinitionReaderTest {
 
   private static Definitions read(Input file) {
     OutputStream nowhere = OutputStream.nullOutputStream();
+    Map<String, String> variables =
+        Map.of("REPORTS_AUTHORIZATION", "Bearer x", "REPORTS_SECRET", "whsec_" + "A".repeat(32));
     return DefinitionReader.read(
-        file, new Terminal(InputStream.nullInputStream(), nowhere, nowhere, Map.of(), Path.of("")));
+        file,
+        new Terminal(InputStream.nullInputStream(), nowhere, nowhere, variables, Path.of("")));
   }
 }

@@ -46,6 +46,8 @@ public final class SuspendedNode implements ServletExtension {
         .getResponseHeaders()
         .put(Headers.CONTENT_TYPE, Problem.MEDIA_TYPE)
         .put(Headers.RETRY_AFTER, problem.retryAfterSeconds().toString());
+    // Behind a balancer of connections, such as a Service, the next request reaches another node.
+    exchange.setPersistent(false);
     exchange.getResponseSender().send(ByteBuffer.wrap(Json.write(problem)));
     return true;
   }
