@@ -64,6 +64,7 @@ class FullDatabaseIT {
       assertThat(mailbox.pendingIds()).isEqualTo(accepted);
       stored(own, mailbox).assertSound();
       assertQuiet(log);
+      assertThat(log.lines()).anyMatch(line -> line.contains("failed: database error"));
       assertThat(own.node(0).pid()).isEqualTo(pid);
     }
   }

@@ -97,6 +97,7 @@ class TroubledDatabaseIT {
       assertThat(log.lines()).noneMatch(line -> line.contains("ARJUNA012091"));
       traffic.finish();
       traffic.assertNothingLost(own);
+      assertOutageEnds(log);
     } finally {
       own.administerDatabase("SET GLOBAL read_only = 0");
     }
@@ -277,7 +278,17 @@ class TroubledDatabaseIT {
     long tens = 1 + log.age().toSeconds() / 10;
     assertThat(lines).hasSizeLessThan((int) (MAX_LINES_IN_TEN_SECONDS * tens));
     assertThat(lines).noneMatch(line -> line.startsWith("\tat "));
-    assertThat(lines).anyMatch(line -> line.contains("failed: database error"));
+  }
+
+  /** An outage that begins soon after that of another test continues it, without a first line. */
+  static void assertOutageEnds(ServerLog log) {
+    await()
+        .atMost(LIMIT)
+        .until(() -> log.lines().stream().anyMatch(line -> line.contains("is available again")));
+    assertThat(log.lines())
+        .filteredOn(line -> line.contains("failed: database error"))
+        .hasSizeLessThan(2)
+        .allMatch(line -> line.contains("The database is unavailable."));
   }
 
   private static boolean hasFailedTimer(ServerLog log) {
