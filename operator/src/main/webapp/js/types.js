@@ -44,8 +44,8 @@
  * @property {number} [firstFields] the number of fields before those that the dialog shows on request
  * @property {Item} [values] the first values of the fields
  * @property {(values: Item) => string | false | undefined} [refusal] says why the action cannot be done with the values
- * @property {(values: Item) => [string, ...string[]]} [ifProtected] a resource, and the capabilities that the action
- *     needs on it if it has protected parts
+ * @property {(values: Item) => [string, ...string[]] | undefined} [ifProtected] a resource, and the capabilities that
+ *     the action needs on it if it has protected parts
  * @property {(values: Item) => Call} [preview] changes nothing, and returns the numbers for the description
  * @property {boolean} [previewOnClick] true if each preview is stored, so it must not run after each key
  * @property {(values: Item, preview: Item) => View} describe says what will happen

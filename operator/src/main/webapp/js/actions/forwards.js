@@ -39,7 +39,7 @@ export function createForward() {
       primary: true,
       fields: [{ name: "source", label: T.sourceQueue, required: true }, ...TARGET],
       firstFields: 3,
-      ifProtected: ({ source }) => [`queues/${source}`, "protected:read"],
+      ifProtected: ({ source }) => source && [`queues/${source}`, "protected:read"],
       values: { domain: address.value.domain },
       describe: () =>
         html`<p>${T.forwardMeans}</p>

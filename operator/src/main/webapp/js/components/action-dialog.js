@@ -46,9 +46,10 @@ function ActionDialog({ action }) {
   const dialog = useRef(/** @type {HTMLDialogElement | null} */ (null));
   const [values, setValues] = useState(action.values ?? {});
   const [typedName, setTypedName] = useState(/** @type {string | undefined} */ (undefined));
+  const [submitted, setSubmitted] = useState(values);
   const fields = action.fields ?? [];
   const filled = fields.every((field) => !field.required || values[field.name] !== undefined);
-  const protection = useProtection(filled ? action.ifProtected?.(values) : undefined);
+  const protection = useProtection(action.ifProtected?.(values));
   const refusal = protection.refusal ?? wrongNumberIn(fields, values) ?? (filled && action.refusal?.(values));
   const complete = filled && !refusal && !protection.waits;
   const preview = usePreview(action, values, complete);
@@ -58,13 +59,14 @@ function ActionDialog({ action }) {
   const numbers = refusal || protection.waits ? undefined : preview.answer;
   const asksFirst = !numbers && !refusal && action.previewOnClick;
   const ready = complete && numbers && typedName === action.confirmName && !action.useless?.(values, numbers);
-  const problem = run.problem ?? preview.problem;
+  const problem = (submitted === values && run.problem) || preview.problem;
 
   /** @param {Event} event */
   async function submit(event) {
     event.preventDefault();
     if (asksFirst) return preview.load();
     if (!ready || run.busy) return;
+    setSubmitted(values);
     const answers = await run.start(action.call(values, numbers));
     if (answers && !action.result) {
       dialog.current?.close();

@@ -54,7 +54,7 @@ final class RecordingProxy implements AutoCloseable {
         writes.add(method + " " + exchange.getRequestURI().getRawPath());
         if (refusing) {
           String problem =
-              "{\"code\":\"CONFLICT\",\"retryable\":false,\"detail\":\"Not passed on.\"}";
+              "{\"code\":\"CONFLICT\",\"status\":409,\"retryable\":false,\"detail\":\"Not passed on.\"}";
           answer(
               exchange, 409, "application/problem+json", problem.getBytes(StandardCharsets.UTF_8));
           return;

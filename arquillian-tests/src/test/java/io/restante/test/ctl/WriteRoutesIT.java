@@ -110,7 +110,7 @@ class WriteRoutesIT {
     prints("set forward source prefix=s.", "prefix");
     ctl.ok("delete forward source --yes");
     ctl.ok("delete queue source --yes");
-    prints("audit --since 10m --action queue.delete -d " + domain.domain(), "queues/source");
+    prints("audit --since 10m --resource source -d " + domain.domain(), "queues/source");
   }
 
   /** A new operator sets a push, finds why it fails, and redrives its message. */
@@ -144,7 +144,7 @@ class WriteRoutesIT {
     prints("receive " + source + " --no-ack", "12");
     prints("receive " + source, "12");
     prints("replay prices/billing 1", "Replayed 1 event");
-    prints("receive " + source, "11");
+    prints("receive prices/billing", "11");
     prints("seek prices/billing --time 1h --yes", "after the position 0");
     ctl.ok("resume group prices/billing");
     prints("seek prices/billing --end --resume --yes", "after the position 2");
@@ -223,6 +223,8 @@ class WriteRoutesIT {
         .contains("queue:enqueue")
         .doesNotContain("topic:read");
     ctl.run("grant remove " + name + " topic:read=topics/*").expect(4);
+    ctl.run("grant add " + name + " queue:consume=orders").expect(2);
+    prints("audit --resource principals/" + name, "principals/" + name);
     prints("set principal " + name + " subject=f:" + name, "subject");
     prints("set principal " + name + " subject=", "Removed the subject");
     String token = ctl.json("token issue " + name + " --expires-at 1d").path("tokenId").asText();

@@ -59,6 +59,11 @@ public record Address(Kind kind, List<String> names) implements Comparable<Addre
     String word =
         resource.matches("topics/[^/]+/groups/.*") ? "group" : resource.substring(0, slash);
     Optional<Kind> kind = Kind.named(word).filter(List.of(kinds)::contains);
+    if (Kind.named(word).isEmpty()
+        && List.of(kinds).contains(Kind.GROUP)
+        && slash == resource.lastIndexOf('/')) {
+      return named(Kind.GROUP, domain, resource);
+    }
     if (kind.isEmpty()) {
       throw Failure.invalid(
           "This command does not take %s. Use one of these: %s."

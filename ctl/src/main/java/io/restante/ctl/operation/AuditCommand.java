@@ -12,7 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
+import java.util.function.UnaryOperator;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -25,6 +25,8 @@ import picocli.CommandLine.Option;
       "  restantectl audit --principal shop --outcome FORBIDDEN --json"
     })
 public final class AuditCommand implements Action {
+  private static final String PRINCIPALS = "principals/";
+
   @Option(
       names = "--since",
       paramLabel = "TIME",
@@ -43,7 +45,10 @@ public final class AuditCommand implements Action {
       description = "An action, or its beginning and *.")
   String action;
 
-  @Option(names = "--resource", paramLabel = "PATH", description = "Such as queues/orders.")
+  @Option(
+      names = "--resource",
+      paramLabel = "PATH",
+      description = "A queue, or a path such as topics/prices or principals/shop.")
   String resource;
 
   @Option(
@@ -68,6 +73,7 @@ public final class AuditCommand implements Action {
     Instant to = Moments.past("--before", before);
     Api api = session.api();
     String principalId = principal == null ? null : api.principalId(principal);
+    String path = resource == null ? null : path(api);
     List<JsonObject> records =
         api.pages(
             () ->
@@ -77,7 +83,7 @@ public final class AuditCommand implements Action {
                     .query("principal", principalId)
                     .query("action", action)
                     .query("domain", session.chosenDomain().orElse(null))
-                    .query("resource", resource)
+                    .query("resource", path)
                     .query("messageId", message)
                     .query("outcome", outcome == null ? null : outcome.toUpperCase(Locale.ROOT)),
             "records",
@@ -89,20 +95,31 @@ public final class AuditCommand implements Action {
     return ExitCode.OK;
   }
 
+  private String path(Api api) {
+    if (resource.startsWith(PRINCIPALS)) {
+      return PRINCIPALS + api.principalId(resource.substring(PRINCIPALS.length()));
+    }
+    return resource.contains("/") ? resource : "queues/" + resource;
+  }
+
+  /** Names the principals that have acted, and those that were changed. */
   private static List<JsonObject> withNames(List<JsonObject> records, Api api) {
     Map<String, String> names = new HashMap<>();
+    UnaryOperator<String> nameOf = id -> names.computeIfAbsent(id, unknown -> name(id, api));
     return records.stream()
         .map(
-            each ->
-                each.with(
-                    "principal",
-                    Optional.ofNullable(each.text("principalId"))
-                        .map(id -> names.computeIfAbsent(id, unknown -> name(id, api)))
-                        .orElse(null)))
+            each -> {
+              String id = each.text("principalId");
+              String path = each.text("resource");
+              JsonObject named = each.with("principal", id == null ? null : nameOf.apply(id));
+              return path != null && path.matches(PRINCIPALS + "[^/]+")
+                  ? named.with(
+                      "resource", PRINCIPALS + nameOf.apply(path.substring(PRINCIPALS.length())))
+                  : named;
+            })
         .toList();
   }
 
-  /** Applications on the server may use ids without a principal. */
   private static String name(String id, Api api) {
     return api.find(Request.get("/principals/{}", id)).map(found -> found.text("name")).orElse(id);
   }

@@ -83,6 +83,13 @@ public final class GrantCommand {
   static final class Add extends Change {
     @Override
     void change(Set<Object> grants, Map<String, String> grant) {
+      String resource = grant.get("resource");
+      // The server stores such a grant, but no resource matches it.
+      if (!resource.contains("/") && !resource.endsWith("*")) {
+        throw Failure.invalid(
+            "A resource begins with its kind, such as queues/%1$s or topics/%1$s."
+                .formatted(resource));
+      }
       grants.add(grant);
     }
   }

@@ -30,7 +30,7 @@ public final class ScheduleCommand {
     public ExitCode run(Session session) {
       Address schedule = session.address(name, Kind.SCHEDULE);
       JsonObject sent = session.api().call(schedule.post("/run"));
-      session.result(sent, "Sent " + sent.text("messageId") + ".");
+      session.result(sent, "Sent %s of the %s.".formatted(sent.text("messageId"), schedule));
       return ExitCode.OK;
     }
   }
