@@ -15,8 +15,12 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Flow;
+import java.util.concurrent.SubmissionPublisher;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +36,7 @@ class SlowClientsTest {
   private Undertow server;
 
   private final ClientMemory memory = new ClientMemory(MEMORY);
+  private final CompletableFuture<Void> refused = new CompletableFuture<>();
 
   @BeforeEach
   void start() {
@@ -45,7 +50,7 @@ class SlowClientsTest {
                 new ArrivingRequests(
                     exchange -> {
                       DepartingResponse.prepare(exchange, memory);
-                      exchange.dispatch(SlowClientsTest::echo);
+                      exchange.dispatch(this::echo);
                     },
                     memory))
             .build();
@@ -57,10 +62,11 @@ class SlowClientsTest {
     server.stop();
   }
 
-  private static void echo(HttpServerExchange exchange) throws IOException {
+  private void echo(HttpServerExchange exchange) throws IOException {
     exchange.startBlocking();
     ErrorCode refusal = exchange.getAttachment(ArrivingRequests.DISCARDED);
     if (refusal != null) {
+      refused.complete(null);
       exchange.setStatusCode(refusal == ErrorCode.OVERLOADED ? 503 : 413).endExchange();
       return;
     }
@@ -108,7 +114,16 @@ class SlowClientsTest {
     client.send(request.build(), BodyHandlers.discarding());
     memory.count(MEMORY * 3L / 4);
 
-    request.POST(BodyPublishers.ofByteArray(new byte[MEMORY / 5]));
+    // A body that arrives without a pause is complete before it can be refused.
+    Flow.Publisher<ByteBuffer> pause =
+        subscriber -> {
+          SubmissionPublisher<ByteBuffer> nothing = new SubmissionPublisher<>();
+          nothing.subscribe(subscriber);
+          var unused = refused.thenRun(nothing::close);
+        };
+    request.POST(
+        BodyPublishers.concat(
+            BodyPublishers.ofByteArray(new byte[MEMORY / 5]), BodyPublishers.fromPublisher(pause)));
 
     assertThat(client.send(request.build(), BodyHandlers.discarding()).statusCode()).isEqualTo(503);
     memory.count(-MEMORY * 3L / 4);
