@@ -28,7 +28,8 @@ final class Output {
   /** Returns a JSON string. */
   static String quoted(String text) {
     StringBuilder string = new StringBuilder("\"");
-    for (char c : text.toCharArray()) {
+    for (int i = 0; i < text.length(); i++) {
+      char c = text.charAt(i);
       if (c == '"' || c == '\\') {
         string.append('\\');
       }
