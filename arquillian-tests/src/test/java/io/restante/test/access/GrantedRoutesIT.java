@@ -168,7 +168,10 @@ class GrantedRoutesIT {
   }
 
   private static RestClient producerWith(String capability, String resource) {
-    return own.principal(own.grant("queue:enqueue", "queues/*"), own.grant(capability, resource))
+    return own.principal(
+            own.grant("queue:enqueue", "queues/*"),
+            own.grant("queue:read", "queues/*"),
+            own.grant(capability, resource))
         .client();
   }
 

@@ -72,7 +72,7 @@ class DefinitionsIT {
     Ctl.Result partial = manager.run(export).expect(0);
 
     assertThat(partial.out()).contains("every: P1D").doesNotContain("hidden");
-    assertThat(partial.err()).contains("is left out");
+    assertThat(partial.err()).contains("is left out", "queue:read on queues/in. Ask");
     assertThat(ctl.ok(export)).contains("payload: hidden");
     ctl.ok("set queue in", "protected={fields: [/card]}");
     assertThat(ctl.ok(export)).doesNotContain("hidden");

@@ -155,8 +155,8 @@ public class AccessControl {
   }
 
   /**
-   * Requires a capability for the protected parts of a resource, which the caller may use. A
-   * refusal is audited once a minute, because the items of a batch and background work repeat it.
+   * Requires a further capability, such as one for the protected parts of a resource. A refusal is
+   * audited once a minute, because the items of a batch and background work repeat it.
    *
    * @param why the sentence before the advice
    */
@@ -167,8 +167,12 @@ public class AccessControl {
           audit::recordAlone);
       throw new RestanteException(
           ErrorCode.FORBIDDEN,
-          "%s You need the capability %s on %s, which admin does not include. Ask an administrator for a grant."
-              .formatted(why, wanted.text(), address.resource()));
+          "%s You need the capability %s on %s%s. Ask an administrator for a grant."
+              .formatted(
+                  why,
+                  wanted.text(),
+                  address.resource(),
+                  Grant.isOfProtectedParts(wanted) ? ", which admin does not include" : ""));
     }
   }
 
