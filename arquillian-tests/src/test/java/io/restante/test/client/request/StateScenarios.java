@@ -75,6 +75,7 @@ record StateScenarios(RestanteClient client, TestDomain fixture) {
     ScheduleDetails created =
         schedules.put(schedule, new ScheduleChange(plan, items().get(0), policy, 0L));
     assertThat(created.policy()).isEqualTo(policy);
+    assertThat("queues/" + schedules.item(schedule).text("queue")).isEqualTo(created.target());
     assertThat(created.plan().expression()).isEqualTo(plan.expression());
     assertThat(schedules.next(schedule, null, 2))
         .extracting(next -> next.dueAt().getHour())

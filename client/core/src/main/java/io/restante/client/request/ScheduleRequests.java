@@ -37,6 +37,11 @@ public final class ScheduleRequests {
     return transport.find(path(schedule).get(), DueJson::schedule);
   }
 
+  /** Returns the item that a schedule sends. The caller needs the grant to read its target. */
+  public JsonObject item(ScheduleAddress schedule) {
+    return transport.send(path(schedule).below("/item").get()).body();
+  }
+
   /** Lists the schedules that the caller manages. Parameters: {@code prefix}, {@code state}. */
   public Listing<ScheduleDetails> list(String domain) {
     return Listing.of(
