@@ -77,6 +77,7 @@ class ProtectedReadsIT {
   private static final Set<String> OTHERS =
       Set.of(
           "streamEvents",
+          "getScheduleItem",
           "listDeadLetters",
           "listDeadEvents",
           "listMessages",
@@ -130,6 +131,18 @@ class ProtectedReadsIT {
         .containsAll(READS.keySet())
         .filteredOn(id -> !READS.containsKey(id))
         .containsExactlyInAnyOrderElementsOf(OTHERS);
+  }
+
+  @Test
+  void itemOfAScheduleIsShownWholeOrNotAtAll() {
+    String schedule = "/domains/" + shared.domain.domain() + "/schedules/late";
+    Map<String, ?> item = Map.of("queue", shared.queue.name(), "payload", Map.of("card", MARKER));
+    RestClient trusted = shared.trusted.client();
+    trusted.put(schedule, Map.of("at", "2099-01-01T00:00:00Z", "send", item)).expect(201);
+
+    assertThat(shared.admin.get(schedule + "/item").expect(403).text()).doesNotContain(MARKER);
+    assertThat(trusted.get(schedule + "/item").expect(200).text()).contains(MARKER);
+    trusted.delete(schedule).expect(204);
   }
 
   @Test
