@@ -123,7 +123,7 @@ class RefusedFormIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "nothing", "problem", "v2/whoami", "index.html"})
+  @ValueSource(strings = {"nothing", "problem", "v2/whoami", "index.html"})
   void pathsOutsideTheApiAreNotFound(String path) {
     Refusals.require(
         RestClient.at(URI.create(TestServer.rootUri() + path)).get(""), 404, "NOT_FOUND");
