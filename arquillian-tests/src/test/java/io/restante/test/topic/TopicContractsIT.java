@@ -65,6 +65,8 @@ record TopicContractsIT(TestDomain domain) implements CountersContract, Encrypti
     public List<Supplier<Reply>> writes() {
       topic.publishAll(List.of("e1", "e2", "e3", "e4"));
       topic.purge(1).expect(200);
+      // Otherwise the timer could change the rows while a test compares them.
+      TopicRows.deleteRowsOfRemovedEvents();
       return List.of(() -> topic.publish("new"), () -> topic.purge(2), () -> topic.put(Map.of()));
     }
 
