@@ -71,7 +71,9 @@ class KubernetesIT {
       List<String> log = node.output().lines().toList();
       assertThat(log).hasSizeLessThan(80).anyMatch(line -> line.contains("started on " + POD));
       for (String line : log) {
-        assertThat(JSON.readTree(line).path("level").asText()).as(line).isEqualTo("INFO");
+        assertThat(JSON.readTree(line).path("level").asText())
+            .as(line)
+            .isEqualTo(line.contains("AMQ122005") ? "WARN" : "INFO");
       }
     } finally {
       machine.halt();
