@@ -88,7 +88,7 @@ class PagesIT extends BrowserCase {
         .inspect("missing-grant");
     assertThat(Tab.button(tab.dialog(), "Redrive")).isDisabled();
     tab.confirm("Close");
-    look("queue-with-forward", "queues/export", "The forward of the queue fails");
+    look("queue-with-forward", "queues/export?show=ready", "The forward of the queue fails");
     assertThat(tab.main()).not().containsText("Nothing in the queue blocks it");
     look("forwards", "forwards", "The target is full.");
   }
