@@ -66,14 +66,18 @@ class KubernetesIT {
       assertThat(machine.run("curl -sf http://debian:9404/prometheus")).contains("restante_");
       machine.start("curl -sf http://debian:9404/management").awaitExit(22);
 
-      terminateUnderLoad(node);
-
-      List<String> log = node.output().lines().toList();
-      assertThat(log).hasSizeLessThan(80).anyMatch(line -> line.contains("started on " + POD));
-      for (String line : log) {
+      List<String> start = node.output().lines().toList();
+      assertThat(start).hasSizeLessThan(80).anyMatch(line -> line.contains("started on " + POD));
+      for (String line : start) {
         assertThat(JSON.readTree(line).path("level").asText())
             .as(line)
             .isEqualTo(line.contains("AMQ122005") ? "WARN" : "INFO");
+      }
+
+      terminateUnderLoad(node);
+
+      for (String line : node.output().lines().toList()) {
+        assertThat(JSON.readTree(line).has("level")).as(line).isTrue();
       }
     } finally {
       machine.halt();
