@@ -16,6 +16,10 @@ import java.util.concurrent.TimeUnit;
  */
 final class DebianMachine {
 
+  /** Defines a shell function that prints a setting of the installed systemd unit. */
+  static final String UNIT =
+      "unit() { sed -n \"s/^$1=//p\" /etc/systemd/system/restante.service; }\n";
+
   private static final Path FOLDER = Release.PROJECT.resolve(".ci/target/debian");
 
   /** The first process. It collects orphans, and ends with its input, also if this JVM dies. */

@@ -105,8 +105,8 @@ class InstallPageIT {
     machine.run(page.commands("5. Start").get(0).replaceAll("(?m)^systemctl .*", ""));
     Command node =
         machine.start(
-            """
-            unit() { sed -n "s/^$1=//p" /etc/systemd/system/restante.service; }
+            DebianMachine.UNIT
+                + """
             . "$(unit EnvironmentFile)"
             cd /
             exec setpriv --reuid "$(unit User)" --regid "$(unit User)" --init-groups $(unit ExecStart)

@@ -17,9 +17,9 @@ class RunbooksIT {
    * The machine has no systemd. This takes the user, the environment and the command of the unit.
    */
   private static final String SYSTEMCTL =
-      """
-      #!/bin/bash
-      unit() { sed -n "s/^$1=//p" /etc/systemd/system/restante.service; }
+      "#!/bin/bash\n"
+          + DebianMachine.UNIT
+          + """
       if [[ $1 =~ stop|restart ]] && kill "$(cat /run/restante.pid)" 2> /dev/null; then
         tail --pid="$(cat /run/restante.pid)" -s 0.2 -f /dev/null
       fi

@@ -1,6 +1,5 @@
 package io.restante.test.push;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -13,12 +12,9 @@ import io.restante.test.request.Refusals;
 import io.restante.test.request.Rows;
 import io.restante.test.webhook.WebhookReceiver;
 import java.security.GeneralSecurityException;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -84,12 +80,7 @@ class PushSettingsIT extends PushCase {
     ((RestQueue) source).enqueue("m1").expect(201);
 
     WebhookReceiver.Call call = endpoint.awaitCalls("/own", 1).get(0);
-    Mac mac = Mac.getInstance("HmacSHA256");
-    mac.init(new SecretKeySpec(Base64.getDecoder().decode("AbCd".repeat(8)), "HmacSHA256"));
-    String signed =
-        String.join(".", call.header("webhook-id"), call.header("webhook-timestamp"), call.body());
-    assertThat(call.header("webhook-signature"))
-        .isEqualTo("v1," + Base64.getEncoder().encodeToString(mac.doFinal(signed.getBytes(UTF_8))));
+    assertThat(call.header("webhook-signature")).isEqualTo(call.pushSignature(chosen));
     assertThat(push(source, Map.of("secret", "whsec_hidden")).expect(400).text())
         .contains("24 to 64 bytes")
         .doesNotContain("hidden");

@@ -16,6 +16,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -81,12 +82,23 @@ public final class WebhookReceiver implements AutoCloseable {
       return header("Restante-Signature");
     }
 
+    /** Returns the signature that a push with this secret has, by Standard Webhooks. */
+    public String pushSignature(String secret) throws GeneralSecurityException {
+      byte[] key = Base64.getDecoder().decode(secret.replace("whsec_", ""));
+      String signed = String.join(".", header("webhook-id"), header("webhook-timestamp"), body);
+      return "v1," + Base64.getEncoder().encodeToString(hmac(key, signed));
+    }
+
+    private static byte[] hmac(byte[] key, String text) throws GeneralSecurityException {
+      Mac mac = Mac.getInstance("HmacSHA256");
+      mac.init(new SecretKeySpec(key, "HmacSHA256"));
+      return mac.doFinal(text.getBytes(UTF_8));
+    }
+
     /** Returns true if the signature is the HMAC of timestamp and body with this secret. */
     public boolean isSignedWith(String secret) {
       try {
-        Mac mac = Mac.getInstance("HmacSHA256");
-        mac.init(new SecretKeySpec(secret.getBytes(UTF_8), "HmacSHA256"));
-        byte[] expected = mac.doFinal((timestamp() + "." + body).getBytes(UTF_8));
+        byte[] expected = hmac(secret.getBytes(UTF_8), timestamp() + "." + body);
         return signature().equals("v1=" + HexFormat.of().formatHex(expected));
       } catch (GeneralSecurityException e) {
         throw new IllegalStateException(e);

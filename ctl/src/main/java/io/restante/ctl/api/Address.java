@@ -53,17 +53,13 @@ public record Address(Kind kind, List<String> names) implements Comparable<Addre
     if (slash < 0) {
       return named(kinds[0], domain, resource);
     }
-    if (kinds[0] == Kind.GROUP && kinds.length == 1) {
-      return named(Kind.GROUP, domain, resource);
-    }
     String word =
         resource.matches("topics/[^/]+/groups/.*") ? "group" : resource.substring(0, slash);
-    Optional<Kind> kind = Kind.named(word).filter(List.of(kinds)::contains);
-    if (Kind.named(word).isEmpty()
-        && List.of(kinds).contains(Kind.GROUP)
-        && slash == resource.lastIndexOf('/')) {
+    boolean isShortGroup = Kind.named(word).isEmpty() && slash == resource.lastIndexOf('/');
+    if (List.of(kinds).contains(Kind.GROUP) && (isShortGroup || kinds.length == 1)) {
       return named(Kind.GROUP, domain, resource);
     }
+    Optional<Kind> kind = Kind.named(word).filter(List.of(kinds)::contains);
     if (kind.isEmpty()) {
       throw Failure.invalid(
           "This command does not take %s. Use one of these: %s."
@@ -111,13 +107,11 @@ public record Address(Kind kind, List<String> names) implements Comparable<Addre
 
   /** Returns a read of this path, or of one below it, such as {@code /events}. */
   public Request get(String below, Object... more) {
-    return Request.get(
-        template() + below, Stream.concat(names.stream(), Stream.of(more)).toArray());
+    return Request.get(template() + below, namesAnd(more));
   }
 
   public Request post(String below, Object... more) {
-    return Request.post(
-        template() + below, Stream.concat(names.stream(), Stream.of(more)).toArray());
+    return Request.post(template() + below, namesAnd(more));
   }
 
   public Request put(JsonObject body) {
@@ -133,13 +127,16 @@ public record Address(Kind kind, List<String> names) implements Comparable<Addre
   }
 
   public Request delete(String below, Object... more) {
-    return Request.delete(
-        template() + below, Stream.concat(names.stream(), Stream.of(more)).toArray());
+    return Request.delete(template() + below, namesAnd(more));
   }
 
   /** Returns the name on the command line: {@code orders}, or {@code prices/billing}. */
   public String shortName() {
     return String.join("/", names.subList(Math.min(1, names.size() - 1), names.size()));
+  }
+
+  private Object[] namesAnd(Object... more) {
+    return Stream.concat(names.stream(), Stream.of(more)).toArray();
   }
 
   private String template() {

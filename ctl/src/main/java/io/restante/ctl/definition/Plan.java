@@ -121,6 +121,7 @@ public final class Plan {
     }
   }
 
+  /** The short name of a group would name a queue if its topic is called {@code queues}. */
   private static String resource(Address source) {
     return source.kind() == Kind.GROUP
         ? "topics/" + source.parent().name() + "/groups/" + source.name()

@@ -52,7 +52,7 @@ public final class MachineCheck {
         node.length() <= NodeVariables.LONGEST_NODE,
         "node",
         "The name of the node is " + node + ".",
-        "RESTANTE_NODE can have at most 128 characters.");
+        "RESTANTE_NODE can have at most " + NodeVariables.LONGEST_NODE + " characters.");
     if (variables.has("RESTANTE_DATA_DIR")) {
       Path data = terminal.path(variables.get("RESTANTE_DATA_DIR", "")).toAbsolutePath();
       creatable("data directory", data, "The node keeps its files in " + data + ".");
