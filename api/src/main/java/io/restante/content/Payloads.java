@@ -9,6 +9,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.util.Base64;
 import java.util.HexFormat;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -31,6 +32,9 @@ public final class Payloads {
   private static final String SHORT_ESCAPES = "\"\\bfnrt/";
   private static final String ESCAPED = "\"\\\b\f\n\r\t/";
 
+  /** The types of JMS messages. Each message has its type checked several times. */
+  private static final Set<String> USUAL_TYPES = Set.of("application/octet-stream", "text/plain");
+
   private Payloads() {}
 
   /**
@@ -41,6 +45,9 @@ public final class Payloads {
    */
   public static String requireType(String contentType) {
     String type = contentType == null ? "" : contentType.strip();
+    if (USUAL_TYPES.contains(type)) {
+      return type;
+    }
     if (type.isEmpty() || JSON.matcher(type).matches()) {
       return null;
     }
@@ -54,7 +61,8 @@ public final class Payloads {
 
   /** Returns true if a text is a media type that Restante stores. */
   public static boolean isType(String text) {
-    return text.length() <= LONGEST_TYPE && MEDIA_TYPE.matcher(text).matches();
+    return USUAL_TYPES.contains(text)
+        || (text.length() <= LONGEST_TYPE && MEDIA_TYPE.matcher(text).matches());
   }
 
   /** Returns true if the payload of a content type is a text. The type may be null. */

@@ -23,6 +23,9 @@ import org.hibernate.Session;
  * @param binder sets the parameters of one row
  */
 public record BulkInsert<T>(String sql, Binder<T> binder) {
+  /** Without this comment, the driver {@code restante} sends only plain inserts in bulk. */
+  private static final String BULK = " /* bulk */";
+
   /** Returns an insert of these columns, with a parameter for each. */
   public static <T> BulkInsert<T> into(String table, List<String> columns, Binder<T> binder) {
     return new BulkInsert<>(
@@ -43,15 +46,6 @@ public record BulkInsert<T>(String sql, Binder<T> binder) {
         binder);
   }
 
-  /**
-   * Returns the same insert, which does not wait for the database if it has a single row. Its
-   * failure is then that of the next statement. So the caller must send a further one before it
-   * returns. Only the driver {@code restante} reads the comment.
-   */
-  public BulkInsert<T> ahead() {
-    return new BulkInsert<>(sql + " /* ahead */", binder);
-  }
-
   /** Sets the parameters of one row. */
   public interface Binder<T> {
     void bind(T row, PreparedStatement parameters) throws SQLException;
@@ -70,19 +64,11 @@ public record BulkInsert<T>(String sql, Binder<T> binder) {
                 // Without this flag, the server's pool asks the driver for generated keys. Then the
                 // driver sends the rows one by one.
                 try (PreparedStatement insert =
-                    connection.prepareStatement(markedAsBulk(), Statement.NO_GENERATED_KEYS)) {
+                    connection.prepareStatement(sql + BULK, Statement.NO_GENERATED_KEYS)) {
                   insertAll(insert, rows);
                 }
               });
     }
-  }
-
-  /**
-   * Without a comment, the driver {@code restante} sends only plain inserts in bulk. The comment of
-   * {@link #ahead} counts too.
-   */
-  private String markedAsBulk() {
-    return sql.endsWith("*/") ? sql : sql + " /* bulk */";
   }
 
   private void insertAll(PreparedStatement insert, Collection<T> rows) throws SQLException {

@@ -1,7 +1,7 @@
 package io.restante.time;
 
 import io.restante.config.Settings;
-import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -13,13 +13,16 @@ import java.util.concurrent.atomic.AtomicLong;
  * <p>With {@code restante.clock.adjustable=true}, for tests only, the system property {@code
  * restante.clock.passed-millis} is added to the time. If the property is lowered, the time does not
  * go back.
+ *
+ * <p>Each user has its own instance, because a call through a proxy costs more than the clock.
  */
-@ApplicationScoped
+@Dependent
 public class Ticker {
-  private boolean adjustable;
-  private final AtomicLong passed = new AtomicLong();
+  private static final AtomicLong PASSED = new AtomicLong();
 
-  /** For the container. */
+  private boolean adjustable;
+
+  /** For subclasses in tests. */
   protected Ticker() {}
 
   @Inject
@@ -32,8 +35,8 @@ public class Ticker {
     return adjustable ? System.nanoTime() + passed() : System.nanoTime();
   }
 
-  private long passed() {
+  private static long passed() {
     long now = TimeUnit.MILLISECONDS.toNanos(Long.getLong("restante.clock.passed-millis", 0));
-    return passed.accumulateAndGet(now, Math::max);
+    return PASSED.accumulateAndGet(now, Math::max);
   }
 }

@@ -61,13 +61,29 @@ final class Gathering {
   }
 
   static Gathering at(OwnServer own, RestQueue queue) {
+    return at(own, queue, () -> queue.receiveAsync(Map.of("maxBytes", 1)));
+  }
+
+  /** The first request sends a message to each queue. The last queue must be the youngest. */
+  static Gathering at(OwnServer own, List<RestQueue> queues, String messageId) {
+    RestQueue last = queues.get(queues.size() - 1);
+    List<Map<String, Object>> items =
+        queues.stream()
+            .map(queue -> RestQueue.message(messageId, Map.of("queue", queue.name())))
+            .toList();
+    String path = "/domains/" + last.domain() + "/messages";
+    return at(own, last, () -> last.caller().sendAsync("POST", path, Map.of("items", items)));
+  }
+
+  private static Gathering at(
+      OwnServer own, RestQueue queue, Supplier<CompletableFuture<Reply>> first) {
     return new Gathering(
         own,
         "queue",
         "SELECT c.queue_id FROM queue_counter c JOIN queue q ON q.id = c.queue_id"
             + " JOIN domain d ON d.id = q.domain_id WHERE d.name = ? AND q.name = ? FOR UPDATE",
         List.of(queue.domain(), queue.name()),
-        () -> queue.receiveAsync(Map.of("maxBytes", 1)));
+        first);
   }
 
   /**

@@ -27,7 +27,7 @@ record HotStatement(String text, String sql, List<Step> plan) {
 
   private static final Pattern EXECUTED =
       Pattern.compile(
-          "(?is)\\s(?:Bulk_execute|Execute|Query)\\t((?:select|update|delete|insert)\\b.*?)"
+          "(?is)\\s(?:Bulk_execute|Execute|Query)\\t(\\(?(?:select|update|delete|insert)\\b.*?)"
               + "(?=\\n(?:\\t|\\d{6} )|\\z)");
   private static final Pattern OURS =
       Pattern.compile(
@@ -119,6 +119,7 @@ record HotStatement(String text, String sql, List<Step> plan) {
         .replaceAll("(\\(\\?(?:,\\?)*\\))(?:,\\s*\\1)+", "$1,…")
         .replaceAll("(?<= in \\(\\?)(?:,\\?)+(?=\\))", ",…")
         .replaceAll("\\s+", " ")
+        .replaceAll("(\\(SELECT [^()]*\\(PRIMARY\\)[^()]*\\))(?: UNION ALL \\1)+", "$1 UNION ALL …")
         .strip();
   }
 

@@ -61,6 +61,7 @@ class HotStatementsIT {
           "delete the samples of deleted resources");
 
   private static final int FILLING = 1_000;
+  private static final String QUEUE_TIMER = "apply due transitions of messages";
 
   /**
    * Parts of statements that timers send at least every ten seconds. The test waits for them, so
@@ -168,6 +169,7 @@ class HotStatementsIT {
     OLD_ROWS.forEach(own::executeBesideTheNodes);
     use(fixture, mailbox);
     useQueues();
+    useSeveralQueues(fixture);
     topics.use();
     records.use();
     dueWork.use();
@@ -366,6 +368,31 @@ class HotStatementsIT {
     strict.settle("nack", strict.take()).expect(200);
     // While this consumer waits, the node looks for messages of other nodes.
     assertThat(RestQueue.deliveries(empty.receive(Map.of("waitSeconds", 2)))).isEmpty();
+  }
+
+  /**
+   * Receives from two queues in one batch. The node has forgotten them, and their timers are due.
+   */
+  private static void useSeveralQueues(TestDomain fixture) {
+    List<RestQueue> queues =
+        List.of(RestQueue.in(fixture, Map.of()), RestQueue.in(fixture, Map.of()));
+    for (RestQueue queue : queues) {
+      queue.enqueueAll(IntStream.range(0, 21).mapToObj(i -> "m" + i).toList());
+      queue.settle(
+          "ack",
+          RestQueue.deliveries(queue.receive(Map.of("maxMessages", 20))).toArray(Given[]::new));
+    }
+    try (Management management = own.management(0)) {
+      Timers.suspend(management, QUEUE_TIMER);
+      own.executeBesideTheNodes(
+          "UPDATE /* test */ queue_counter SET stamp = stamp + 1, first_timer = first_timer - INTERVAL 1 HOUR");
+      Gathering.at(own, queues, "last")
+          .send(
+              List.of(
+                  () -> queues.get(0).receiveAsync(Map.of()),
+                  () -> queues.get(1).receiveAsync(Map.of())));
+      Timers.activate(management, QUEUE_TIMER);
+    }
   }
 
   private static String text(Path log, long from) throws Exception {

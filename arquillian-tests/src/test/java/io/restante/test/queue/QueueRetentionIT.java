@@ -32,6 +32,18 @@ class QueueRetentionIT {
   }
 
   @Test
+  void oldMessagesThatAreFinishedTogetherAreDeleted(RestQueue queue) {
+    queue.enqueueAll(List.of("m1", "m2"));
+    passRetention();
+    List<RestQueue.Given> both = RestQueue.deliveries(queue.receive(Map.of("maxMessages", 2)));
+    queue.settle("ack", both.get(0), both.get(1)).expect(200);
+
+    passRetention();
+
+    assertThat(QueueRows.count(queue, "TRUE")).isZero();
+  }
+
+  @Test
   void receiptsAreDeletedAfterADay(RestQueue queue) {
     queue.enqueueAll(List.of("m1", "m2"));
     Map<String, Object> request = Map.of("requestId", "r1");
@@ -43,5 +55,10 @@ class QueueRetentionIT {
     Timers.trigger("delete old receipts");
 
     assertThat(queue.take(request).messageId()).isEqualTo("m2");
+  }
+
+  private static void passRetention() {
+    TestServer.advanceClock(Duration.ofDays(31));
+    Timers.trigger("apply due transitions of messages");
   }
 }

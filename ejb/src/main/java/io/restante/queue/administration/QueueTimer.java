@@ -7,21 +7,28 @@ import io.restante.queue.store.QueueEntry;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.jboss.logging.Logger;
 
 /**
  * The task that applies due transitions of messages, every second on every node: delays and leases
  * that end, and messages that expire.
  *
- * <p>A batch changes up to 500 messages of one queue by a command, which locks the counters of the
- * queue. A run has at most 20 batches for a queue. If two nodes handle the same queue, the second
- * one finds nothing left. Queues with inconsistent counters are left out.
+ * <p>Most queues have few due messages. Their commands run together, and share transactions. Each
+ * locks the counters of its queue. A queue with more then gets up to 20 batches of 500 messages. If
+ * two nodes handle the same queue, the second one finds nothing left. Queues with inconsistent
+ * counters are left out.
  */
 @ApplicationScoped
 public class QueueTimer {
   private static final Logger LOG = Logger.getLogger(QueueTimer.class);
   private static final int QUEUES = 1_000;
   private static final int BATCHES = 20;
+
+  /** So many first commands, each with the limit {@link #FEW}, fill a batch of the default size. */
+  private static final int TOGETHER = 32;
+
+  private static final int FEW = 8;
 
   @Inject private QueueReader reader;
   @Inject private CommandBus commands;
@@ -32,14 +39,26 @@ public class QueueTimer {
     List<Long> due;
     do {
       due = reader.withDue(after, QUEUES);
-      for (QueueEntry queue : reader.entries(due)) {
-        BoundedSweep.run(limit -> sweep(queue, limit), BATCHES);
+      List<QueueEntry> queues = reader.entries(due);
+      for (int from = 0; from < queues.size(); from += TOGETHER) {
+        sweepTogether(queues.subList(from, Math.min(queues.size(), from + TOGETHER)));
       }
       after = due.isEmpty() ? after : due.get(due.size() - 1);
     } while (due.size() == QUEUES);
   }
 
-  private int sweep(QueueEntry queue, int limit) {
+  private void sweepTogether(List<QueueEntry> queues) {
+    List<CompletableFuture<Integer>> first =
+        queues.stream().map(queue -> sweep(queue, FEW)).toList();
+    for (int i = 0; i < queues.size(); i++) {
+      QueueEntry queue = queues.get(i);
+      if (first.get(i).join() >= FEW) {
+        BoundedSweep.run(limit -> sweep(queue, limit).join(), BATCHES);
+      }
+    }
+  }
+
+  private CompletableFuture<Integer> sweep(QueueEntry queue, int limit) {
     return commands
         .run(new SweepCommand(queue, limit))
         .thenApply(answer -> answer.outcome())
@@ -50,7 +69,6 @@ public class QueueTimer {
                   queue.address(), failure.getMessage());
               return 0;
             })
-        .toCompletableFuture()
-        .join();
+        .toCompletableFuture();
   }
 }

@@ -38,7 +38,7 @@ record SweepCommand(QueueEntry queue, int limit) implements Command<Integer> {
 
   @Override
   public void announce(UnitOfWork work) {
-    LockedQueues.of(work).expect(queue);
+    LockedQueues.of(work).expectSweep(queue);
   }
 
   @Override

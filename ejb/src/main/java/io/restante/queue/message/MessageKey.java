@@ -12,4 +12,9 @@ public record MessageKey(long queueId, long sequence) {
   public void writeTo(JsonGenerator json) {
     json.writeStartArray().write(queueId).write(sequence).writeEnd();
   }
+
+  /** Returns true if the other message is the next one of the same queue. */
+  public boolean precedes(MessageKey other) {
+    return queueId == other.queueId && sequence + 1 == other.sequence;
+  }
 }

@@ -263,6 +263,10 @@ public class QueueCounterRow {
     return storedMessages == 0;
   }
 
+  public long nextSequence() {
+    return nextSequence;
+  }
+
   public long nextFence() {
     return nextFence;
   }

@@ -108,7 +108,7 @@ public final class LockedQueue {
             () -> new QueueMemory(!MessageIndex.isInArrivalOrder(policy) || !counters.hasUnread()));
     this.subqueues = new Subqueues(counters, policy, stores.subqueues(), memory.subqueues());
     this.rate = new LeaseRate(policy, counters);
-    this.index = new MessageIndex(counters, policy, changes, subqueues);
+    this.index = new MessageIndex(counters, policy, changes, subqueues, memory.timers());
     this.retention =
         new MessageRetention(counters, index, changes, stores.config().finishedMaxAge(), now);
     this.inFlightBefore = counters.inFlightMessages();
@@ -154,6 +154,10 @@ public final class LockedQueue {
     return memory;
   }
 
+  MessageIndex index() {
+    return index;
+  }
+
   public Instant now() {
     return now;
   }
@@ -185,17 +189,16 @@ public final class LockedQueue {
         });
   }
 
-  /** Applies due transitions, and stores the messages that the first receive can lease. */
+  /** Prepares the first receive that leases messages in their order. */
   void beginReceiving() {
     bringUpToDate();
     receiving = true;
   }
 
-  /** Applies due transitions, and stores the changes that decide which messages can be leased. */
+  /** Applies due transitions, and finds the first messages of changed ordering keys. */
   void bringUpToDate() {
     sweep(SWEEP);
     updateHeads();
-    changes.writeDeliverable();
   }
 
   /** Returns true if the limit of its fairness key allows the lease of a message. */
@@ -217,6 +220,13 @@ public final class LockedQueue {
   /** Returns true if a receive has begun to lease messages. */
   boolean isReceiving() {
     return receiving;
+  }
+
+  /** Returns true if the queue has timers, and it is known that none of them is needed. */
+  boolean hasOnlyVoidTimers() {
+    return counters.isEmpty()
+        && counters.starts().firstTimer() != null
+        && memory.timers().areComplete();
   }
 
   /** Writes the subqueues and completes the counters, after the last change. */
@@ -388,9 +398,16 @@ public final class LockedQueue {
       return 0;
     }
     changes.write();
-    modified = true;
     TimerStore.Due due = stores.timers().take(entry.id(), starts.firstTimer(), now, limit);
-    starts.beginTimersAt(due.next());
+    apply(due);
+    // A caller that continued would meet the busy messages again and again.
+    return due.complete() || hasBusyDue ? Math.min(due.messages().size(), limit - 1) : limit;
+  }
+
+  /** Applies the transitions of the timers that this transaction has taken. */
+  void apply(TimerStore.Due due) {
+    modified = true;
+    counters.starts().beginTimersAt(due.next());
     if (counters.hasGate()) {
       leased.lock(
           due.messages().stream().filter(this::hasExpiredLease).map(QueueMessage::key).toList(),
@@ -407,8 +424,6 @@ public final class LockedQueue {
         applyDueTransition(message);
       }
     }
-    // A caller that continued would meet the busy messages again and again.
-    return due.complete() || hasBusyDue ? Math.min(due.messages().size(), limit - 1) : limit;
   }
 
   private boolean hasExpiredLease(QueueMessage message) {

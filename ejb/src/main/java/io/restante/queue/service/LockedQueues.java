@@ -32,6 +32,8 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -59,6 +61,7 @@ public final class LockedQueues implements Participant {
   private final List<MessageMark> expectedMarks = new ArrayList<>();
   private final Map<Long, Amount> neededRooms = new HashMap<>();
   private final List<ExpectedReceive> expectedReceives = new ArrayList<>();
+  private final List<Long> expectedSweeps = new ArrayList<>();
   private final Map<LockedQueue, QueueReceives> receives = new HashMap<>();
   private final StoredReceives storedReceives;
   private final Map<SentId, MessageKey> sent = new HashMap<>();
@@ -76,7 +79,7 @@ public final class LockedQueues implements Participant {
     this.changes = new MessageChanges(stores.messages(), stores.places(), stores.timers());
     this.failures = new FailureChanges(stores.failures());
     this.storedReceives = new StoredReceives(stores.receives());
-    this.bodies = new MessageBodies(stores.messages()::bodies);
+    this.bodies = new MessageBodies(changes::bodies);
     this.leased = new LeasedRows(stores.messages(), changes);
     this.intake =
         new Intake(
@@ -123,6 +126,12 @@ public final class LockedQueues implements Participant {
     expectedMarks.addAll(marks);
   }
 
+  /** Announces that a command applies the due transitions of a queue. */
+  public void expectSweep(QueueEntry queue) {
+    expect(queue);
+    expectedSweeps.add(queue.id());
+  }
+
   /** Announces a receive, so that the messages for all receives are read at once. */
   void expectReceive(QueueEntry queue, ReceiveRequest request, Optional<StoredReceive.Key> key) {
     expectedReceives.add(new ExpectedReceive(queue, request, key));
@@ -154,20 +163,32 @@ public final class LockedQueues implements Participant {
     }
     readMessages();
     storedReceives.read();
+    neededRooms.forEach(this::makeRoom);
+    prepareReceivesAndSweeps();
+  }
+
+  private void prepareReceivesAndSweeps() {
+    Map<LockedQueue, Integer> wanted = new LinkedHashMap<>();
     for (ExpectedReceive receive : expectedReceives) {
       if (receive.key().flatMap(storedReceives::find).isEmpty()) {
-        find(receive.queue()).ifPresent(queue -> receives(queue).expect(receive.request()));
+        consistent(receive.queue().id())
+            .ifPresent(
+                queue -> {
+                  receives(queue).expect(receive.request());
+                  wanted.merge(queue, receive.request().maxMessages(), Integer::sum);
+                });
       }
     }
-    neededRooms.forEach(this::makeRoom);
+    Set<LockedQueue> swept = new LinkedHashSet<>(wanted.keySet());
+    expectedSweeps.forEach(id -> consistent(id).ifPresent(swept::add));
+    JointReads reads = new JointReads(stores, changes, work.now());
+    reads.sweep(swept);
+    reads.readUnread(wanted);
   }
 
   /** Makes room for the new messages before the first command, which must not write. */
   private void makeRoom(long queueId, Amount needed) {
-    LockedQueue queue = queues.get(queueId);
-    if (queue != null && !queue.counters().isInconsistent()) {
-      queue.makeRoom(needed);
-    }
+    consistent(queueId).ifPresent(queue -> queue.makeRoom(needed));
   }
 
   /**
@@ -219,8 +240,13 @@ public final class LockedQueues implements Participant {
 
   /** Returns a locked queue if it has a gate, and may be changed. */
   private Optional<LockedQueue> withGate(long queueId) {
+    return consistent(queueId).filter(queue -> queue.counters().hasGate());
+  }
+
+  /** Returns a locked queue if it may be changed. */
+  private Optional<LockedQueue> consistent(long queueId) {
     return Optional.ofNullable(queues.get(queueId))
-        .filter(queue -> queue.counters().hasGate() && !queue.counters().isInconsistent());
+        .filter(queue -> !queue.counters().isInconsistent());
   }
 
   /** Returns what this node remembers of a locked queue. */
@@ -395,6 +421,7 @@ public final class LockedQueues implements Participant {
       }
       queue.complete();
     }
+    deleteVoidTimers(modified);
     changes.write();
     failures.write();
     stores.queues().saveCounters(modified.stream().map(LockedQueue::counters).toList());
@@ -411,5 +438,13 @@ public final class LockedQueues implements Participant {
             work.afterCommit(() -> stores.memories().put(resource, queue.memory()));
           }
         });
+  }
+
+  /** For a single queue, this would be one more statement, for which its client waits. */
+  private static void deleteVoidTimers(List<LockedQueue> modified) {
+    List<LockedQueue> emptied = modified.stream().filter(LockedQueue::hasOnlyVoidTimers).toList();
+    if (emptied.size() > 1) {
+      emptied.forEach(queue -> queue.index().deleteTimers());
+    }
   }
 }

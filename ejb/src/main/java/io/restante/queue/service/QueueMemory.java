@@ -5,6 +5,7 @@ import io.restante.command.RememberedStates;
 import io.restante.queue.MessageState;
 import io.restante.queue.message.MessageKey;
 import io.restante.queue.message.QueueMessage;
+import io.restante.queue.store.KnownTimers;
 import io.restante.queue.store.MessageBodies;
 import io.restante.queue.store.ReadyMessages;
 import io.restante.queue.subqueue.KnownSubqueues;
@@ -13,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * What this node remembers of a queue: the next messages in the order of arrival, with their
@@ -20,12 +22,14 @@ import java.util.Optional;
  * messages. One transaction at a time uses it, while it has locked the queue.
  */
 final class QueueMemory implements RememberedStates.State {
-  private static final long MAX_BODY_BYTES = 1 << 20;
+  private static final long MAX_BODY_BYTES = 4 << 20;
   private static final int MAX_LEASED = 10_000;
   private static final int MESSAGE_BYTES = 500;
+  private static final int EMPTY_BYTES = 500;
 
   private final Map<MessageKey, QueueMessage> leased = new HashMap<>();
   private final KnownSubqueues subqueues = new KnownSubqueues();
+  private final KnownTimers timers = new KnownTimers();
   private final Map<MessageKey, EncryptedBody> otherBodies = new HashMap<>();
   private long otherBytes;
   private List<Known> unread = new ArrayList<>();
@@ -51,7 +55,8 @@ final class QueueMemory implements RememberedStates.State {
 
   @Override
   public long bytes() {
-    return bodyBytes
+    return EMPTY_BYTES
+        + bodyBytes
         + otherBytes
         + MESSAGE_BYTES * (unread.size() + leased.size() + otherBodies.size() + subqueues.size());
   }
@@ -71,6 +76,10 @@ final class QueueMemory implements RememberedStates.State {
         next = message.sequence();
       }
     }
+  }
+
+  KnownTimers timers() {
+    return timers;
   }
 
   KnownSubqueues subqueues() {
@@ -113,6 +122,7 @@ final class QueueMemory implements RememberedStates.State {
   void forget() {
     forgetUnread();
     leased.clear();
+    timers.forget();
     otherBodies.clear();
     otherBytes = 0;
   }
@@ -127,13 +137,25 @@ final class QueueMemory implements RememberedStates.State {
     ready.beginAt(unread.stream().map(Known::message).toList(), next, firstReady);
   }
 
-  /** Takes back the messages that the receives of the transaction have left. */
-  void takeUnread(ReadyMessages ready, MessageBodies bodies) {
+  /** Returns where the first message in the order of arrival must be read, unless it is known. */
+  Optional<Long> unknownFrom(long nextUnread) {
+    return knowsUnread
+        ? Optional.ofNullable(next).filter(any -> unread.isEmpty())
+        : Optional.of(nextUnread);
+  }
+
+  /**
+   * Replaces the messages in the order of arrival. Keeps them as far as their bodies are in memory.
+   *
+   * @param rest the first sequence behind them that may have such a message, or null
+   */
+  void takeUnread(
+      List<QueueMessage> first, Function<QueueMessage, Optional<EncryptedBody>> bodies, Long rest) {
     forgetUnread();
     knowsUnread = true;
     next = null;
-    for (QueueMessage message : ready.leftUnread()) {
-      Optional<EncryptedBody> body = bodies.find(message);
+    for (QueueMessage message : first) {
+      Optional<EncryptedBody> body = bodies.apply(message);
       if (body.isPresent()) {
         add(message, body.get());
       }
@@ -142,7 +164,7 @@ final class QueueMemory implements RememberedStates.State {
         return;
       }
     }
-    next = ready.unreadFrom();
+    next = rest;
   }
 
   /** Prepares the memory for the commit of the transaction. */

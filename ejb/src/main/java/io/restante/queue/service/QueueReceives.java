@@ -23,9 +23,7 @@ import io.restante.queue.subqueue.ReadyTurns;
 import io.restante.queue.subqueue.SubqueueStore;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** The receives of a transaction from one queue. They share the messages that were read. */
@@ -37,6 +35,7 @@ final class QueueReceives {
   private final MessageBodies bodies;
   private final ReadyMessages plain;
   private final ReadyTurns ready;
+  private boolean hasWritten;
 
   /**
    * The result of a receive.
@@ -173,7 +172,7 @@ final class QueueReceives {
 
   /** Stores where the next receive begins, after all messages that this transaction has leased. */
   void complete() {
-    queue.memory().takeUnread(plain, bodies);
+    queue.memory().takeUnread(plain.leftUnread(), bodies::find, plain.unreadFrom());
     plain.nextUnread().ifPresent(counters.starts()::includeUnread);
     plain.nextPlaced().ifPresent(counters.starts()::includeReady);
   }
@@ -219,17 +218,10 @@ final class QueueReceives {
 
   /** Returns the messages of leases, in their order. */
   private List<QueueMessage> requireLeased(List<StoredReceive.Lease> leases) {
-    Map<Long, QueueMessage> found = new HashMap<>();
-    stores
-        .messages()
-        .messages(
-            leases.stream()
-                .map(lease -> new MessageKey(counters.queueId(), lease.number()))
-                .toList())
-        .forEach(read -> found.put(read.sequence(), changes.track(read)));
+    stores.messages().messages(leases.stream().map(this::key).toList()).forEach(changes::track);
     List<QueueMessage> leased = new ArrayList<>();
     for (StoredReceive.Lease lease : leases) {
-      QueueMessage message = found.get(lease.number());
+      QueueMessage message = changes.find(key(lease)).orElse(null);
       if (message == null) {
         throw new RestanteException(ErrorCode.STALE_LEASE, "The message does not exist any more.");
       }
@@ -239,17 +231,24 @@ final class QueueReceives {
     return leased;
   }
 
+  private MessageKey key(StoredReceive.Lease lease) {
+    return new MessageKey(counters.queueId(), lease.number());
+  }
+
   private List<QueueMessage> readUnread(long first, int limit, long largest) {
+    writeBeforeFirstRead();
     return hold(
         stores.messages().unread(counters.queueId(), first, bounded(limit), largest), largest);
   }
 
   private List<QueueMessage> readReady(long first, int limit, long largest) {
+    writeBeforeFirstRead();
     return hold(
         stores.messages().ready(counters.queueId(), first, bounded(limit), largest), largest);
   }
 
   private List<SubqueueStore.Placed> readSubqueues(List<SubqueueStore.Range> ranges, long largest) {
+    writeBeforeFirstRead();
     List<SubqueueStore.Placed> found = new ArrayList<>();
     for (SubqueueStore.Placed read :
         stores.subqueues().messages(counters.queueId(), ranges, largest)) {
@@ -258,6 +257,17 @@ final class QueueReceives {
               read.place(), hold(read.message(), read.body(), largest), read.body()));
     }
     return found;
+  }
+
+  /**
+   * Lets the tables show the changes of earlier commands. Receives that find all messages in the
+   * node's memory write nothing. So a new message that is leased at once is written only once.
+   */
+  private void writeBeforeFirstRead() {
+    if (!hasWritten) {
+      hasWritten = true;
+      changes.writeDeliverable();
+    }
   }
 
   /**

@@ -61,6 +61,7 @@ final class SelectedLeases {
     QueuePolicy policy = queue.policy();
     Duration length = policy.requireLease(request.leaseWithin(policy.maxLeaseSeconds()));
     queue.bringUpToDate();
+    changes.writeDeliverable();
     List<Long> sequences = wanted.candidates().sequences();
     int from = 0;
     for (int rows = request.maxMessages() + SPARE_ROWS;

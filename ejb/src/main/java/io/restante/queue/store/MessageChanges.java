@@ -8,6 +8,7 @@ import io.restante.queue.message.QueueMessage;
 import jakarta.persistence.PersistenceException;
 import java.sql.SQLTransactionRollbackException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The messages that a transaction has read, in all its queues, and their changes that are not
@@ -34,6 +36,8 @@ public final class MessageChanges {
   private final Rows<MessagePlace> placeRows = new Rows<>();
   private final Rows<KeyPlace> keyRows = new Rows<>();
   private final List<MessageTimer> timerRows = new ArrayList<>();
+  private final List<MessageTimer> separateTimers = new ArrayList<>();
+  private final List<MessageTimer> deletedTimers = new ArrayList<>();
 
   public MessageChanges(MessageStore messages, PlaceStore places, TimerStore timers) {
     this.messages = messages;
@@ -77,6 +81,7 @@ public final class MessageChanges {
     placeRows.mark(mark);
     keyRows.mark(mark);
     mark.keep(timerRows);
+    mark.keep(separateTimers);
   }
 
   /** Returns a message that was read, with the changes of this transaction. */
@@ -104,8 +109,16 @@ public final class MessageChanges {
 
   /** Returns the body of a message, also of a new one. Returns nothing if it was deleted. */
   public Optional<EncryptedBody> body(QueueMessage message) {
-    return Optional.ofNullable(added.get(message.key()))
-        .or(() -> Optional.ofNullable(messages.bodies(List.of(message.key())).get(message.key())));
+    return Optional.ofNullable(bodies(List.of(message.key())).get(message.key()));
+  }
+
+  /** Returns the bodies that exist, also those of new messages. */
+  public Map<MessageKey, EncryptedBody> bodies(Collection<MessageKey> keys) {
+    Map<MessageKey, EncryptedBody> found =
+        new HashMap<>(
+            messages.bodies(keys.stream().filter(key -> !added.containsKey(key)).toList()));
+    keys.stream().filter(added::containsKey).forEach(key -> found.put(key, added.get(key)));
+    return found;
   }
 
   public void add(QueueMessage message, EncryptedBody body) {
@@ -143,6 +156,16 @@ public final class MessageChanges {
 
   void insert(MessageTimer timer) {
     timerRows.add(timer);
+  }
+
+  /** Adds a timer that joins no range. The search in a range finds no finished messages. */
+  void insertAlone(MessageTimer timer) {
+    separateTimers.add(timer);
+  }
+
+  /** Deletes a timer, also one of this transaction. Only for the end of the transaction. */
+  void delete(MessageTimer timer) {
+    deletedTimers.add(timer);
   }
 
   /**
@@ -183,8 +206,16 @@ public final class MessageChanges {
     places.deleteKeys(keyRows.deleted);
     places.insertKeys(keyRows.inserted);
     keyRows.clear();
-    timers.insert(timerRows);
+    writeTimers();
+  }
+
+  private void writeTimers() {
+    timers.insert(
+        Stream.concat(MessageTimer.join(timerRows).stream(), separateTimers.stream()).toList());
+    timers.delete(deletedTimers);
     timerRows.clear();
+    separateTimers.clear();
+    deletedTimers.clear();
   }
 
   private void insertAdded() {

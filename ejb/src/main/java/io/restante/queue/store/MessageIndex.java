@@ -26,6 +26,7 @@ public final class MessageIndex {
   private final QueuePolicy policy;
   private final MessageChanges changes;
   private final Others others;
+  private final KnownTimers timers;
   private final boolean strict;
   private final long nextUnread;
   private final Set<String> changedKeys = new HashSet<>();
@@ -47,7 +48,12 @@ public final class MessageIndex {
   }
 
   public MessageIndex(
-      QueueCounterRow counters, QueuePolicy policy, MessageChanges changes, Others others) {
+      QueueCounterRow counters,
+      QueuePolicy policy,
+      MessageChanges changes,
+      Others others,
+      KnownTimers timers) {
+    this.timers = timers;
     this.others = others;
     this.queueId = counters.queueId();
     this.starts = counters.starts();
@@ -55,6 +61,9 @@ public final class MessageIndex {
     this.changes = changes;
     this.strict = !isInArrivalOrder(policy);
     this.nextUnread = starts.nextUnread();
+    if (starts.firstTimer() == null) {
+      timers.clear();
+    }
   }
 
   /** Returns true if new plain messages are leased in the order in which they arrive. */
@@ -168,9 +177,27 @@ public final class MessageIndex {
     addTimer(message, message.dueAt());
   }
 
-  void addTimer(QueueMessage message, Instant due) {
-    long sequence = message.sequence();
-    changes.insert(new MessageTimer(queueId, due, sequence, sequence));
+  /** Deletes the timers of a queue without unfinished messages. They must be known. */
+  public void deleteTimers() {
+    timers.takeAll().forEach(changes::delete);
+    starts.beginTimersAt(null);
+  }
+
+  /** Adds the timer that deletes a finished message. An empty queue still needs it. */
+  void addRetentionTimer(QueueMessage message, Instant due) {
+    changes.insertAlone(timer(message, due));
+    timers.forget();
     starts.includeTimer(due);
+  }
+
+  private void addTimer(QueueMessage message, Instant due) {
+    MessageTimer timer = timer(message, due);
+    changes.insert(timer);
+    timers.add(timer);
+    starts.includeTimer(due);
+  }
+
+  private MessageTimer timer(QueueMessage message, Instant due) {
+    return new MessageTimer(queueId, due, message.sequence(), message.sequence());
   }
 }

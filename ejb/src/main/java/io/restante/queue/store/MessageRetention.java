@@ -55,7 +55,7 @@ public final class MessageRetention {
   /** Includes a message that was finished just now. */
   public void finished(QueueMessage message) {
     if (hasPassed(message)) {
-      index.addTimer(message, end(message));
+      index.addRetentionTimer(message, end(message));
     }
   }
 
@@ -75,7 +75,7 @@ public final class MessageRetention {
   /** Deletes a finished message if it is old enough. Otherwise, gives it a new timer. */
   private void deleteOrKeep(QueueMessage message) {
     if (end(message).isAfter(now)) {
-      index.addTimer(message, end(message));
+      index.addRetentionTimer(message, end(message));
     } else {
       changes.delete(message);
     }

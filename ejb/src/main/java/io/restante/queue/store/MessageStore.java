@@ -12,13 +12,11 @@ import io.restante.queue.message.MessageMark;
 import io.restante.queue.message.MessageStatus;
 import io.restante.queue.message.QueueMessage;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.json.stream.JsonGenerator;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.Collection;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -80,11 +78,12 @@ public class MessageStore {
               ON m.queue_id = k.queue_id AND m.message_id = k.message_id
           """);
 
-  private static final Sql MESSAGES =
-      messages(
-          KEYS
-              + " STRAIGHT_JOIN queue_message m FORCE INDEX (PRIMARY)"
-              + " ON m.queue_id = k.queue_id AND m.sequence = k.sequence");
+  private static final String BY_KEYS =
+      KEYS
+          + " STRAIGHT_JOIN queue_message m FORCE INDEX (PRIMARY)"
+          + " ON m.queue_id = k.queue_id AND m.sequence = k.sequence";
+
+  private static final Sql MESSAGES = messages(BY_KEYS);
 
   private static final Sql LOCK = new Sql(MESSAGES.text() + " FOR UPDATE");
   private static final Sql LOCK_IF_FREE = new Sql(LOCK.text() + " SKIP LOCKED");
@@ -113,6 +112,9 @@ public class MessageStore {
               + "WHERE m.queue_id = ? AND m.sequence >= ? AND m.state = 1 AND m.priority IS NULL"
               + " AND m.place = m.sequence ORDER BY m.sequence LIMIT ?");
 
+  private static final Sql DELIVERABLES =
+      new Sql("SELECT " + COLUMNS + ", b.encryption_key, b.body FROM " + BY_KEYS + WITH_BODIES);
+
   private static final Sql READY =
       new Sql(
           "SELECT "
@@ -132,50 +134,21 @@ public class MessageStore {
 
   private static final BulkInsert<QueueMessage> INSERT_MESSAGES =
       BulkInsert.into(
-              "queue_message",
-              Stream.concat(COLUMN_NAMES.stream(), Stream.of("priority", "fairness_key")).toList(),
-              MessageStore::bind)
-          .ahead();
+          "queue_message",
+          Stream.concat(
+                  COLUMN_NAMES.stream(), Stream.of("priority", "fairness_key", "forward_fence"))
+              .toList(),
+          MessageStore::bind);
 
   private static final BulkInsert<Map.Entry<MessageKey, EncryptedBody>> INSERT_BODIES =
       new BulkInsert<Map.Entry<MessageKey, EncryptedBody>>(
-              "INSERT INTO queue_body (queue_id, sequence, encryption_key, body) VALUES (?, ?, ?, ?)",
-              (body, row) -> {
-                row.setLong(1, body.getKey().queueId());
-                row.setLong(2, body.getKey().sequence());
-                row.setLong(3, body.getValue().encryptionKey());
-                row.setBytes(4, body.getValue().bytes());
-              })
-          .ahead();
-
-  private static final Sql UPDATE =
-      new Sql(
-          """
-          UPDATE JSON_TABLE(?, '$[*]' COLUMNS (
-            queue_id BIGINT PATH '$[0]',
-            sequence BIGINT PATH '$[1]',
-            state TINYINT PATH '$[2]',
-            state_version BIGINT PATH '$[3]',
-            generation INT PATH '$[4]',
-            attempts INT PATH '$[5]',
-            fence BIGINT PATH '$[6]',
-            holder VARCHAR(36) CHARACTER SET ascii PATH '$[7]',
-            state_time DATETIME(3) PATH '$[8]',
-            place BIGINT PATH '$[9]',
-            key_place BIGINT PATH '$[10]',
-            reason VARCHAR(128) CHARACTER SET ascii COLLATE ascii_nopad_bin PATH '$[11]',
-            finished_by VARCHAR(32) CHARACTER SET ascii PATH '$[12]',
-            forward_fence BIGINT PATH '$[13]',
-            marked_at DATETIME(3) PATH '$[14]')) k
-            STRAIGHT_JOIN queue_message m FORCE INDEX (PRIMARY)
-              ON m.queue_id = k.queue_id AND m.sequence = k.sequence
-            SET m.state = k.state, m.state_version = k.state_version, m.generation = k.generation,
-              m.attempts = k.attempts, m.fence = k.fence, m.holder = k.holder,
-              m.state_time = k.state_time, m.place = k.place, m.key_place = k.key_place,
-              m.reason = k.reason, m.finished_by = UNHEX(k.finished_by),
-              m.forward_fence = k.forward_fence, m.marked_at = NULL
-            WHERE m.marked_at <=> k.marked_at
-          """);
+          "INSERT INTO queue_body (queue_id, sequence, encryption_key, body) VALUES (?, ?, ?, ?)",
+          (body, row) -> {
+            row.setLong(1, body.getKey().queueId());
+            row.setLong(2, body.getKey().sequence());
+            row.setLong(3, body.getValue().encryptionKey());
+            row.setBytes(4, body.getValue().bytes());
+          });
 
   private static final Sql DELETE_BODIES =
       new Sql(
@@ -183,6 +156,12 @@ public class MessageStore {
               + KEYS
               + " STRAIGHT_JOIN queue_body b FORCE INDEX (PRIMARY)"
               + " ON b.queue_id = k.queue_id AND b.sequence = k.sequence");
+
+  /** The limit ends the search at the last body, so it locks no row behind the range. */
+  private static final Sql DELETE_BODY_RANGE =
+      new Sql(
+          "DELETE FROM queue_body WHERE queue_id = ? AND sequence BETWEEN ? AND ?"
+              + " ORDER BY sequence LIMIT ?");
 
   private static final Sql DELETE_MESSAGES =
       new Sql(
@@ -263,6 +242,16 @@ public class MessageStore {
         : READY.list(entities, Deliverable::read, largest, queueId, first, limit);
   }
 
+  /**
+   * Returns the messages that exist, whatever their states, in the order of the keys.
+   *
+   * @param largest larger bodies are not read
+   */
+  public List<Deliverable> withBodies(Collection<MessageKey> keys, long largest) {
+    return DELIVERABLES.list(
+        entities, Deliverable::read, JsonList.of(keys, MessageKey::writeTo), largest);
+  }
+
   /** Returns the encrypted bodies that exist. */
   public Map<MessageKey, EncryptedBody> bodies(Collection<MessageKey> keys) {
     return keys.isEmpty()
@@ -282,15 +271,19 @@ public class MessageStore {
   }
 
   /** Returns how many of the messages exist, and have the mark that the caller has read. */
-  public int update(Collection<QueueMessage> messages) {
-    return messages.isEmpty()
-        ? 0
-        : UPDATE.execute(entities, JsonList.of(messages, MessageStore::write));
+  public int update(List<QueueMessage> messages) {
+    return MessageUpdates.run(entities, messages);
   }
 
-  public void deleteBodies(Collection<MessageKey> keys) {
-    if (!keys.isEmpty()) {
-      DELETE_BODIES.execute(entities, JsonList.of(keys, MessageKey::writeTo));
+  public void deleteBodies(List<MessageKey> keys) {
+    Runs<MessageKey> runs = Runs.of(keys, MessageKey::precedes);
+    for (List<MessageKey> range : runs.ranges()) {
+      MessageKey first = range.get(0);
+      long last = first.sequence() + range.size() - 1;
+      DELETE_BODY_RANGE.execute(entities, first.queueId(), first.sequence(), last, range.size());
+    }
+    if (!runs.others().isEmpty()) {
+      DELETE_BODIES.execute(entities, JsonList.of(runs.others(), MessageKey::writeTo));
     }
   }
 
@@ -357,23 +350,6 @@ public class MessageStore {
     row.setString(19, status.reason());
     row.setObject(20, message.subqueue().priorityUnlessPlain());
     row.setString(21, message.subqueue().fairnessKey());
-  }
-
-  private static void write(QueueMessage message, JsonGenerator json) {
-    MessageStatus status = message.status();
-    json.writeStartArray()
-        .write(message.key().queueId())
-        .write(message.sequence())
-        .write(status.state().code())
-        .write(status.version())
-        .write(status.generation())
-        .write(status.attempts())
-        .write(status.fence())
-        .write(status.holder());
-    JsonList.write(json, status.time()).write(status.place());
-    JsonList.write(json, status.keyPlace());
-    JsonList.write(json, status.reason()).write(HexFormat.of().formatHex(message.finishedBy()));
-    JsonList.write(json, status.forwardFence());
-    JsonList.write(json, message.markedAt()).writeEnd();
+    row.setObject(22, status.forwardFence());
   }
 }

@@ -1,15 +1,15 @@
 package io.restante.queue.store;
 
-import io.restante.database.BulkInsert;
 import io.restante.database.JsonList;
+import io.restante.queue.message.MessageKey;
 import jakarta.json.stream.JsonGenerator;
-import java.sql.PreparedStatement;
-import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** A time at which messages from one sequence to another may change. */
 public record MessageTimer(long queueId, Instant dueAt, long first, long last) {
@@ -51,6 +51,16 @@ public record MessageTimer(long queueId, Instant dueAt, long first, long last) {
     return first == last;
   }
 
+  /** Returns the number of its sequences. */
+  long size() {
+    return last - first + 1;
+  }
+
+  Stream<MessageKey> keys() {
+    return LongStream.rangeClosed(first, last)
+        .mapToObj(sequence -> new MessageKey(queueId, sequence));
+  }
+
   private boolean isNear(MessageTimer next) {
     return queueId == next.queueId && dueAt.equals(next.dueAt) && next.first - last <= GAP;
   }
@@ -61,13 +71,6 @@ public record MessageTimer(long queueId, Instant dueAt, long first, long last) {
 
   void writeTo(JsonGenerator json) {
     json.writeStartArray().write(queueId);
-    JsonList.write(json, dueAt).write(first).writeEnd();
-  }
-
-  void bindTo(PreparedStatement row) throws SQLException {
-    row.setLong(1, queueId);
-    row.setObject(2, BulkInsert.utc(dueAt));
-    row.setLong(3, first);
-    row.setLong(4, last);
+    JsonList.write(json, dueAt).write(first).write(last).writeEnd();
   }
 }

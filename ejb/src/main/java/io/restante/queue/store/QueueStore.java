@@ -2,6 +2,7 @@ package io.restante.queue.store;
 
 import io.restante.database.BulkUpdate;
 import io.restante.database.Entities;
+import io.restante.database.JsonList;
 import io.restante.database.Row;
 import io.restante.database.RowLock;
 import io.restante.database.Sql;
@@ -41,6 +42,16 @@ public class QueueStore {
           "c.queue_id",
           " STRAIGHT_JOIN queue q FORCE INDEX (PRIMARY) ON q.id = c.queue_id",
           row -> new Locked(new QueueCounterRow(row), new Queue(row)));
+
+  /** A node reads all queues that it knows every two seconds. Hibernate would be too slow. */
+  private static final Sql ENTRIES =
+      new Sql(
+          """
+          SELECT q.id, d.name, q.name, q.incarnation, q.protection
+            FROM JSON_TABLE(?, '$[*]' COLUMNS (id BIGINT PATH '$')) k
+            STRAIGHT_JOIN queue q FORCE INDEX (PRIMARY) ON q.id = k.id
+            STRAIGHT_JOIN domain d FORCE INDEX (PRIMARY) ON d.id = q.domain_id
+          """);
 
   /** Leaves out queues with inconsistent counters. */
   private static final Sql QUEUES_WITH_DUE =
@@ -126,7 +137,12 @@ public class QueueStore {
 
   /** Returns the entries of those queues that exist, read without a lock. */
   public List<QueueEntry> entries(Collection<Long> ids) {
-    return entries("where q.id in :ids").setParameter("ids", ids).getResultList();
+    return ENTRIES.list(
+        entities,
+        row ->
+            new QueueEntry(
+                row.number(), new QueueAddress(row.text(), row.text()), row.text(), row.text()),
+        JsonList.ofIds(ids));
   }
 
   /**

@@ -1,9 +1,9 @@
 package io.restante.queue.store;
 
-import io.restante.database.BulkInsert;
 import io.restante.database.JsonList;
 import io.restante.database.Row;
 import io.restante.database.Sql;
+import io.restante.database.UnionAll;
 import io.restante.queue.message.MessageKey;
 import io.restante.queue.message.QueueMessage;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -11,10 +11,13 @@ import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * Table {@code queue_timer}, clustered by queue and due time. Transactions read and write it after
@@ -22,12 +25,21 @@ import java.util.List;
  */
 @ApplicationScoped
 public class TimerStore {
-  private static final BulkInsert<MessageTimer> INSERT =
-      new BulkInsert<>(
-          "INSERT INTO queue_timer (queue_id, due_at, first_sequence, last_sequence)"
-              + " VALUES (?, ?, ?, ?)"
-              + " ON DUPLICATE KEY UPDATE last_sequence = GREATEST(last_sequence, VALUE(last_sequence))",
-          MessageTimer::bindTo);
+  private static final String INTO =
+      "INSERT INTO queue_timer (queue_id, due_at, first_sequence, last_sequence) ";
+
+  private static final String OR_EXTEND =
+      " ON DUPLICATE KEY UPDATE last_sequence = GREATEST(last_sequence, VALUE(last_sequence))";
+
+  private static final Sql INSERT_ONE = new Sql(INTO + "VALUES (?, ?, ?, ?)" + OR_EXTEND);
+
+  /** Before MariaDB 11.5, Connector/J would send a batch of such inserts row by row. */
+  private static final Sql INSERT_SEVERAL =
+      new Sql(
+          INTO
+              + "SELECT * FROM JSON_TABLE(?, '$[*]' COLUMNS (queue BIGINT PATH '$[0]',"
+              + " due DATETIME(3) PATH '$[1]', low BIGINT PATH '$[2]', high BIGINT PATH '$[3]')) k"
+              + OR_EXTEND);
 
   private static final Sql DUE =
       new Sql(
@@ -40,6 +52,19 @@ public class TimerStore {
       new Sql(
           "SELECT due_at FROM queue_timer FORCE INDEX (PRIMARY) WHERE queue_id = ? AND due_at > ?"
               + " ORDER BY due_at LIMIT 1");
+
+  /** The timers and the messages up to which a queue shares the statements of other queues. */
+  private static final int FEW_TIMERS = 8;
+
+  private static final int FEW_MESSAGES = 64;
+
+  private static final UnionAll FIRST_TIMERS =
+      new UnionAll(
+          "SELECT queue_id, due_at, first_sequence, last_sequence"
+              + " FROM queue_timer FORCE INDEX (PRIMARY)"
+              + " WHERE queue_id = ? AND due_at >= ? ORDER BY due_at, first_sequence LIMIT ?",
+          List.of(0L, Instant.EPOCH, 0),
+          union -> union);
 
   private static final Sql DELETE =
       new Sql(
@@ -70,8 +95,20 @@ public class TimerStore {
    */
   public record Due(List<QueueMessage> messages, Instant next, boolean complete) {}
 
-  public void insert(Collection<MessageTimer> timers) {
-    INSERT.run(entities, MessageTimer.join(timers));
+  void insert(List<MessageTimer> timers) {
+    if (timers.size() == 1) {
+      MessageTimer one = timers.get(0);
+      Instant due = one.dueAt().truncatedTo(ChronoUnit.MILLIS);
+      INSERT_ONE.execute(entities, one.queueId(), due, one.first(), one.last());
+    } else if (!timers.isEmpty()) {
+      INSERT_SEVERAL.execute(entities, JsonList.of(timers, MessageTimer::writeTo));
+    }
+  }
+
+  void delete(List<MessageTimer> timers) {
+    if (!timers.isEmpty()) {
+      DELETE.execute(entities, JsonList.of(timers, MessageTimer::writeTo));
+    }
   }
 
   /**
@@ -109,10 +146,51 @@ public class TimerStore {
         return new Due(sorted(found), first, false);
       }
     }
-    DELETE.execute(entities, JsonList.of(timers, MessageTimer::writeTo));
+    delete(timers);
     boolean complete = timers.size() < limit;
     return new Due(
         sorted(found), complete ? next(queueId, now) : timers.get(limit - 1).dueAt(), complete);
+  }
+
+  /**
+   * Does {@link #take} for several queues, with three statements. Leaves out the queues with many
+   * due timers or messages.
+   *
+   * @param firstTimers for up to {@link UnionAll#MAX_PARTS} queues, a time before which no timer is
+   *     due
+   */
+  public Map<Long, Due> takeFew(Map<Long, Instant> firstTimers, Instant now) {
+    Map<Long, List<MessageTimer>> read = firstTimers(firstTimers);
+    Map<Long, Instant> next = new HashMap<>();
+    List<MessageTimer> taken = new ArrayList<>();
+    for (long queueId : firstTimers.keySet()) {
+      List<MessageTimer> timers = read.getOrDefault(queueId, List.of());
+      List<MessageTimer> due =
+          timers.stream().filter(timer -> !timer.dueAt().isAfter(now)).toList();
+      if (due.size() < FEW_TIMERS
+          && due.stream().mapToLong(MessageTimer::size).sum() <= FEW_MESSAGES) {
+        taken.addAll(due);
+        next.put(queueId, due.size() < timers.size() ? timers.get(due.size()).dueAt() : null);
+      }
+    }
+    Map<Long, List<QueueMessage>> found =
+        messages.messages(taken.stream().flatMap(MessageTimer::keys).distinct().toList()).stream()
+            .collect(Collectors.groupingBy(message -> message.key().queueId()));
+    delete(taken);
+    Map<Long, Due> all = new HashMap<>();
+    next.forEach(
+        (queueId, time) ->
+            all.put(queueId, new Due(sorted(found.getOrDefault(queueId, List.of())), time, true)));
+    return all;
+  }
+
+  /** Returns the first timers of queues, the earliest first. */
+  private Map<Long, List<MessageTimer>> firstTimers(Map<Long, Instant> starts) {
+    List<List<?>> parts = new ArrayList<>();
+    starts.forEach((queueId, start) -> parts.add(List.of(queueId, start, FEW_TIMERS)));
+    return FIRST_TIMERS.list(entities, TimerStore::timer, parts).stream()
+        .sorted(Comparator.comparing(MessageTimer::dueAt))
+        .collect(Collectors.groupingBy(MessageTimer::queueId));
   }
 
   private Instant next(long queueId, Instant now) {

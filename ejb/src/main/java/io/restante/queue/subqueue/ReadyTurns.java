@@ -1,6 +1,7 @@
 package io.restante.queue.subqueue;
 
 import io.restante.body.EncryptedBody;
+import io.restante.database.UnionAll;
 import io.restante.queue.MessageState;
 import io.restante.queue.Subqueue;
 import io.restante.queue.message.ContradictionException;
@@ -153,7 +154,7 @@ public final class ReadyTurns {
     List<SubqueueStore.Range> ranges = new ArrayList<>();
     for (SubqueueRow row : next) {
       PartlyRead<QueueMessage> ready = row.ready();
-      if (ready.needsRead() && ranges.size() < SubqueueStore.MAX_RANGES) {
+      if (ready.needsRead() && ranges.size() < UnionAll.MAX_PARTS) {
         long rows =
             Math.min(ready.unread(), share(row, amount.messages() + plain.aside(), next.size()));
         ContradictionException.unless(rows > 0);

@@ -5,6 +5,7 @@ import io.restante.database.BulkInsert;
 import io.restante.database.JsonList;
 import io.restante.database.Row;
 import io.restante.database.Sql;
+import io.restante.database.UnionAll;
 import io.restante.queue.Subqueue;
 import io.restante.queue.message.QueueMessage;
 import io.restante.queue.store.MessageStore;
@@ -15,16 +16,12 @@ import jakarta.persistence.PersistenceContext;
 import jakarta.ws.rs.DELETE;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /**
  * Tables {@code subqueue} and {@code subqueue_place}, as commands use them after they have locked
@@ -33,9 +30,6 @@ import java.util.stream.IntStream;
  */
 @ApplicationScoped
 public class SubqueueStore {
-  /** The most ranges of one statement. */
-  static final int MAX_RANGES = 64;
-
   private static final String KEY =
       "fairness_key VARCHAR(128) CHARACTER SET ascii COLLATE ascii_nopad_bin";
   private static final String ROWS =
@@ -70,11 +64,19 @@ public class SubqueueStore {
               + OF_KEYS
               + " AND s.priority = k.priority");
 
-  /** The statements for 1, 2, 4 and more ranges. Few texts keep them prepared. */
-  private static final Map<Integer, Sql> RANGES =
-      IntStream.iterate(1, parts -> parts <= MAX_RANGES, parts -> 2 * parts)
-          .boxed()
-          .collect(Collectors.toUnmodifiableMap(parts -> parts, SubqueueStore::ranges));
+  private static final UnionAll RANGES =
+      new UnionAll(
+          "SELECT place, sequence FROM subqueue_place FORCE INDEX (PRIMARY) WHERE queue_id = ?"
+              + " AND fairness_key = ? AND priority = ? AND place >= ? ORDER BY place LIMIT ?",
+          arguments(0, new Range(Subqueue.PLAIN, 0, 0)),
+          union ->
+              "SELECT p.place, "
+                  + MessageStore.COLUMNS
+                  + ", b.encryption_key, b.body FROM ("
+                  + union
+                  + ") p STRAIGHT_JOIN queue_message m FORCE INDEX (PRIMARY)"
+                  + " ON m.queue_id = ? AND m.sequence = p.sequence"
+                  + MessageStore.WITH_BODIES);
 
   private static final BulkInsert<QueueMessage> INSERT_PLACES =
       BulkInsert.into(
@@ -124,21 +126,13 @@ public class SubqueueStore {
    * @param largest larger bodies are not read
    */
   public List<Placed> messages(long queueId, List<Range> ranges, long largest) {
-    int parts = Integer.highestOneBit(2 * ranges.size() - 1);
-    List<Object> arguments = new ArrayList<>();
-    for (int i = 0; i < parts; i++) {
-      Range range = i < ranges.size() ? ranges.get(i) : new Range(Subqueue.PLAIN, 0, 0);
-      arguments.addAll(
-          List.of(
-              queueId, key(range.name()), range.name().priority(), range.first(), range.rows()));
-    }
-    arguments.addAll(List.of(queueId, largest));
     return RANGES
-        .get(parts)
         .list(
             entities,
             row -> new Placed(row.number(), MessageStore.message(row), EncryptedBody.of(row)),
-            arguments.toArray())
+            ranges.stream().map(range -> arguments(queueId, range)).toList(),
+            queueId,
+            largest)
         .stream()
         .sorted(Comparator.comparingLong(Placed::place))
         .toList();
@@ -188,18 +182,9 @@ public class SubqueueStore {
     return new Subqueue(row.integer(), key.isEmpty() ? null : key);
   }
 
-  private static Sql ranges(int parts) {
-    String range =
-        "(SELECT place, sequence FROM subqueue_place FORCE INDEX (PRIMARY) WHERE queue_id = ?"
-            + " AND fairness_key = ? AND priority = ? AND place >= ? ORDER BY place LIMIT ?)";
-    return new Sql(
-        "SELECT p.place, "
-            + MessageStore.COLUMNS
-            + ", b.encryption_key, b.body FROM ("
-            + String.join(" UNION ALL ", Collections.nCopies(parts, range))
-            + ") p STRAIGHT_JOIN queue_message m FORCE INDEX (PRIMARY)"
-            + " ON m.queue_id = ? AND m.sequence = p.sequence"
-            + MessageStore.WITH_BODIES);
+  private static List<?> arguments(long queueId, Range range) {
+    return List.of(
+        queueId, key(range.name()), range.name().priority(), range.first(), range.rows());
   }
 
   private static String places(Collection<QueueMessage> messages) {

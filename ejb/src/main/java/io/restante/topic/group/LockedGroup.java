@@ -395,11 +395,12 @@ public final class LockedGroup {
     }
 
     if (includes(finished, window.checkpoint() + 1)) {
+      Optional<UnfinishedEvent> left =
+          unfinished == 0
+              ? Optional.empty()
+              : stores.unfinished().oldest(id(), window.checkpoint());
       window =
-          stores
-              .unfinished()
-              .oldest(id(), window.checkpoint())
-              .map(oldest -> window.beginAt(oldest.position(), oldest.number()))
+          left.map(oldest -> window.beginAt(oldest.position(), oldest.number()))
               .orElseGet(window::finishAll);
     }
 
