@@ -52,7 +52,7 @@ final class BulkStatements {
   /** Prepares a statement, unless the defaults of Connector/J are right for it. */
   Optional<PreparedStatement> prepare(String sql, int generatedKeys, int type, int concurrency)
       throws SQLException {
-    boolean marked = sql.endsWith(BULK) || sql.endsWith(SparingClient.AHEAD);
+    boolean marked = sql.endsWith(BULK);
     if (!usual.hasClientCapability(Capabilities.STMT_BULK_OPERATIONS)
         || !(marked || INSERT_SELECT.matcher(sql).lookingAt())) {
       return Optional.empty();

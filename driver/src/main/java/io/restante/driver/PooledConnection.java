@@ -59,22 +59,11 @@ final class PooledConnection extends CommitCheckingConnection {
 
   @Override
   public void commit() throws SQLException {
-    client.awaitReplies();
     boolean open = (getContext().getServerStatus() & ServerStatus.IN_TRANSACTION) != 0;
     super.commit();
     if (open) {
       client.committed();
     }
-  }
-
-  @Override
-  public void rollback() throws SQLException {
-    try {
-      client.awaitReplies();
-    } catch (SQLException undone) {
-      // The statement is rolled back. If the connection is broken, the rollback fails too.
-    }
-    super.rollback();
   }
 
   @Override
@@ -88,7 +77,6 @@ final class PooledConnection extends CommitCheckingConnection {
     if (client.hasJustCommitted() && !super.getAutoCommit()) {
       client.oweAutoCommit(on);
     } else {
-      client.awaitReplies();
       super.setAutoCommit(on);
     }
   }

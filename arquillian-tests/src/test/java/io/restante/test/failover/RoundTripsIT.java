@@ -22,7 +22,7 @@ import org.mariadb.jdbc.Configuration;
 
 /** The driver saves round trips, and its users see the same results as without that. */
 class RoundTripsIT {
-  private static final String INSERT = "INSERT INTO round_trip VALUES (?) /* ahead */";
+  private static final String INSERT = "INSERT INTO round_trip VALUES (?)";
   private static final int DUPLICATE = 1062;
 
   private Connection connection;
@@ -46,7 +46,6 @@ class RoundTripsIT {
     execute("CREATE TEMPORARY TABLE round_trip (id INT PRIMARY KEY) ENGINE = InnoDB");
     insert = connection.prepareStatement(INSERT);
     connection.setAutoCommit(false);
-    // The first use of a statement prepares it, and always waits.
     insert(1);
   }
 
@@ -108,32 +107,6 @@ class RoundTripsIT {
     execute("ROLLBACK");
 
     assertThat(rows()).isEqualTo(2);
-  }
-
-  @Test
-  void failureOfAnInsertThatWentAheadIsThatOfTheNextStatement() throws SQLException {
-    insert(1);
-    insert(2);
-
-    requireDuplicate(this::rows);
-    assertThat(rows()).isEqualTo(2);
-  }
-
-  @Test
-  void commitIsNotSentAfterAnInsertThatFailed() throws SQLException {
-    insert(1);
-
-    requireDuplicate(connection::commit);
-    connection.rollback();
-    assertThat(rows()).isZero();
-  }
-
-  @Test
-  void rollbackTakesNoNoticeOfAnInsertThatFailed() throws SQLException {
-    insert(1);
-    connection.rollback();
-
-    assertThat(rows()).isZero();
   }
 
   /** The pool keeps statements open longer than the cache of Connector/J, which has 250. */
