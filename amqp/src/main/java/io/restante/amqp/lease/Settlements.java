@@ -19,10 +19,14 @@ import java.util.function.Consumer;
 final class Settlements {
   private static final int BATCH = 100;
 
+  /** While so many commands have no answer, further acknowledgements gather for the next one. */
+  private static final int BUSY = 2;
+
   private final Holder holder;
   private final Feed feed;
   private final Map<Settlement, List<Wanted>> waiting = new EnumMap<>(Settlement.class);
   private int unfinished;
+  private int running;
 
   /**
    * @param deadline by {@link Holder#now}
@@ -48,15 +52,16 @@ final class Settlements {
     return unfinished;
   }
 
-  /** Starts the commands for all settlements that wait. */
+  /** Starts the commands for the settlements that wait. */
   void submit() {
-    waiting.forEach(
-        (how, all) -> {
-          for (int from = 0; from < all.size(); from += BATCH) {
-            submit(how, all.subList(from, Math.min(all.size(), from + BATCH)));
-          }
-        });
-    waiting.clear();
+    for (Settlement how : List.copyOf(waiting.keySet())) {
+      if (how != Settlement.ACK || running < BUSY || waiting.get(how).size() >= BATCH) {
+        List<Wanted> all = waiting.remove(how);
+        for (int from = 0; from < all.size(); from += BATCH) {
+          submit(how, all.subList(from, Math.min(all.size(), from + BATCH)));
+        }
+      }
+    }
   }
 
   private void queue(Wanted wanted) {
@@ -64,12 +69,14 @@ final class Settlements {
   }
 
   private void submit(Settlement how, List<Wanted> batch) {
+    running++;
     holder.call(
         () -> feed.settle(holder.owner(), how, batch.stream().map(Wanted::delivery).toList()),
         results -> onResults(batch, results));
   }
 
   private void onResults(List<Wanted> batch, Decision<List<? extends Decision<?>>> results) {
+    running--;
     List<Wanted> repeated = new ArrayList<>();
     for (int i = 0; i < batch.size(); i++) {
       Wanted wanted = batch.get(i);
@@ -84,6 +91,9 @@ final class Settlements {
     }
     if (!repeated.isEmpty()) {
       holder.later(Holder.PAUSE, () -> repeat(repeated));
+    }
+    if (running == BUSY - 1) {
+      submit();
     }
   }
 

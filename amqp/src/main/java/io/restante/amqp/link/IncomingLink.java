@@ -22,7 +22,8 @@ import org.apache.qpid.proton.engine.Receiver;
  * A link on which the client sends. It joins the frames of each message, and enforces the credit.
  */
 abstract class IncomingLink extends AmqpLink {
-  static final int CREDIT = 100;
+  /** While one command commits, the transfers of the next ones arrive and are decoded. */
+  static final int CREDIT = 300;
 
   /** How long the rest of a message that is too large may take to continue. */
   private static final Duration LONGEST_PAUSE = Duration.ofSeconds(1);

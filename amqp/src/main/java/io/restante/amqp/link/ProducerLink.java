@@ -56,6 +56,9 @@ final class ProducerLink extends IncomingLink {
   /** A command waits for more transfers as long as the last one took, but at most this time. */
   private static final Duration LONGEST_GATHERING = Duration.ofMillis(4);
 
+  /** The most items that the services take in one command. */
+  private static final int MOST_ITEMS = 100;
+
   /** With so much in a command, a larger one saves little. */
   private static final int MOST_GATHERED = 32;
 
@@ -301,7 +304,7 @@ final class ProducerLink extends IncomingLink {
 
   private List<Sent> nextBatch() {
     List<Sent> batch = new ArrayList<>();
-    while (!waiting.isEmpty() && batch.size() < CREDIT && fits(waiting.peek().item(), batch)) {
+    while (!waiting.isEmpty() && batch.size() < MOST_ITEMS && fits(waiting.peek().item(), batch)) {
       batch.add(waiting.remove());
     }
     return batch;

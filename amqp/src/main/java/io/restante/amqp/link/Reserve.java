@@ -24,10 +24,8 @@ final class Reserve {
   private final Peer peer;
   private final Consumer<Outgoing> release;
   private final Deque<Held> messages = new ArrayDeque<>();
+  private final Pace transfers;
   private boolean watching;
-  private long periodBegun;
-  private int inPeriod;
-  private int pace;
 
   private record Held(Outgoing message, long since) {}
 
@@ -37,18 +35,17 @@ final class Reserve {
   Reserve(Peer peer, Consumer<Outgoing> release) {
     this.peer = peer;
     this.release = release;
-    this.periodBegun = peer.now();
+    this.transfers = new Pace(peer, PERIOD);
   }
 
   /** Notes that the link has transferred a message. */
   void countTransfer() {
-    endPeriod();
-    inPeriod++;
+    transfers.count();
   }
 
   /** Returns how many messages the link should have beyond its credit. */
   int target() {
-    endPeriod();
+    int pace = transfers.last();
     return pace < LEAST_PACE ? 0 : pace;
   }
 
@@ -91,13 +88,5 @@ final class Reserve {
       releaseAll();
     }
     watch();
-  }
-
-  private void endPeriod() {
-    if (peer.isOver(PERIOD, periodBegun)) {
-      pace = peer.isOver(PERIOD.multipliedBy(2), periodBegun) ? 0 : inPeriod;
-      inPeriod = 0;
-      periodBegun = peer.now();
-    }
   }
 }

@@ -7,7 +7,8 @@ import java.time.Duration;
 /**
  * How many unsettled messages a receiver may have. The limit is low, so that a client with a large
  * prefetch leaves messages to others. But a JMS client that acknowledges many messages at once says
- * nothing until it has all of them. So the limit grows while a receiver settles nothing.
+ * nothing until it has all of them. So the limit grows while a receiver settles nothing. It also
+ * follows the speed of a fast receiver, which would otherwise wait for each commit.
  */
 final class UnsettledLimit {
   static final int LEAST = 100;
@@ -22,7 +23,11 @@ final class UnsettledLimit {
   /** Settlements with less time between them belong to one acknowledgement. */
   private static final Duration TOGETHER = Duration.ofMillis(100);
 
+  /** A receiver may have as many messages as it settles in this time. */
+  private static final Duration PERIOD = Duration.ofMillis(50);
+
   private final Peer peer;
+  private final Pace settlements;
   private int messages = LEAST;
   private long bytes = LEAST_BYTES;
   private int open;
@@ -33,12 +38,14 @@ final class UnsettledLimit {
 
   UnsettledLimit(Peer peer) {
     this.peer = peer;
+    this.settlements = new Pace(peer, PERIOD);
     this.lastSettlement = peer.now() - TOGETHER.toNanos();
   }
 
   /** Returns how many more messages the receiver may get. A page must fit into the bytes. */
   int room() {
-    return openBytes > bytes - Feed.PAGE_BYTES ? 0 : Math.max(0, messages - open);
+    int limit = Math.max(messages, Math.min(MOST, settlements.steady()));
+    return openBytes > bytes - Feed.PAGE_BYTES ? 0 : Math.max(0, limit - open);
   }
 
   void add(int size) {
@@ -50,6 +57,7 @@ final class UnsettledLimit {
   /** Notes a settlement. It takes back the growth that the receiver no longer uses. */
   void remove(int size) {
     open--;
+    settlements.count();
     openBytes -= size;
     messages = Math.max(LEAST, Math.min(messages, open));
     bytes = Math.max(LEAST_BYTES, Math.min(bytes, openBytes));

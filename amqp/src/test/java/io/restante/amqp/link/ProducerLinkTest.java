@@ -153,15 +153,17 @@ class ProducerLinkTest extends NodeCase {
   }
 
   @Test
-  void creditReturnsWhenFiftyMessagesAreAnswered() {
+  void creditReturnsWhenHalfOfItIsAnswered() {
     commands.hold(SEND);
-    IntStream.range(0, 50).forEach(i -> send("m" + i));
+    IntStream.range(0, 150).forEach(i -> send("m" + i));
 
     commands.only(SEND).finish();
-    assertThat(peer.frames()).hasExactlyElementsOfTypes(Disposition.class);
+    commands.only(SEND).finish();
+    assertThat(queue.ids()).hasSize(101);
+    assertThat(peer.frames()).hasOnlyElementsOfType(Disposition.class);
     commands.only(SEND).finish();
 
-    assertThat(peer.expect(Flow.class).getLinkCredit().intValue()).isEqualTo(100);
+    assertThat(peer.expect(Flow.class).getLinkCredit().intValue()).isEqualTo(300);
   }
 
   @Test
@@ -170,10 +172,10 @@ class ProducerLinkTest extends NodeCase {
     settings.put("restante.ratelimit.submit.burst", "1");
     threads.pass(Duration.ofSeconds(2));
 
-    IntStream.rangeClosed(0, 100).forEach(i -> send("m" + i));
+    IntStream.rangeClosed(0, 300).forEach(i -> send("m" + i));
 
     assertThat(peer.closeCondition()).isEqualTo("amqp:link:transfer-limit-exceeded");
-    assertThat(queue.ids()).hasSize(100);
+    assertThat(queue.ids()).hasSize(300);
   }
 
   @Test

@@ -88,6 +88,20 @@ class SettlementTest extends ReceiverCase {
   }
 
   @Test
+  void acksBehindTwoCommandsShareOneAlsoAfterABreak() {
+    List<Transfer> held = receive(5);
+    commands.hold(ACK);
+    held.forEach(message -> peer.send(disposition(message, ACCEPTED, true)));
+    peer.close();
+    assertThat(commands.held()).hasSize(2);
+
+    List.copyOf(commands.held()).forEach(command -> command.finish());
+    commands.only(ACK).finish();
+
+    assertThat(queue.states()).containsOnly("ACKED");
+  }
+
+  @Test
   void messageWhoseAckIsInFlightIsNotReturnedByABreak() {
     List<Transfer> held = receive(2);
     commands.hold(ACK);
