@@ -25,9 +25,7 @@ public final class ArtemisServer implements AutoCloseable {
 
   /** Starts the process. The first connection waits until the broker accepts it. */
   public ArtemisServer(Path directory) {
-    this(
-        directory,
-        builder -> builder.environment("JAVA_TOOL_OPTIONS", Compilers.THREADS).heap("1g"));
+    this(directory, ArtemisServer::plain);
   }
 
   private ArtemisServer(Path directory, UnaryOperator<WildFlyServer.Builder> options) {
@@ -55,6 +53,21 @@ public final class ArtemisServer implements AutoCloseable {
                 .database(servers.database())
                 .heap("2g")
                 .longLived());
+  }
+
+  /** Starts a broker that keeps its messages in the MariaDB of Restante. */
+  public static ArtemisServer withJdbcStore(Path directory, Servers servers) {
+    return new ArtemisServer(
+        directory,
+        builder ->
+            plain(builder)
+                .alsoConfiguredBy("10-driver")
+                .alsoConfiguredBy("artemis-jdbc")
+                .database(servers.database()));
+  }
+
+  private static WildFlyServer.Builder plain(WildFlyServer.Builder builder) {
+    return builder.environment("JAVA_TOOL_OPTIONS", Compilers.THREADS).heap("2g");
   }
 
   public WildFlyServer wildFly() {

@@ -15,7 +15,6 @@ import io.restante.bench.topic.TopicBench;
 import io.restante.bench.topic.TopicGrowth;
 import io.restante.bench.transfer.PushBench;
 import io.restante.bench.transfer.TransferBench;
-import io.restante.server.Ports;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -69,27 +68,19 @@ public final class Bench {
   }
 
   private static void runWithAmqp(BenchForm form, Path directory, Figures figures) {
-    int port = Ports.free();
-    try (Servers servers =
-            new Servers(
-                directory.resolve("servers"),
-                node -> node.environment("RESTANTE_AMQP_PORT", Integer.toString(port)));
-        AmqpSystems systems = new AmqpSystems(servers, port)) {
+    try (Servers servers = new Servers(directory.resolve("servers"));
+        AmqpSystems systems = new AmqpSystems(servers)) {
       systems.start(form, directory, figures);
       new AmqpBench(form, systems, new Costs(servers, figures)).run();
     }
   }
 
   private static void runSteps(BenchForm form, Path directory, Figures figures) {
-    int port = Ports.free();
     try (Servers servers =
         new Servers(
             directory.resolve("servers"),
-            node ->
-                node.environment("RESTANTE_AMQP_PORT", Integer.toString(port))
-                    .alsoConfiguredBy("93-default-jms")
-                    .alsoConfiguredBy("step-pools"))) {
-      new StepBench(form, servers, figures).run(directory, port);
+            node -> node.alsoConfiguredBy("93-default-jms").alsoConfiguredBy("step-pools"))) {
+      new StepBench(form, servers, figures).run(directory, servers.amqpPort());
     }
   }
 

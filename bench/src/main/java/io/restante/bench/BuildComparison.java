@@ -1,10 +1,13 @@
 package io.restante.bench;
 
+import io.restante.bench.queue.ManyQueues;
+import io.restante.bench.queue.MessageStream;
 import io.restante.bench.queue.QueueClient;
 import io.restante.bench.queue.RestQueues;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
@@ -21,6 +24,8 @@ import java.util.function.UnaryOperator;
  *   <li>{@code sends}: one send of a message
  *   <li>{@code one-client}: the same, by a single client
  *   <li>{@code both}: {@code mailboxes} and {@code queues} at the same time
+ *   <li>{@code long-stream}: a {@link MessageStream} over AMQP
+ *   <li>{@code many-queues}: the load of {@link ManyQueues}
  * </ul>
  */
 final class BuildComparison {
@@ -29,8 +34,20 @@ final class BuildComparison {
   private static final int QUEUES = 8;
   private static final int PAGE_CLIENTS = 8;
   private static final String FILLED = "filled-";
+  private static final String STREAM = "stream";
+  private static final String MANY = "many-queues";
   private static final List<String> SCENARIOS =
-      List.of("mailboxes", "envelopes", "queues", "lives", "pages", "sends", "one-client", "both");
+      List.of(
+          "mailboxes",
+          "envelopes",
+          "queues",
+          "lives",
+          "pages",
+          "sends",
+          "one-client",
+          "both",
+          "long-stream",
+          MANY);
 
   private final BenchForm form;
   private final Figures figures;
@@ -55,40 +72,75 @@ final class BuildComparison {
                 System.getProperty("bench.earlier-url", ""),
                 UnaryOperator.identity());
         Servers present = new Servers(directory.resolve("servers"))) {
-      prepare("earlier", earlier);
-      prepare("present", present);
-      for (String scenario : scenarios) {
-        form.alternate(
-            () -> measure(scenario + ".earlier", scenario, earlier),
-            () -> measure(scenario + ".present", scenario, present));
-        for (String figure : List.of("perSecond", "cpuMicrosServer", "cpuMicrosDatabase")) {
-          String name = scenario + ".%s." + figure;
-          figures.ratio(
-              scenario + "." + figure, name.formatted("present"), name.formatted("earlier"));
-        }
+      List<String> few = scenarios.stream().filter(scenario -> !scenario.equals(MANY)).toList();
+      compare(few, withFewQueues("earlier", earlier), withFewQueues("present", present));
+      // The queues would cost the other cases their background work.
+      if (scenarios.contains(MANY)) {
+        compare(
+            List.of(MANY),
+            withManyQueues("earlier", earlier, present),
+            withManyQueues("present", present, earlier));
       }
     }
   }
 
-  private void measure(String figure, String scenario, Servers servers) {
-    Servers.Cpu before = servers.cpu();
-    Lives lives = lives(scenario, servers, form);
-    Servers.Cpu cpu = servers.cpu().since(before);
+  /**
+   * One of the two builds.
+   *
+   * @param round runs one round of a scenario
+   */
+  private record Build(String name, Servers servers, Function<String, Lives> round) {}
+
+  private Build withFewQueues(String name, Servers servers) {
+    servers.rest().makeMailboxes(MAILBOX, form.connections());
+    servers.queues().make(QUEUE, QUEUES);
+    servers.queues().make(FILLED, QUEUES);
+    servers.queues().make(STREAM);
+    return new Build(name, servers, scenario -> lives(scenario, servers, form));
+  }
+
+  /** The other node is stopped in each round, because its timers would use the same processors. */
+  private Build withManyQueues(String name, Servers servers, Servers other) {
+    ManyQueues.Rounds rounds = ManyQueues.of(servers);
+    return new Build(
+        name, servers, scenario -> Lives.of(other.whileStopped(() -> rounds.run(form.round()))));
+  }
+
+  private void compare(List<String> cases, Build earlier, Build present) {
+    warmUp(cases, earlier);
+    warmUp(cases, present);
+    for (String scenario : cases) {
+      form.alternate(() -> measure(scenario, earlier), () -> measure(scenario, present));
+      for (String figure : List.of("perSecond", "cpuMicrosServer", "cpuMicrosDatabase")) {
+        String name = scenario + ".%s." + figure;
+        figures.ratio(
+            scenario + "." + figure, name.formatted("present"), name.formatted("earlier"));
+      }
+    }
+  }
+
+  private void measure(String scenario, Build build) {
+    String figure = scenario + "." + build.name();
+    Servers.Cpu before = build.servers().cpu();
+    Lives lives = build.round().apply(scenario);
+    Servers.Cpu cpu = build.servers().cpu().since(before);
     figures.add(figure + ".perSecond", lives.perSecond());
     figures.add(figure + ".cpuMicrosServer", cpu.server().toNanos() / 1e3 / lives.count());
     figures.add(figure + ".cpuMicrosDatabase", cpu.database().toNanos() / 1e3 / lives.count());
   }
 
-  private void prepare(String build, Servers servers) {
-    servers.rest().makeMailboxes(MAILBOX, form.connections());
-    servers.queues().make(QUEUE, QUEUES);
-    servers.queues().make(FILLED, QUEUES);
-    for (String scenario : scenarios) {
-      new WarmUp(figures)
+  /** Runs all cases in turn, so that the JIT compilers see all their code. */
+  private void warmUp(List<String> cases, Build build) {
+    if (!cases.isEmpty()) {
+      new WarmUp(figures, form.warmUp())
           .rounds(
-              form.warmUp().dividedBy(scenarios.size()),
+              form.warmUp(),
               dropped ->
-                  dropped.add(scenario + "." + build, lives(scenario, servers, form).perSecond()));
+                  cases.forEach(
+                      scenario ->
+                          dropped.add(
+                              scenario + "." + build.name(),
+                              build.round().apply(scenario).perSecond())));
     }
   }
 
@@ -107,6 +159,8 @@ final class BuildComparison {
       case "pages" -> pages(servers.queues(), form);
       case "sends" -> sends(servers, form, form.connections());
       case "one-client" -> sends(servers, form, 1);
+      case "long-stream" ->
+          Lives.of(MessageStream.run(form.round(), MessageStream.LONG, servers, STREAM));
       default -> {
         CompletableFuture<Lives> queues =
             CompletableFuture.supplyAsync(() -> queues(servers, form, half));

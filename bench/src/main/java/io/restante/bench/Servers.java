@@ -5,8 +5,11 @@ import io.restante.bench.queue.RestQueues;
 import io.restante.bench.schedule.RestSchedules;
 import io.restante.bench.topic.RestTopics;
 import io.restante.client.RestanteClient;
+import io.restante.client.json.JsonObject;
+import io.restante.client.request.PrincipalRequests;
 import io.restante.server.Distribution;
 import io.restante.server.EmbeddedMariaDb;
+import io.restante.server.Ports;
 import io.restante.server.Unlimited;
 import io.restante.server.WildFlyHome;
 import io.restante.server.WildFlyServer;
@@ -14,8 +17,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.OptionalDouble;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -29,6 +35,7 @@ public final class Servers implements AutoCloseable {
   private final UnaryOperator<WildFlyServer.Builder> options;
   private final EmbeddedMariaDb database;
   private final WildFlyServer server;
+  private final int amqpPort = Ports.free();
 
   Servers(Path directory) {
     this(directory, UnaryOperator.identity());
@@ -56,10 +63,10 @@ public final class Servers implements AutoCloseable {
             .bufferPool("4G")
             .redoLog("96M")
             .start();
-    server = start("node1", "wildfly");
+    server = start("node1", "wildfly", amqpPort);
   }
 
-  private WildFlyServer start(String node, String base) {
+  private WildFlyServer start(String node, String base, int port) {
     return options
         .apply(WildFlyServer.in(WildFlyHome.of(Distribution.current()), directory.resolve(base)))
         .node(node)
@@ -69,6 +76,7 @@ public final class Servers implements AutoCloseable {
         .environment(
             "RESTANTE_DB_URL", database.jdbcUrl() + (urlOptions.isEmpty() ? "" : "?" + urlOptions))
         .environment("RESTANTE_ADMIN_TOKEN", TOKEN)
+        .environment("RESTANTE_AMQP_PORT", Integer.toString(port))
         .environment("RESTANTE_KEYS_FILE", directory.resolve("keys.json").toString())
         .environment("RESTANTE_KEYS_CREATE", "true")
         .environment(Unlimited.forAll())
@@ -85,6 +93,10 @@ public final class Servers implements AutoCloseable {
   /** Returns the token of the administrator. */
   public String token() {
     return TOKEN;
+  }
+
+  public int amqpPort() {
+    return amqpPort;
   }
 
   public RestSystem rest() {
@@ -110,13 +122,46 @@ public final class Servers implements AutoCloseable {
         .build();
   }
 
+  /**
+   * Gives the administrator the grant of an application that consumes. Without it, the node writes
+   * an audit record for each queue, once a minute.
+   */
+  public void grantConsume() {
+    try (RestanteClient client = client()) {
+      PrincipalRequests principals = client.principals();
+      String id = principals.whoami().text("principalId");
+      JsonObject policy = principals.grants(id);
+      List<JsonObject> grants = new ArrayList<>(policy.objects("grants"));
+      grants.add(
+          JsonObject.of("domain", "main")
+              .with("capability", "queue:consume")
+              .with("resource", "*"));
+      principals.putGrants(id, policy.number("policyEpoch"), grants);
+    }
+  }
+
+  /** Does some work while the process of WildFly is stopped by a signal. */
+  public <T> T whileStopped(Supplier<T> work) {
+    signal("STOP");
+    try {
+      return work.get();
+    } finally {
+      signal("CONT");
+    }
+  }
+
+  private void signal(String name) {
+    ProcessBuilder kill = new ProcessBuilder("sh", "-c", "kill -" + name + " " + server.pid());
+    PeerProcess.start("kill", directory.resolve("kill.log"), kill).awaitEnd();
+  }
+
   public RestTopics topics() {
     return new RestTopics(server.rootUri(), TOKEN);
   }
 
   /** Starts a second node on the same database, and stops it after the work. */
   public void withOtherNode(Consumer<RestTopics> work) {
-    try (WildFlyServer other = start("node2", "wildfly-2")) {
+    try (WildFlyServer other = start("node2", "wildfly-2", Ports.free())) {
       work.accept(new RestTopics(other.rootUri(), TOKEN));
     }
   }

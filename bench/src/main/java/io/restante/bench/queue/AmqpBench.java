@@ -19,7 +19,7 @@ import java.util.function.Supplier;
 /**
  * The scenarios of queues over AMQP. In {@code step}, each client sends, receives and acknowledges
  * one message after the other. In {@code stream}, a {@link MessageStream} keeps several messages
- * under way.
+ * under way. The last one has {@link ManyQueues}.
  */
 public final class AmqpBench {
   private static final Map<String, Double> STEP_GOALS = Map.of(ARTEMIS, 0.75, ELASTICMQ, 1.5);
@@ -53,7 +53,15 @@ public final class AmqpBench {
   }
 
   public void run() {
-    List<Scenario> scenarios = scenarios();
+    List<String> cases = form.select(List.of("step", "stream", "long-stream", "many-queues"));
+    run(inOneQueue(cases));
+    // The queues would cost the other cases their background work.
+    if (cases.contains("many-queues")) {
+      run(List.of(manyQueues()));
+    }
+  }
+
+  private void run(List<Scenario> scenarios) {
     if (form.warmUp().isZero()) {
       figures.note("warm-up", "There was none, so the rates are too low.");
     } else {
@@ -69,8 +77,7 @@ public final class AmqpBench {
     scenarios.forEach(this::compare);
   }
 
-  private List<Scenario> scenarios() {
-    List<String> cases = form.select(List.of("step", "stream"));
+  private List<Scenario> inOneQueue(List<String> cases) {
     List<Scenario> scenarios = new ArrayList<>();
     if (cases.contains("step")) {
       for (int clients : form.clients()) {
@@ -78,7 +85,10 @@ public final class AmqpBench {
       }
     }
     if (cases.contains("stream")) {
-      scenarios.add(stream());
+      scenarios.add(stream("amqp.stream", MessageStream.SHORT, STREAM_GOALS));
+    }
+    if (cases.contains("long-stream")) {
+      scenarios.add(stream("amqp.longStream", MessageStream.LONG, Map.of()));
     }
     return scenarios;
   }
@@ -94,16 +104,29 @@ public final class AmqpBench {
     return new Scenario(figure, STEP_GOALS, sides);
   }
 
-  private Scenario stream() {
-    String figure = "amqp.stream";
+  private Scenario stream(String figure, int window, Map<String, Double> goals) {
     List<Side> sides = new ArrayList<>();
     for (Broker broker : systems.all()) {
       broker
           .streams()
-          .map(streams -> new Side(figure, broker, () -> MessageStream.run(form.round(), streams)))
+          .map(
+              streams ->
+                  new Side(figure, broker, () -> MessageStream.run(form.round(), window, streams)))
           .ifPresent(sides::add);
     }
-    return new Scenario(figure, STREAM_GOALS, sides);
+    return new Scenario(figure, goals, sides);
+  }
+
+  private Scenario manyQueues() {
+    String figure = "amqp.manyQueues";
+    List<Side> sides = new ArrayList<>();
+    for (Broker broker : systems.all()) {
+      broker
+          .many()
+          .map(Supplier::get)
+          .ifPresent(rounds -> sides.add(new Side(figure, broker, () -> rounds.run(form.round()))));
+    }
+    return new Scenario(figure, Map.of(), sides);
   }
 
   /** Runs all scenarios of a system in turn, so that the JIT compilers see all their code. */

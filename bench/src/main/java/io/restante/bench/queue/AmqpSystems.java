@@ -12,23 +12,20 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
-import org.apache.qpid.jms.JmsConnectionFactory;
 
 /** The systems of the form {@code amqp}, each with one queue. */
 public final class AmqpSystems implements AutoCloseable {
   static final String RESTANTE = "restante";
   static final String ARTEMIS = "artemis";
+  static final String ARTEMIS_JDBC = "artemisJdbc";
   static final String RABBITMQ = "rabbitmq";
   static final String ELASTICMQ = "elasticmq";
 
   private static final String QUEUE = "life";
 
   private final Servers servers;
-  private final int port;
   private final List<Broker> started = new ArrayList<>();
   private final Deque<Runnable> stops = new ArrayDeque<>();
 
@@ -38,12 +35,14 @@ public final class AmqpSystems implements AutoCloseable {
    * @param name its name in the figures
    * @param steps opens a connection that waits for each step
    * @param streams opens a connection with a prefetch, if the system has such connections
+   * @param many creates many queues, if the system is measured with them
    * @param cpu the processor time that its server has used
    */
   record Broker(
       String name,
       Supplier<QueueSession> steps,
-      Optional<Supplier<StreamSession>> streams,
+      Optional<IntFunction<StreamSession>> streams,
+      Optional<Supplier<ManyQueues.Rounds>> many,
       Supplier<Duration> cpu) {
 
     boolean isRestante() {
@@ -51,20 +50,20 @@ public final class AmqpSystems implements AutoCloseable {
     }
   }
 
-  /**
-   * @param port the AMQP port of Restante
-   */
-  public AmqpSystems(Servers servers, int port) {
+  public AmqpSystems(Servers servers) {
     this.servers = servers;
-    this.port = port;
   }
 
   /** Starts the systems that the form selects, and waits until they are ready. */
   public void start(BenchForm form, Path directory, Figures figures) {
-    for (String name : form.systems(List.of(RESTANTE, ARTEMIS, RABBITMQ, ELASTICMQ))) {
+    for (String name :
+        form.systems(List.of(RESTANTE, ARTEMIS, ARTEMIS_JDBC, RABBITMQ, ELASTICMQ))) {
       switch (name) {
         case RESTANTE -> addRestante();
-        case ARTEMIS -> startArtemis(directory.resolve(name));
+        case ARTEMIS -> addArtemis(name, new ArtemisServer(directory.resolve(name)), figures);
+        case ARTEMIS_JDBC ->
+            addArtemis(
+                name, ArtemisServer.withJdbcStore(directory.resolve(name), servers), figures);
         case RABBITMQ -> startRabbitMq(directory.resolve(name), figures);
         default -> startElasticMq(directory.resolve(name));
       }
@@ -75,30 +74,42 @@ public final class AmqpSystems implements AutoCloseable {
     servers.queues().make(QUEUE);
     addJms(
         RESTANTE,
-        prefetch -> {
-          JmsConnectionFactory factory = JmsQueues.amqp(port, prefetch);
-          factory.setUsername("bench");
-          factory.setPassword(servers.token());
-          return new JmsQueues(factory, "");
-        },
+        prefetch -> JmsQueues.of(servers, prefetch),
+        () -> ManyQueues.of(servers),
         () -> servers.cpu().server());
   }
 
-  private void startArtemis(Path directory) {
-    ArtemisServer artemis = new ArtemisServer(directory);
+  private void addArtemis(String name, ArtemisServer artemis, Figures figures) {
     stops.push(artemis::close);
     artemis.awaitReady();
+    boolean hasJournal = name.equals(ARTEMIS);
+    if (hasJournal && !artemis.hasAio()) {
+      throw new IllegalStateException(
+          "Artemis is several times slower without its AIO journal. Install libaio1, or leave it out with bench.systems.");
+    }
+    figures.note(name, hasJournal ? "It has its AIO journal." : "It stores in the same MariaDB.");
+    IntFunction<JmsQueues> queues =
+        prefetch -> new JmsQueues(JmsQueues.amqp(artemis.port(), prefetch), "jms.queue.bench.");
     addJms(
-        ARTEMIS,
-        prefetch -> new JmsQueues(JmsQueues.amqp(artemis.port(), prefetch), "jms.queue.bench."),
-        artemis::cpu);
+        name,
+        queues,
+        () -> ManyQueues.of(queues.apply(1)::open),
+        hasJournal ? artemis::cpu : () -> artemis.cpu().plus(servers.cpu().database()));
   }
 
-  private void addJms(String name, IntFunction<JmsQueues> withPrefetch, Supplier<Duration> cpu) {
+  private void addJms(
+      String name,
+      IntFunction<JmsQueues> withPrefetch,
+      Supplier<ManyQueues.Rounds> many,
+      Supplier<Duration> cpu) {
     JmsQueues steps = withPrefetch.apply(1);
-    JmsQueues streams = withPrefetch.apply(MessageStream.WINDOW);
     started.add(
-        new Broker(name, () -> steps.open(QUEUE), Optional.of(() -> streams.open(QUEUE)), cpu));
+        new Broker(
+            name,
+            () -> steps.open(QUEUE),
+            Optional.of(prefetch -> withPrefetch.apply(prefetch).open(QUEUE)),
+            Optional.of(many),
+            cpu));
   }
 
   private void startRabbitMq(Path directory, Figures figures) {
@@ -116,7 +127,12 @@ public final class AmqpSystems implements AutoCloseable {
         new Broker(
             RABBITMQ,
             () -> rabbitMq.open(QUEUE),
-            Optional.of(() -> rabbitMq.open(QUEUE, MessageStream.WINDOW)),
+            Optional.of(prefetch -> rabbitMq.open(List.of(QUEUE), prefetch)),
+            Optional.of(
+                () -> {
+                  rabbitMq.make(ManyQueues.names(), "classic");
+                  return ManyQueues.of(queues -> rabbitMq.open(queues, 1));
+                }),
             rabbitMq::cpu));
   }
 
@@ -126,7 +142,12 @@ public final class AmqpSystems implements AutoCloseable {
     ElasticMqSystem elasticMq = ElasticMqSystem.in(directory);
     stops.push(elasticMq::close);
     started.add(
-        new Broker(ELASTICMQ, () -> elasticMq.open(QUEUE), Optional.empty(), elasticMq::cpu));
+        new Broker(
+            ELASTICMQ,
+            () -> elasticMq.open(QUEUE),
+            Optional.empty(),
+            Optional.empty(),
+            elasticMq::cpu));
   }
 
   List<Broker> all() {
@@ -135,17 +156,7 @@ public final class AmqpSystems implements AutoCloseable {
 
   /** Waits until Restante has committed all acknowledgements. Fails if messages remain. */
   void awaitRestanteEmpty() {
-    RestQueues rest = servers.queues();
-    try (RestQueues.Session session = rest.open(rest.connect(), QUEUE)) {
-      long start = System.nanoTime();
-      while (session.stored() > 0) {
-        if (System.nanoTime() - start > QueueClient.PATIENCE.toNanos()) {
-          throw new IllegalStateException(
-              "Restante still has " + session.stored() + " messages that were acknowledged.");
-        }
-        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
-      }
-    }
+    servers.queues().awaitEmpty(QUEUE);
   }
 
   /** Fails if a system still delivers a message. */

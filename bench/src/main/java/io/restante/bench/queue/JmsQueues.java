@@ -1,5 +1,6 @@
 package io.restante.bench.queue;
 
+import io.restante.bench.Servers;
 import io.restante.bench.Texts;
 import jakarta.jms.BytesMessage;
 import jakarta.jms.CompletionListener;
@@ -10,8 +11,9 @@ import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.MessageProducer;
-import jakarta.jms.Queue;
 import jakarta.jms.Session;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.qpid.jms.JmsConnectionFactory;
@@ -42,10 +44,24 @@ final class JmsQueues implements QueueSystem {
     return new JmsConnectionFactory(AMQP_URL.formatted(port, prefetch, timeout, timeout));
   }
 
+  /** Returns the queues of Restante, used with Qpid JMS. */
+  static JmsQueues of(Servers servers, int prefetch) {
+    JmsConnectionFactory factory = amqp(servers.amqpPort(), prefetch);
+    factory.setUsername("bench");
+    factory.setPassword(servers.token());
+    return new JmsQueues(factory, "");
+  }
+
   @Override
   public StreamSession open(String queue) {
+    return open(List.of(queue));
+  }
+
+  /** Opens a connection that stores each message in the next queue, and receives from that one. */
+  StreamSession open(List<String> queues) {
     try {
-      return new JmsSession(factory.createConnection(), prefix + queue);
+      return new JmsSession(
+          factory.createConnection(), queues.stream().map(prefix::concat).toList());
     } catch (JMSException e) {
       throw new IllegalStateException(e);
     }
@@ -55,23 +71,27 @@ final class JmsQueues implements QueueSystem {
     private final byte[] body = Texts.ascii(TEXT);
     private final Connection connection;
     private final Session session;
-    private final Queue queue;
-    private final MessageProducer producer;
-    private MessageConsumer consumer;
+    private final List<MessageProducer> producers = new ArrayList<>();
+    private final MessageConsumer[] consumers;
+    private int current;
 
-    JmsSession(Connection connection, String queue) throws JMSException {
+    JmsSession(Connection connection, List<String> queues) throws JMSException {
       this.connection = connection;
       session = connection.createSession(Session.CLIENT_ACKNOWLEDGE);
-      this.queue = session.createQueue(queue);
-      producer = session.createProducer(this.queue);
-      producer.setDeliveryMode(DeliveryMode.PERSISTENT);
+      for (String queue : queues) {
+        MessageProducer producer = session.createProducer(session.createQueue(queue));
+        producer.setDeliveryMode(DeliveryMode.PERSISTENT);
+        producers.add(producer);
+      }
+      consumers = new MessageConsumer[queues.size()];
       connection.start();
     }
 
     @Override
     public void enqueue() {
+      current = (current + 1) % producers.size();
       try {
-        producer.send(message(body));
+        producers.get(current).send(message(body));
       } catch (JMSException e) {
         throw new IllegalStateException(e);
       }
@@ -81,19 +101,21 @@ final class JmsQueues implements QueueSystem {
     public CompletableFuture<Void> send(byte[] content) {
       CompletableFuture<Void> confirmed = new CompletableFuture<>();
       try {
-        producer.send(
-            message(content),
-            new CompletionListener() {
-              @Override
-              public void onCompletion(Message message) {
-                confirmed.complete(null);
-              }
+        producers
+            .get(current)
+            .send(
+                message(content),
+                new CompletionListener() {
+                  @Override
+                  public void onCompletion(Message message) {
+                    confirmed.complete(null);
+                  }
 
-              @Override
-              public void onException(Message message, Exception failure) {
-                confirmed.completeExceptionally(failure);
-              }
-            });
+                  @Override
+                  public void onException(Message message, Exception failure) {
+                    confirmed.completeExceptionally(failure);
+                  }
+                });
       } catch (JMSException e) {
         throw new IllegalStateException(e);
       }
@@ -109,10 +131,10 @@ final class JmsQueues implements QueueSystem {
     @Override
     public Optional<byte[]> take() {
       try {
-        if (consumer == null) {
-          consumer = session.createConsumer(queue);
+        if (consumers[current] == null) {
+          consumers[current] = session.createConsumer(producers.get(current).getDestination());
         }
-        BytesMessage message = (BytesMessage) consumer.receive(RECEIVE_MILLIS);
+        BytesMessage message = (BytesMessage) consumers[current].receive(RECEIVE_MILLIS);
         if (message == null) {
           return Optional.empty();
         }

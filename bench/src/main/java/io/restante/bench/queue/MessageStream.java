@@ -2,6 +2,7 @@ package io.restante.bench.queue;
 
 import io.restante.bench.Client;
 import io.restante.bench.Load;
+import io.restante.bench.Servers;
 import io.restante.bench.Texts;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -10,34 +11,57 @@ import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Supplier;
+import java.util.function.IntFunction;
 
 /**
  * One round of a producer and a consumer that work at the same time, each on its own connection.
  * Each body starts with a number. The round fails unless each number arrives exactly once.
  */
-final class MessageStream {
-  /** The greatest number of unconfirmed sends, and the prefetch of the consumer. */
-  static final int WINDOW = 16;
+public final class MessageStream {
+  /** The window of the case {@code stream}. */
+  static final int SHORT = 16;
 
-  /** The greatest number of messages that are sent and not acknowledged. Both windows fit in it. */
-  private static final int BACKLOG = 4 * WINDOW;
+  /** The window of the case {@code long-stream}. */
+  public static final int LONG = 256;
 
-  private final Semaphore window = new Semaphore(WINDOW);
-  private final Semaphore backlog = new Semaphore(BACKLOG);
+  /** So many windows of messages may be sent and not acknowledged. */
+  private static final int BACKLOG = 4;
+
+  private final int size;
+  private final Semaphore window;
+  private final Semaphore backlog;
   private final AtomicInteger sent = new AtomicInteger();
   private final BitSet received = new BitSet();
   private final byte[] body = Texts.ascii(QueueSystem.TEXT);
   private volatile boolean sending = true;
   private volatile Throwable sendFailure;
 
-  private MessageStream() {}
+  private MessageStream(int size) {
+    this.size = size;
+    this.window = new Semaphore(size);
+    this.backlog = new Semaphore(BACKLOG * size);
+  }
 
-  /** Runs a round. The messages that are still under way after the time do not count. */
-  static Load run(Duration time, Supplier<StreamSession> sessions) {
-    MessageStream stream = new MessageStream();
+  /** Runs a round on a queue of Restante, with Qpid JMS. */
+  public static Load run(Duration time, int window, Servers servers, String queue) {
+    return run(time, window, prefetch -> JmsQueues.of(servers, prefetch).open(queue));
+  }
+
+  /**
+   * Runs a round. The messages that are still under way after the time do not count.
+   *
+   * @param window the greatest number of unconfirmed sends, and the prefetch of the consumer
+   * @param sessions opens a connection with a prefetch
+   */
+  static Load run(Duration time, int window, IntFunction<StreamSession> sessions) {
+    MessageStream stream = new MessageStream(window);
     return Load.closed(
-        2, time, i -> i == 0 ? stream.consumer(sessions.get()) : stream.producer(sessions.get()));
+        2,
+        time,
+        i ->
+            i == 0
+                ? stream.consumer(sessions.apply(window))
+                : stream.producer(sessions.apply(window)));
   }
 
   private Client producer(StreamSession session) {
@@ -46,7 +70,7 @@ final class MessageStream {
         () -> {
           sending = false;
           try (session) {
-            acquire(window, WINDOW, "The last sends were not confirmed.");
+            acquire(window, size, "The last sends were not confirmed.");
           }
         });
   }

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,13 +49,18 @@ final class RabbitMqQueues implements QueueSystem, AutoCloseable {
     factory.setSharedExecutor(deliveryThreads);
   }
 
-  /** Waits until the server has started, and creates queues. */
+  /** Waits until the server has started, and creates quorum queues. */
   void awaitReady(List<String> queues) {
     factory.setPort(server.awaitPort());
+    make(queues, "quorum");
+  }
+
+  /** Creates durable queues of the type {@code quorum} or {@code classic}. */
+  void make(List<String> queues, String type) {
     try (Connection connection = factory.newConnection();
         Channel channel = connection.createChannel()) {
       for (String queue : queues) {
-        channel.queueDeclare(queue, true, false, false, Map.of("x-queue-type", "quorum"));
+        channel.queueDeclare(queue, true, false, false, Map.of("x-queue-type", type));
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -70,17 +76,17 @@ final class RabbitMqQueues implements QueueSystem, AutoCloseable {
 
   @Override
   public QueueSession open(String queue) {
-    return open(queue, 1);
+    return open(List.of(queue), 1);
   }
 
   /**
-   * Opens a connection to a queue.
+   * Opens a connection that stores each message in the next queue, and receives from that one.
    *
    * @param prefetch the greatest number of messages that it has received and not acknowledged
    */
-  StreamSession open(String queue, int prefetch) {
+  StreamSession open(List<String> queues, int prefetch) {
     try {
-      return new AmqpSession(factory.newConnection(), queue, prefetch);
+      return new AmqpSession(factory.newConnection(), queues, prefetch);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (TimeoutException e) {
@@ -101,12 +107,13 @@ final class RabbitMqQueues implements QueueSystem, AutoCloseable {
         new ConcurrentSkipListMap<>();
     private final Connection connection;
     private final Channel channel;
-    private final String queue;
-    private boolean consuming;
+    private final List<String> queues;
+    private final Map<String, String> consumerTags = new HashMap<>();
+    private int current;
 
-    AmqpSession(Connection connection, String queue, int prefetch) throws IOException {
+    AmqpSession(Connection connection, List<String> queues, int prefetch) throws IOException {
       this.connection = connection;
-      this.queue = queue;
+      this.queues = queues;
       channel = connection.createChannel();
       channel.confirmSelect();
       channel.addConfirmListener(
@@ -136,7 +143,7 @@ final class RabbitMqQueues implements QueueSystem, AutoCloseable {
 
     private void publish(byte[] content) {
       try {
-        channel.basicPublish("", queue, MessageProperties.PERSISTENT_BASIC, content);
+        channel.basicPublish("", queues.get(current), MessageProperties.PERSISTENT_BASIC, content);
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }
@@ -144,6 +151,7 @@ final class RabbitMqQueues implements QueueSystem, AutoCloseable {
 
     @Override
     public void enqueue() {
+      current = (current + 1) % queues.size();
       publish(body);
       try {
         channel.waitForConfirmsOrDie(CONFIRM_MILLIS);
@@ -160,10 +168,12 @@ final class RabbitMqQueues implements QueueSystem, AutoCloseable {
     @Override
     public Optional<byte[]> take() {
       try {
-        if (!consuming) {
-          channel.basicConsume(
-              queue, false, (tag, delivery) -> deliveries.add(delivery), tag -> {});
-          consuming = true;
+        String queue = queues.get(current);
+        if (!consumerTags.containsKey(queue)) {
+          consumerTags.put(
+              queue,
+              channel.basicConsume(
+                  queue, false, (tag, delivery) -> deliveries.add(delivery), tag -> {}));
         }
         Delivery delivery = deliveries.poll(RECEIVE_MILLIS, TimeUnit.MILLISECONDS);
         if (delivery == null) {
@@ -179,9 +189,13 @@ final class RabbitMqQueues implements QueueSystem, AutoCloseable {
       }
     }
 
+    /** A close alone may drop the last acknowledgements, and their messages would come again. */
     @Override
     public void close() {
       try {
+        for (String tag : consumerTags.values()) {
+          channel.basicCancel(tag);
+        }
         connection.close();
       } catch (IOException e) {
         throw new UncheckedIOException(e);

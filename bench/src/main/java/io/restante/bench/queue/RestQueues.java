@@ -15,8 +15,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -130,6 +132,20 @@ public final class RestQueues implements QueueSystem {
     Load.times(4, messages / Session.BATCH, i -> batchEnqueuer(queue));
   }
 
+  /** Waits until all acknowledgements of a queue are committed. Fails if messages remain. */
+  public void awaitEmpty(String queue) {
+    try (Session session = open(connect(), queue)) {
+      long start = System.nanoTime();
+      while (session.stored() > 0) {
+        if (System.nanoTime() - start > QueueClient.PATIENCE.toNanos()) {
+          throw new IllegalStateException(
+              "Restante still has " + session.stored() + " messages that were acknowledged.");
+        }
+        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
+      }
+    }
+  }
+
   /** Opens a connection that acknowledges each delivery in the request of the next receive. */
   public QueueSession openWithAcks(String queue) {
     return openWithAcks(queue, () -> "");
@@ -168,7 +184,7 @@ public final class RestQueues implements QueueSystem {
    * Opens a connection that stores each message in a random one of the queues {@code <prefix>0},
    * {@code <prefix>1} and so on, and then receives from the same queue.
    */
-  public QueueSession openAny(String prefix, int queues, int seed) {
+  public QueueSession openAny(String prefix, int queues, long seed) {
     Random random = new Random(seed);
     HttpConnection connection = connect();
     return new QueueSession() {

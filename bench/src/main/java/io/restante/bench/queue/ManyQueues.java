@@ -1,0 +1,62 @@
+package io.restante.bench.queue;
+
+import io.restante.bench.Client;
+import io.restante.bench.Load;
+import io.restante.bench.Servers;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+
+/** The load of the case {@code many-queues}: the life of single messages, in 10,000 queues. */
+public final class ManyQueues {
+  private static final int QUEUES = 10_000;
+  private static final int CLIENTS = 64;
+  private static final String PREFIX = "many-";
+
+  private ManyQueues() {}
+
+  /** Runs rounds of the load on one system. */
+  public interface Rounds {
+    Load run(Duration time);
+  }
+
+  /** Creates the queues in Restante. Each client then uses a random one over REST. */
+  public static Rounds of(Servers servers) {
+    servers.grantConsume();
+    RestQueues rest = servers.queues();
+    rest.make(PREFIX, QUEUES);
+    return time ->
+        Load.closed(
+            CLIENTS, time, i -> QueueClient.life(rest.openAny(PREFIX, QUEUES, System.nanoTime())));
+  }
+
+  /**
+   * Gives each client of a broker its own share of the queues. Its connection and its consumers
+   * stay open until the broker stops, because brokers are slow to open them.
+   */
+  static Rounds of(Function<List<String>, QueueSession> open) {
+    List<Client> clients =
+        IntStream.range(0, CLIENTS)
+            .mapToObj(i -> QueueClient.life(open.apply(names(i, CLIENTS))))
+            .toList();
+    Load.closed(CLIENTS, Duration.ofHours(1), i -> visitAll(clients.get(i)));
+    return time -> Load.closed(CLIENTS, time, i -> Client.of(clients.get(i)::work, () -> {}));
+  }
+
+  static List<String> names() {
+    return names(0, 1);
+  }
+
+  private static List<String> names(int first, int step) {
+    return IntStream.iterate(first, i -> i < QUEUES, i -> i + step)
+        .mapToObj(i -> PREFIX + i)
+        .toList();
+  }
+
+  private static Client visitAll(Client client) {
+    AtomicInteger left = new AtomicInteger(QUEUES / CLIENTS + 1);
+    return Client.whileTrue(() -> left.getAndDecrement() > 0, Client.of(client::work, () -> {}));
+  }
+}
