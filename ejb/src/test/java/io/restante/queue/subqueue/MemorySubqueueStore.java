@@ -3,6 +3,7 @@ package io.restante.queue.subqueue;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.database.Rows;
+import io.restante.database.UnionAll;
 import io.restante.queue.Subqueue;
 import io.restante.queue.message.QueueMessage;
 import java.sql.SQLException;
@@ -50,7 +51,7 @@ final class MemorySubqueueStore extends SubqueueStore {
 
   @Override
   public List<Placed> messages(long queueId, List<Range> ranges, long largest) {
-    assertThat(ranges).hasSizeBetween(1, MAX_RANGES);
+    assertThat(ranges).hasSizeBetween(1, UnionAll.MAX_PARTS);
     return counted(
         ranges.stream()
             .flatMap(
