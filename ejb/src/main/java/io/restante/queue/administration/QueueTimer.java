@@ -52,7 +52,8 @@ public class QueueTimer {
         queues.stream().map(queue -> sweep(queue, FEW)).toList();
     for (int i = 0; i < queues.size(); i++) {
       QueueEntry queue = queues.get(i);
-      if (first.get(i).join() >= FEW) {
+      // A command that meets busy messages reports one less than its limit.
+      if (first.get(i).join() >= FEW - 1) {
         BoundedSweep.run(limit -> sweep(queue, limit).join(), BATCHES);
       }
     }

@@ -23,6 +23,10 @@ import java.util.function.Function;
  */
 final class QueueMemory implements RememberedStates.State {
   private static final long MAX_BODY_BYTES = 4 << 20;
+
+  /** Each batch with a receive passes over all of these messages. */
+  private static final int MAX_UNREAD = 2_048;
+
   private static final int MAX_LEASED = 10_000;
   private static final int MESSAGE_BYTES = 500;
   private static final int EMPTY_BYTES = 500;
@@ -69,7 +73,7 @@ final class QueueMemory implements RememberedStates.State {
   /** Includes a new message that is leased in the order of arrival. */
   void add(QueueMessage message, EncryptedBody body) {
     if (knowsUnread && next == null) {
-      if (bodyBytes + message.bytes() <= MAX_BODY_BYTES) {
+      if (unread.size() < MAX_UNREAD && bodyBytes + message.bytes() <= MAX_BODY_BYTES) {
         unread.add(new Known(message, body));
         bodyBytes += message.bytes();
       } else {
