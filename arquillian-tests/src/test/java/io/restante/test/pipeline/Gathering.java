@@ -80,7 +80,7 @@ final class Gathering {
     return new Gathering(
         own,
         "queue",
-        "SELECT c.queue_id FROM queue_counter c JOIN queue q ON q.id = c.queue_id"
+        "SELECT c.queue_id FROM /* test */ queue_counter c JOIN /* test */ queue q ON q.id = c.queue_id"
             + " JOIN domain d ON d.id = q.domain_id WHERE d.name = ? AND q.name = ? FOR UPDATE",
         List.of(queue.domain(), queue.name()),
         first);

@@ -8,6 +8,7 @@ import io.restante.test.harness.FaultServer;
 import io.restante.test.harness.Management;
 import io.restante.test.harness.OnFaultServer;
 import io.restante.test.harness.OwnServer;
+import io.restante.test.harness.Reply;
 import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.queue.RestQueue.Given;
@@ -61,7 +62,6 @@ class HotStatementsIT {
           "delete the samples of deleted resources");
 
   private static final int FILLING = 1_000;
-  private static final String QUEUE_TIMER = "apply due transitions of messages";
 
   /**
    * Parts of statements that timers send at least every ten seconds. The test waits for them, so
@@ -124,6 +124,7 @@ class HotStatementsIT {
   private static RestQueue competing;
   private static RestQueue strict;
   private static RestQueue empty;
+  private static List<RestQueue> pair;
   private static OwnServer own;
   private static String sent;
   private static Collection<HotStatement> statements;
@@ -169,7 +170,7 @@ class HotStatementsIT {
     OLD_ROWS.forEach(own::executeBesideTheNodes);
     use(fixture, mailbox);
     useQueues();
-    useSeveralQueues(fixture);
+    useSeveralQueues();
     topics.use();
     records.use();
     dueWork.use();
@@ -320,6 +321,7 @@ class HotStatementsIT {
     competing = RestQueue.in(fixture, Map.of("maxInFlightMessages", 10_000));
     strict = RestQueue.in(fixture, Map.of("ordering", "STRICT_PER_KEY", "maxAttempts", 1));
     empty = RestQueue.in(fixture, Map.of());
+    pair = List.of(RestQueue.in(fixture, Map.of()), RestQueue.in(fixture, Map.of()));
     for (int from = 0; from < FILLING; from += 100) {
       int first = from;
       competing.enqueueAll(IntStream.range(0, 100).mapToObj(i -> "m" + (first + i)).toList());
@@ -373,25 +375,27 @@ class HotStatementsIT {
   /**
    * Receives from two queues in one batch. The node has forgotten them, and their timers are due.
    */
-  private static void useSeveralQueues(TestDomain fixture) {
-    List<RestQueue> queues =
-        List.of(RestQueue.in(fixture, Map.of()), RestQueue.in(fixture, Map.of()));
-    for (RestQueue queue : queues) {
+  private static void useSeveralQueues() {
+    for (RestQueue queue : pair) {
       queue.enqueueAll(IntStream.range(0, 21).mapToObj(i -> "m" + i).toList());
       queue.settle(
           "ack",
           RestQueue.deliveries(queue.receive(Map.of("maxMessages", 20))).toArray(Given[]::new));
     }
     try (Management management = own.management(0)) {
-      Timers.suspend(management, QUEUE_TIMER);
+      ManyQueuesIT.LOCKING_TASKS.forEach(task -> Timers.suspend(management, task));
       own.executeBesideTheNodes(
           "UPDATE /* test */ queue_counter SET stamp = stamp + 1, first_timer = first_timer - INTERVAL 1 HOUR");
-      Gathering.at(own, queues, "last")
-          .send(
-              List.of(
-                  () -> queues.get(0).receiveAsync(Map.of()),
-                  () -> queues.get(1).receiveAsync(Map.of())));
-      Timers.activate(management, QUEUE_TIMER);
+      List<Reply> replies =
+          Gathering.at(own, pair, "last")
+              .send(
+                  List.of(
+                      () -> pair.get(0).receiveAsync(Map.of()),
+                      () -> pair.get(1).receiveAsync(Map.of())));
+      ManyQueuesIT.LOCKING_TASKS.stream()
+          .filter(task -> !OF_ALL_RESOURCES.contains(task))
+          .forEach(task -> Timers.activate(management, task));
+      assertThat(replies).map(reply -> RestQueue.deliveries(reply).get(0).id()).containsOnly("m20");
     }
   }
 

@@ -24,6 +24,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,10 +36,15 @@ class ManyQueuesIT {
   private static final String TIMER = "apply due transitions of messages";
   private static final int MANY = 64;
 
+  /** These tasks lock queues, which a batch would then leave out. */
+  static final List<String> LOCKING_TASKS =
+      List.of(TIMER, "count the backlogs of queues", "compare counters with rows");
+
   private static OwnServer own;
   private static Management management;
 
   private final TestDomain domain = TestDomain.newDomain(own.admin(0));
+  private final List<RestQueue> created = new ArrayList<>();
 
   /** What the node knows of the queues when the receives come. */
   enum Start {
@@ -49,16 +55,22 @@ class ManyQueuesIT {
   }
 
   @BeforeAll
-  static void suspendTimer() {
+  static void suspendTasks() {
     own = FaultServer.running();
     management = own.management(0);
-    Timers.suspend(management, TIMER);
+    LOCKING_TASKS.forEach(task -> Timers.suspend(management, task));
   }
 
   @AfterAll
-  static void activateTimer() {
-    Timers.activate(management, TIMER);
+  static void activateTasks() {
+    LOCKING_TASKS.forEach(task -> Timers.activate(management, task));
     management.close();
+  }
+
+  /** Other tests count the rows that the timers of this server read. */
+  @AfterEach
+  void deleteQueues() {
+    created.forEach(queue -> queue.delete(true).expect(204));
   }
 
   @ParameterizedTest
@@ -115,7 +127,10 @@ class ManyQueuesIT {
   }
 
   private List<RestQueue> queues(int count) {
-    return Stream.generate(() -> RestQueue.in(domain, Map.of())).limit(count).toList();
+    List<RestQueue> queues =
+        Stream.generate(() -> RestQueue.in(domain, Map.of())).limit(count).toList();
+    created.addAll(queues);
+    return queues;
   }
 
   private List<String> statementsOfReceives(List<RestQueue> queues, Start start)
