@@ -147,6 +147,8 @@ class ManyQueuesIT {
     Function<RestQueue, Supplier<CompletableFuture<Reply>>> receive =
         queue -> () -> queue.receiveAsync(Map.of("requestId", "gathered", "leaseSeconds", 300));
     List<Reply> replies;
+    // MariaDB also opens the file, which an earlier test may have deleted with its directory.
+    own.administerDatabase("SET GLOBAL general_log_file = DEFAULT");
     own.administerDatabase("TRUNCATE mysql.general_log");
     own.administerDatabase("SET GLOBAL log_output = 'TABLE', GLOBAL general_log = ON");
     try {
