@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 final class Settlements {
   private static final int BATCH = 100;
 
-  /** While so many commands have no answer, further acknowledgements gather for the next one. */
+  /** With this number of unanswered commands, acknowledgements gather for the next command. */
   private static final int BUSY = 2;
 
   private final Holder holder;

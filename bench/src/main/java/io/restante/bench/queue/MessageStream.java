@@ -24,7 +24,7 @@ public final class MessageStream {
   /** The window of the case {@code long-stream}. */
   public static final int LONG = 256;
 
-  /** So many windows of messages may be sent and not acknowledged. */
+  /** The number of windows of messages that may be sent and not acknowledged. */
   private static final int BACKLOG = 4;
 
   private final int size;

@@ -25,7 +25,7 @@ public class QueueTimer {
   private static final int QUEUES = 1_000;
   private static final int BATCHES = 20;
 
-  /** So many first commands, each with the limit {@link #FEW}, fill a batch of the default size. */
+  /** This number of commands with the limit {@link #FEW} fills a batch of the default size. */
   private static final int TOGETHER = 32;
 
   private static final int FEW = 8;
