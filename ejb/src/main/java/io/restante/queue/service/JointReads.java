@@ -1,11 +1,11 @@
 package io.restante.queue.service;
 
 import io.restante.body.EncryptedBody;
-import io.restante.database.UnionAll;
 import io.restante.queue.message.MessageKey;
 import io.restante.queue.message.QueueMessage;
 import io.restante.queue.store.MessageChanges;
 import io.restante.queue.store.TimerStore;
+import io.restante.queue.store.UnionAll;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;

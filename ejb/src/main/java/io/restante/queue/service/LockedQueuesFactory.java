@@ -7,6 +7,7 @@ import io.restante.failure.FailureDetails;
 import io.restante.idempotency.StoredReceiveStore;
 import io.restante.queue.intake.GateStore;
 import io.restante.queue.intake.IntakeStore;
+import io.restante.queue.message.QueueConfig;
 import io.restante.queue.store.MessageEncryption;
 import io.restante.queue.store.MessageListStore;
 import io.restante.queue.store.MessageStore;

@@ -3,6 +3,7 @@ package io.restante.queue.service;
 import io.restante.error.NotFoundException;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.QueuePolicy;
+import io.restante.queue.message.QueueConfig;
 import io.restante.queue.store.MessageRetention;
 import io.restante.queue.store.QueueEntry;
 import io.restante.queue.store.QueueStore;

@@ -3,7 +3,6 @@ package io.restante.queue.store;
 import io.restante.database.JsonList;
 import io.restante.database.Row;
 import io.restante.database.Sql;
-import io.restante.database.UnionAll;
 import io.restante.queue.message.MessageKey;
 import io.restante.queue.message.QueueMessage;
 import jakarta.enterprise.context.ApplicationScoped;

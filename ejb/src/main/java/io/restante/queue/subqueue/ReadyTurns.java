@@ -1,7 +1,6 @@
 package io.restante.queue.subqueue;
 
 import io.restante.body.EncryptedBody;
-import io.restante.database.UnionAll;
 import io.restante.queue.MessageState;
 import io.restante.queue.Subqueue;
 import io.restante.queue.message.ContradictionException;
@@ -9,6 +8,7 @@ import io.restante.queue.message.QueueMessage;
 import io.restante.queue.store.MessageBodies;
 import io.restante.queue.store.ReadyMessages;
 import io.restante.queue.store.ReadyMessages.Amount;
+import io.restante.queue.store.UnionAll;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -3,9 +3,9 @@ package io.restante.queue.subqueue;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.database.Rows;
-import io.restante.database.UnionAll;
 import io.restante.queue.Subqueue;
 import io.restante.queue.message.QueueMessage;
+import io.restante.queue.store.UnionAll;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;

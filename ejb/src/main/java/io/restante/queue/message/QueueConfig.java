@@ -1,4 +1,4 @@
-package io.restante.queue.service;
+package io.restante.queue.message;
 
 import io.restante.config.Settings;
 import jakarta.enterprise.context.ApplicationScoped;

@@ -1,5 +1,6 @@
-package io.restante.database;
+package io.restante.queue.store;
 
+import io.restante.database.Sql;
 import jakarta.persistence.EntityManager;
 import java.util.ArrayList;
 import java.util.Collections;
