@@ -159,14 +159,19 @@ final class BuildComparison {
       case "pages" -> pages(servers.queues(), form);
       case "sends" -> sends(servers, form, form.connections());
       case "one-client" -> sends(servers, form, 1);
-      case "long-stream" ->
-          Lives.of(MessageStream.run(form.round(), MessageStream.LONG, servers, STREAM));
+      case "long-stream" -> stream(servers, form);
       default -> {
         CompletableFuture<Lives> queues =
             CompletableFuture.supplyAsync(() -> queues(servers, form, half));
         yield envelopes(servers, form, half, 100).plus(queues.join());
       }
     };
+  }
+
+  private static Lives stream(Servers servers, BenchForm form) {
+    Load load = MessageStream.run(form.round(), MessageStream.LONG, servers, STREAM);
+    servers.queues().awaitEmpty(STREAM);
+    return Lives.of(load);
   }
 
   private static Lives pages(RestQueues queues, BenchForm form) {

@@ -276,11 +276,6 @@ public final class LockedQueues implements Participant {
     return queue;
   }
 
-  /** Returns a locked queue, unless it was deleted. Its counters may be inconsistent. */
-  Optional<LockedQueue> find(QueueEntry entry) {
-    return Optional.ofNullable(queues.get(entry.id()));
-  }
-
   /**
    * Reads the earlier messages with the announced ids, unless this transaction has read them. The
    * first run of a batch reads them only if it must refuse a message. If it stores a message whose
