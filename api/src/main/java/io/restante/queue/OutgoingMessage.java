@@ -117,7 +117,7 @@ public record OutgoingMessage(
 
   /** Returns a message with only an id and a JSON payload. */
   public static OutgoingMessage of(QueueAddress queue, String messageId, String payload) {
-    return new OutgoingMessage(queue, messageId, payload, null, null, null, null);
+    return builder(queue, messageId, payload).build();
   }
 
   /** Returns a message with an id and a text, whose type is for example {@code text/xml}. */
@@ -134,106 +134,136 @@ public record OutgoingMessage(
 
   /** Returns this message with a content type. The payload must have the form for this type. */
   public OutgoingMessage withContentType(String contentType) {
-    return new OutgoingMessage(
-        queue,
-        messageId,
-        payload,
-        headers,
-        orderingKey,
-        notBefore,
-        expiresAt,
-        origin,
-        contentType,
-        null,
-        subqueue);
+    return toBuilder().contentType(contentType).amqp(null).build();
   }
 
   /** Returns this message with other headers. */
   public OutgoingMessage withHeaders(Map<String, String> headers) {
-    return new OutgoingMessage(
-        queue,
-        messageId,
-        payload,
-        headers,
-        orderingKey,
-        notBefore,
-        expiresAt,
-        origin,
-        contentType,
-        null,
-        subqueue);
+    return toBuilder().headers(headers).amqp(null).build();
   }
 
   /** Returns this message with an ordering key. */
   public OutgoingMessage withOrderingKey(String orderingKey) {
-    return new OutgoingMessage(
-        queue,
-        messageId,
-        payload,
-        headers,
-        orderingKey,
-        notBefore,
-        expiresAt,
-        origin,
-        contentType,
-        amqp,
-        subqueue);
+    return toBuilder().orderingKey(orderingKey).build();
   }
 
   /** Returns this message with a time before which it is not delivered. */
   public OutgoingMessage withNotBefore(Instant notBefore) {
-    return new OutgoingMessage(
-        queue,
-        messageId,
-        payload,
-        headers,
-        orderingKey,
-        notBefore,
-        expiresAt,
-        origin,
-        contentType,
-        amqp,
-        subqueue);
+    return toBuilder().notBefore(notBefore).build();
   }
 
   /** Returns this message with a time at which it expires. */
   public OutgoingMessage withExpiresAt(Instant expiresAt) {
-    return new OutgoingMessage(
-        queue,
-        messageId,
-        payload,
-        headers,
-        orderingKey,
-        notBefore,
-        expiresAt,
-        origin,
-        contentType,
-        amqp,
-        subqueue);
+    return toBuilder().expiresAt(expiresAt).build();
   }
 
   /** Returns this message with a priority from 0 to 9. The most urgent is 9, and the default 4. */
   public OutgoingMessage withPriority(int priority) {
-    return in(new Subqueue(priority, subqueue.fairnessKey()));
+    return toBuilder().subqueue(new Subqueue(priority, subqueue.fairnessKey())).build();
   }
 
   /** Returns this message with a fairness key, such as the name of a tenant. Keys take turns. */
   public OutgoingMessage withFairnessKey(String fairnessKey) {
-    return in(new Subqueue(subqueue.priority(), fairnessKey));
+    return toBuilder().subqueue(new Subqueue(subqueue.priority(), fairnessKey)).build();
   }
 
-  private OutgoingMessage in(Subqueue other) {
-    return new OutgoingMessage(
-        queue,
-        messageId,
-        payload,
-        headers,
-        orderingKey,
-        notBefore,
-        expiresAt,
-        origin,
-        contentType,
-        amqp,
-        other);
+  /** Returns a builder of a message with these required components. */
+  public static Builder builder(QueueAddress queue, String messageId, String payload) {
+    return new Builder(queue, messageId, payload);
+  }
+
+  /** Returns a builder with the values of this message. */
+  public Builder toBuilder() {
+    return builder(queue, messageId, payload)
+        .headers(headers)
+        .orderingKey(orderingKey)
+        .notBefore(notBefore)
+        .expiresAt(expiresAt)
+        .origin(origin)
+        .contentType(contentType)
+        .amqp(amqp)
+        .subqueue(subqueue);
+  }
+
+  /** Collects the components of a message. {@link OutgoingMessage} describes each of them. */
+  public static final class Builder {
+    private final QueueAddress queue;
+    private final String messageId;
+    private final String payload;
+    private Map<String, String> headers;
+    private String orderingKey;
+    private Instant notBefore;
+    private Instant expiresAt;
+    private MessageOrigin origin;
+    private String contentType;
+    private AmqpForm amqp;
+    private Subqueue subqueue;
+
+    private Builder(QueueAddress queue, String messageId, String payload) {
+      this.queue = queue;
+      this.messageId = messageId;
+      this.payload = payload;
+    }
+
+    public Builder headers(Map<String, String> headers) {
+      this.headers = headers;
+      return this;
+    }
+
+    public Builder orderingKey(String orderingKey) {
+      this.orderingKey = orderingKey;
+      return this;
+    }
+
+    public Builder notBefore(Instant notBefore) {
+      this.notBefore = notBefore;
+      return this;
+    }
+
+    public Builder expiresAt(Instant expiresAt) {
+      this.expiresAt = expiresAt;
+      return this;
+    }
+
+    public Builder origin(MessageOrigin origin) {
+      this.origin = origin;
+      return this;
+    }
+
+    public Builder contentType(String contentType) {
+      this.contentType = contentType;
+      return this;
+    }
+
+    /** Sets the AMQP form. It must match the headers and the content type, or be null. */
+    public Builder amqp(AmqpForm amqp) {
+      this.amqp = amqp;
+      return this;
+    }
+
+    public Builder subqueue(Subqueue subqueue) {
+      this.subqueue = subqueue;
+      return this;
+    }
+
+    /**
+     * Returns the message.
+     *
+     * @throws ValidationFailedException if a component is absent or out of bounds
+     */
+    public OutgoingMessage build() {
+      return new OutgoingMessage(
+          queue,
+          messageId,
+          payload,
+          headers,
+          orderingKey,
+          notBefore,
+          expiresAt,
+          origin,
+          contentType,
+          amqp,
+          subqueue);
+    }
   }
 }

@@ -72,23 +72,7 @@ public record QueuePolicy(
   public static final long LONGEST_RETRY_MILLIS = RetryPolicy.LONGEST_MILLIS;
 
   /** The policy of a queue that is created without one. */
-  public static final QueuePolicy DEFAULT =
-      new QueuePolicy(
-          5,
-          100_000,
-          1L << 30,
-          1_000,
-          64L << 20,
-          300,
-          1_000,
-          300_000,
-          2,
-          RetryJitter.NONE,
-          null,
-          null,
-          QueueOrdering.COMPETING,
-          ParkedHead.CONTINUE,
-          256 << 10);
+  public static final QueuePolicy DEFAULT = builder().build();
 
   private static final int MAX_ATTEMPTS = 1_000;
   private static final int LONGEST_LEASE = 43_200;
@@ -164,33 +148,36 @@ public record QueuePolicy(
 
   /** Returns this policy with a limit for the leased messages of each fairness key. 0 is none. */
   public QueuePolicy withMaxInFlightPerKey(int messages) {
-    return withLimits(messages, maxLeasesPerSecond);
+    return toBuilder().maxInFlightPerKey(messages).build();
   }
 
   /** Returns this policy with a limit for the rate of leases. 0 is none. */
   public QueuePolicy withMaxLeasesPerSecond(double leases) {
-    return withLimits(maxInFlightPerKey, leases);
+    return toBuilder().maxLeasesPerSecond(leases).build();
   }
 
-  private QueuePolicy withLimits(Integer perKey, Double perSecond) {
-    return new QueuePolicy(
-        maxAttempts,
-        maxStoredMessages,
-        maxStoredBytes,
-        maxInFlightMessages,
-        maxInFlightBytes,
-        maxLeaseSeconds,
-        retryBaseMillis,
-        retryMaxMillis,
-        retryFactor,
-        retryJitter,
-        maxDeadLetterMessages,
-        maxDeadLetterBytes,
-        ordering,
-        parkedHead,
-        payloadLimitBytes,
-        perKey,
-        perSecond);
+  /** Returns a builder with the values of {@link #DEFAULT}. */
+  public static Builder builder() {
+    return new Builder();
+  }
+
+  /** Returns a builder with the values of this policy. */
+  public Builder toBuilder() {
+    return builder()
+        .maxAttempts(maxAttempts)
+        .maxStoredMessages(maxStoredMessages)
+        .maxStoredBytes(maxStoredBytes)
+        .maxInFlightMessages(maxInFlightMessages)
+        .maxInFlightBytes(maxInFlightBytes)
+        .maxLeaseSeconds(maxLeaseSeconds)
+        .retry(retry())
+        .maxDeadLetterMessages(maxDeadLetterMessages)
+        .maxDeadLetterBytes(maxDeadLetterBytes)
+        .ordering(ordering)
+        .parkedHead(parkedHead)
+        .payloadLimitBytes(payloadLimitBytes)
+        .maxInFlightPerKey(maxInFlightPerKey)
+        .maxLeasesPerSecond(maxLeasesPerSecond);
   }
 
   /** Returns the greatest number of parked messages. */
@@ -260,6 +247,122 @@ public record QueuePolicy(
   @SuppressWarnings("InlineMeSuggester")
   public Duration drawDelay(int attempts, RandomGenerator random) {
     return retry().randomDelay(attempts, random);
+  }
+
+  /** Collects the components of a policy. {@link QueuePolicy} describes each of them. */
+  public static final class Builder {
+    private int maxAttempts = 5;
+    private long maxStoredMessages = 100_000;
+    private long maxStoredBytes = 1L << 30;
+    private long maxInFlightMessages = 1_000;
+    private long maxInFlightBytes = 64L << 20;
+    private int maxLeaseSeconds = 300;
+    private RetryPolicy retry = RetryPolicy.DEFAULT;
+    private Long maxDeadLetterMessages;
+    private Long maxDeadLetterBytes;
+    private QueueOrdering ordering = QueueOrdering.COMPETING;
+    private ParkedHead parkedHead = ParkedHead.CONTINUE;
+    private int payloadLimitBytes = 256 << 10;
+    private Integer maxInFlightPerKey;
+    private Double maxLeasesPerSecond;
+
+    private Builder() {}
+
+    public Builder maxAttempts(int maxAttempts) {
+      this.maxAttempts = maxAttempts;
+      return this;
+    }
+
+    public Builder maxStoredMessages(long maxStoredMessages) {
+      this.maxStoredMessages = maxStoredMessages;
+      return this;
+    }
+
+    public Builder maxStoredBytes(long maxStoredBytes) {
+      this.maxStoredBytes = maxStoredBytes;
+      return this;
+    }
+
+    public Builder maxInFlightMessages(long maxInFlightMessages) {
+      this.maxInFlightMessages = maxInFlightMessages;
+      return this;
+    }
+
+    public Builder maxInFlightBytes(long maxInFlightBytes) {
+      this.maxInFlightBytes = maxInFlightBytes;
+      return this;
+    }
+
+    public Builder maxLeaseSeconds(int maxLeaseSeconds) {
+      this.maxLeaseSeconds = maxLeaseSeconds;
+      return this;
+    }
+
+    public Builder retry(RetryPolicy retry) {
+      this.retry = retry;
+      return this;
+    }
+
+    public Builder maxDeadLetterMessages(Long maxDeadLetterMessages) {
+      this.maxDeadLetterMessages = maxDeadLetterMessages;
+      return this;
+    }
+
+    public Builder maxDeadLetterBytes(Long maxDeadLetterBytes) {
+      this.maxDeadLetterBytes = maxDeadLetterBytes;
+      return this;
+    }
+
+    public Builder ordering(QueueOrdering ordering) {
+      this.ordering = ordering;
+      return this;
+    }
+
+    public Builder parkedHead(ParkedHead parkedHead) {
+      this.parkedHead = parkedHead;
+      return this;
+    }
+
+    public Builder payloadLimitBytes(int payloadLimitBytes) {
+      this.payloadLimitBytes = payloadLimitBytes;
+      return this;
+    }
+
+    public Builder maxInFlightPerKey(Integer maxInFlightPerKey) {
+      this.maxInFlightPerKey = maxInFlightPerKey;
+      return this;
+    }
+
+    public Builder maxLeasesPerSecond(Double maxLeasesPerSecond) {
+      this.maxLeasesPerSecond = maxLeasesPerSecond;
+      return this;
+    }
+
+    /**
+     * Returns the policy.
+     *
+     * @throws ValidationFailedException if a component is out of bounds, or contradicts another one
+     */
+    public QueuePolicy build() {
+      return new QueuePolicy(
+          maxAttempts,
+          maxStoredMessages,
+          maxStoredBytes,
+          maxInFlightMessages,
+          maxInFlightBytes,
+          maxLeaseSeconds,
+          retry.baseMillis(),
+          retry.maxMillis(),
+          retry.factor(),
+          retry.jitter(),
+          maxDeadLetterMessages,
+          maxDeadLetterBytes,
+          ordering,
+          parkedHead,
+          payloadLimitBytes,
+          maxInFlightPerKey,
+          maxLeasesPerSecond);
+    }
   }
 
   private static void requireWithin(String field, long value, long min, long max) {

@@ -3,6 +3,7 @@ package io.restante.queue;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.restante.content.AmqpForm;
 import io.restante.error.ValidationFailedException;
 import java.time.Instant;
 import java.util.Map;
@@ -29,6 +30,28 @@ class OutgoingMessageTest {
     assertThatThrownBy(() -> message(null, instant))
         .isInstanceOf(ValidationFailedException.class)
         .hasMessageStartingWith("expiresAt ");
+  }
+
+  @Test
+  void builderKeepsEachComponentAndNewContentDropsTheAmqpForm() {
+    OutgoingMessage all =
+        new OutgoingMessage(
+            QueueAddress.of("q"),
+            "m",
+            "\"a\"",
+            Map.of("h", "v"),
+            "k",
+            Instant.EPOCH,
+            Instant.EPOCH.plusSeconds(1),
+            new MessageOrigin("o", 1),
+            "text/plain",
+            new AmqpForm(new byte[1]),
+            new Subqueue(7, "tenant"));
+
+    assertThat(all.toBuilder().build()).isEqualTo(all);
+    assertThat(all.withOrderingKey("other").amqp()).isEqualTo(all.amqp());
+    assertThat(all.withHeaders(Map.of()).amqp()).isNull();
+    assertThat(all.withContentType("text/xml").amqp()).isNull();
   }
 
   @Test

@@ -152,4 +152,52 @@ class QueuePolicyTest {
         parkedHead,
         d.payloadLimitBytes());
   }
+
+  @Test
+  void builderKeepsEachComponent() {
+    QueuePolicy all =
+        new QueuePolicy(
+            1,
+            20,
+            300,
+            4,
+            500,
+            6,
+            7,
+            8,
+            9,
+            RetryJitter.FULL,
+            10L,
+            11L,
+            QueueOrdering.STRICT_PER_KEY,
+            ParkedHead.BLOCK,
+            12,
+            13,
+            14.0);
+
+    assertThat(all.toBuilder().build()).isEqualTo(all);
+  }
+
+  @Test
+  void builderBeginsWithTheReleasedDefaultsAndChecksTheResult() {
+    assertThat(QueuePolicy.builder().build())
+        .isEqualTo(
+            new QueuePolicy(
+                5,
+                100_000,
+                1L << 30,
+                1_000,
+                64L << 20,
+                300,
+                1_000,
+                300_000,
+                2,
+                RetryJitter.NONE,
+                null,
+                null,
+                QueueOrdering.COMPETING,
+                ParkedHead.CONTINUE,
+                256 << 10));
+    requireRefused("maxAttempts", () -> QueuePolicy.builder().maxAttempts(0).build());
+  }
 }

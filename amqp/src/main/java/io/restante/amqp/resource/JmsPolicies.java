@@ -26,30 +26,17 @@ public final class JmsPolicies {
       new RetryPolicy(
           0, RetryPolicy.DEFAULT.maxMillis(), RetryPolicy.DEFAULT.factor(), RetryJitter.NONE);
 
-  public static final QueuePolicy QUEUE = queue(QueuePolicy.DEFAULT);
+  public static final QueuePolicy QUEUE =
+      QueuePolicy.builder()
+          .maxAttempts(ATTEMPTS)
+          .maxInFlightMessages(IN_FLIGHT)
+          .retry(AT_ONCE)
+          .payloadLimitBytes(LargeMessages.USUAL_BYTES)
+          .build();
   public static final TopicSettings TOPIC = topic(TopicSettings.DEFAULT);
   public static final GroupSettings GROUP = group(GroupSettings.DEFAULT);
 
   private JmsPolicies() {}
-
-  private static QueuePolicy queue(QueuePolicy usual) {
-    return new QueuePolicy(
-        ATTEMPTS,
-        usual.maxStoredMessages(),
-        usual.maxStoredBytes(),
-        IN_FLIGHT,
-        usual.maxInFlightBytes(),
-        usual.maxLeaseSeconds(),
-        AT_ONCE.baseMillis(),
-        AT_ONCE.maxMillis(),
-        AT_ONCE.factor(),
-        AT_ONCE.jitter(),
-        null,
-        null,
-        usual.ordering(),
-        usual.parkedHead(),
-        LargeMessages.USUAL_BYTES);
-  }
 
   private static TopicSettings topic(TopicSettings usual) {
     return new TopicSettings(

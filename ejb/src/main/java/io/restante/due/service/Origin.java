@@ -42,18 +42,13 @@ public record Origin(
           "must have at most %d entries, because Restante adds its own"
               .formatted(Headers.MOST - headers.size()));
     }
-    return new OutgoingMessage(
-        new QueueAddress(domain, item.queue()),
-        id,
-        item.payload(),
-        all,
-        item.orderingKey(),
-        null,
-        expiresAt,
-        null,
-        item.contentType(),
-        null,
-        item.subqueue());
+    return OutgoingMessage.builder(new QueueAddress(domain, item.queue()), id, item.payload())
+        .headers(all)
+        .orderingKey(item.orderingKey())
+        .expiresAt(expiresAt)
+        .contentType(item.contentType())
+        .subqueue(item.subqueue())
+        .build();
   }
 
   Submission envelope(SendItem.ToMailbox item) {

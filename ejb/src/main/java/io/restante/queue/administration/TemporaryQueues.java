@@ -80,21 +80,11 @@ public class TemporaryQueues {
   }
 
   private static QueuePolicy policy(QueuePolicy usual) {
-    return new QueuePolicy(
-        usual.maxAttempts(),
-        MESSAGES,
-        BYTES,
-        MESSAGES,
-        BYTES,
-        usual.maxLeaseSeconds(),
-        usual.retryBaseMillis(),
-        usual.retryMaxMillis(),
-        usual.retryFactor(),
-        usual.retryJitter(),
-        null,
-        null,
-        usual.ordering(),
-        usual.parkedHead(),
-        usual.payloadLimitBytes());
+    return usual.toBuilder()
+        .maxStoredMessages(MESSAGES)
+        .maxStoredBytes(BYTES)
+        .maxInFlightMessages(MESSAGES)
+        .maxInFlightBytes(BYTES)
+        .build();
   }
 }
