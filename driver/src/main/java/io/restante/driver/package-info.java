@@ -1,6 +1,6 @@
 /**
- * The JDBC driver of Restante's datasource. It opens plain connections of MariaDB Connector/J, and
- * adds what a failover needs. ADR 40 has the reasons.
+ * The JDBC driver of Restante's datasource. It extends the connections of MariaDB Connector/J with
+ * what a failover needs, and saves round trips. ADR 40 and ADR 49 have the reasons.
  *
  * <ul>
  *   <li>{@link io.restante.driver.PrimaryDriver} finds the host that takes writes.

@@ -2,6 +2,7 @@ package io.restante.atomic;
 
 import io.restante.command.ItemsCommand;
 import io.restante.command.UnitOfWork;
+import io.restante.list.Parts;
 import io.restante.pipeline.Decision;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,13 +28,8 @@ record MemberList<T>(String name, List<Decision<ItemsCommand<T>>> parts) {
   /** Returns a list with the command of a batch route for each 100 members. */
   static <M, T> MemberList<T> ofBatch(
       String name, List<M> members, Function<List<M>, ItemsCommand<T>> command) {
-    List<Decision<ItemsCommand<T>>> parts = new ArrayList<>();
-    for (int from = 0; from < members.size(); from += BATCH) {
-      parts.add(
-          Decision.of(
-              command.apply(members.subList(from, Math.min(members.size(), from + BATCH)))));
-    }
-    return new MemberList<>(name, parts);
+    return new MemberList<>(
+        name, Parts.of(members, BATCH).stream().map(command).map(Decision::of).toList());
   }
 
   Stream<ItemsCommand<T>> commands() {

@@ -1,2 +1,2 @@
-/** The audit trail: what administrators did, and what was refused. */
+/** Engine layer. The audit trail: what administrators did, and what was refused. */
 package io.restante.audit;

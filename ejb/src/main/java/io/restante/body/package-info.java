@@ -1,5 +1,5 @@
 /**
- * The bodies of messages and events: their format, their encryption, and the memory for pages of
- * them.
+ * Engine layer. The bodies of messages and events: their format, their encryption, and the memory
+ * for pages of them.
  */
 package io.restante.body;

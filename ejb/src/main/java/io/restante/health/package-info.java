@@ -1,2 +1,2 @@
-/** The readiness of this node. */
+/** Edges layer. The readiness of this node. */
 package io.restante.health;

@@ -1,4 +1,5 @@
 /**
- * Stores the answers to writes, so that a retry with the same Idempotency-Key gets the same one.
+ * Engine layer. Stores the answers to writes, so that a retry with the same Idempotency-Key gets
+ * the same one.
  */
 package io.restante.idempotency;

@@ -1,2 +1,2 @@
-/** Periodic tasks of each node. */
+/** Engine layer. Periodic tasks of each node. */
 package io.restante.job;

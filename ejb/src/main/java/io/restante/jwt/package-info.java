@@ -1,2 +1,5 @@
-/** Verifies tokens of the organisation's identity provider. Without settings, none are accepted. */
+/**
+ * Engine layer. Verifies tokens of the organisation's identity provider. Without settings, none are
+ * accepted.
+ */
 package io.restante.jwt;

@@ -1,2 +1,2 @@
-/** Encryption and hashing, with keys in a file outside the database. */
+/** Platform layer. Encryption and hashing, with keys in a file outside the database. */
 package io.restante.keys;

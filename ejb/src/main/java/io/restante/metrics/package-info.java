@@ -1,2 +1,2 @@
-/** The metrics of this node. */
+/** Platform layer. The metrics of this node. */
 package io.restante.metrics;

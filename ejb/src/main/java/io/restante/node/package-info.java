@@ -1,2 +1,2 @@
-/** This node: how it starts, and which other nodes run on the same database. */
+/** Edges layer. This node: how it starts, and which other nodes run on the same database. */
 package io.restante.node;

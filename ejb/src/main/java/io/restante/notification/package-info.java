@@ -1,4 +1,5 @@
 /**
- * Notifies consumers that wait for a mailbox or a queue, after a commit on this node or on another.
+ * Engine layer. Notifies consumers that wait for a mailbox or a queue, after a commit on this node
+ * or on another.
  */
 package io.restante.notification;

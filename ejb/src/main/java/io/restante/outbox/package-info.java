@@ -1,6 +1,6 @@
 /**
- * The outbox: work that follows a commit. The transaction of a change stores an event, which is
- * carried out after the commit, at least once.
+ * Engine layer. The outbox: work that follows a commit. The transaction of a change stores an
+ * event, which is carried out after the commit, at least once.
  *
  * <p>{@link io.restante.outbox.OutboxDispatch} publishes events to Artemis. For each type, a
  * subclass of {@link io.restante.outbox.EventConsumer} carries them out. If an event fails for

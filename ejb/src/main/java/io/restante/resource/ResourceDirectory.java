@@ -3,6 +3,7 @@ package io.restante.resource;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.restante.error.NotFoundException;
+import io.restante.list.Parts;
 import jakarta.annotation.Resource;
 import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;
@@ -78,8 +79,7 @@ public abstract class ResourceDirectory<A, E extends ResourceDirectory.Entry> {
   /** Removes the entries of resources that any node has deleted or changed. */
   public void forgetChanged() {
     List<Map.Entry<A, E>> known = List.copyOf(entries.asMap().entrySet());
-    for (int from = 0; from < known.size(); from += COMPARED) {
-      List<Map.Entry<A, E>> compared = known.subList(from, Math.min(known.size(), from + COMPARED));
+    for (List<Map.Entry<A, E>> compared : Parts.of(known, COMPARED)) {
       Map<Long, E> present =
           read(compared.stream().map(entry -> entry.getValue().id()).toList()).stream()
               .collect(Collectors.toMap(Entry::id, Function.identity()));

@@ -1,2 +1,2 @@
-/** The clock of the application, and a timer for durations. */
+/** Platform layer. The clock of the application, and a timer for durations. */
 package io.restante.time;

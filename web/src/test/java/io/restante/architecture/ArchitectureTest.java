@@ -42,6 +42,9 @@ import jakarta.persistence.Entity;
 import jakarta.transaction.Transactional;
 import jakarta.transaction.UserTransaction;
 import jakarta.ws.rs.Path;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Paths;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -58,6 +61,22 @@ import java.util.stream.Stream;
 /** The architecture rules for all classes of the modules api, ejb and web. */
 @AnalyzeClasses(packages = "io.restante", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
+  /** The packages of each layer. */
+  private static final Map<String, String> LAYERS =
+      Map.of(
+          "platform",
+          "config content database error format1 http identifier keys list metrics time",
+          "engine",
+          "access audit backoff body command consistency deadletter dispatch encryption "
+              + "failure gauge idempotency installation job jwt notification outbox overview "
+              + "pipeline ratelimit resource sample selector",
+          "kinds",
+          "mailbox queue record retention topic",
+          "edges",
+          "atomic due health inbox node push saga schedule transfer webhook",
+          "web",
+          "amqp web");
+
   private static final Set<Class<?>> DATES =
       Set.of(
           Instant.class,
@@ -134,61 +153,15 @@ class ArchitectureTest {
       layeredArchitecture()
           .consideringAllDependencies()
           .layer("platform")
-          .definedBy(
-              packages(
-                  "config",
-                  "content",
-                  "database",
-                  "error",
-                  "format1",
-                  "http",
-                  "identifier",
-                  "keys",
-                  "metrics",
-                  "time"))
+          .definedBy(packages("platform"))
           .layer("engine")
-          .definedBy(
-              packages(
-                  "access",
-                  "audit",
-                  "backoff",
-                  "body",
-                  "command",
-                  "consistency",
-                  "deadletter",
-                  "dispatch",
-                  "encryption",
-                  "failure",
-                  "gauge",
-                  "idempotency",
-                  "installation",
-                  "job",
-                  "jwt",
-                  "notification",
-                  "outbox",
-                  "overview",
-                  "pipeline",
-                  "ratelimit",
-                  "resource",
-                  "sample",
-                  "selector"))
+          .definedBy(packages("engine"))
           .layer("kinds")
-          .definedBy(packages("mailbox", "queue", "record", "retention", "topic"))
+          .definedBy(packages("kinds"))
           .layer("edges")
-          .definedBy(
-              packages(
-                  "atomic",
-                  "due",
-                  "health",
-                  "inbox",
-                  "node",
-                  "push",
-                  "saga",
-                  "schedule",
-                  "transfer",
-                  "webhook"))
+          .definedBy(packages("edges"))
           .layer("web")
-          .definedBy(packages("amqp", "web"))
+          .definedBy(packages("web"))
           .whereLayer("web")
           .mayNotBeAccessedByAnyLayer()
           .whereLayer("edges")
@@ -198,6 +171,29 @@ class ArchitectureTest {
           .whereLayer("engine")
           .mayOnlyBeAccessedByLayers("web", "edges", "kinds")
           .ensureAllClassesAreContainedInArchitectureIgnoring("io.restante.architecture..");
+
+  /** The packages of all layers lie side by side, so their names do not show the layer. */
+  @ArchTest
+  static void eachPackageOfTheEjbModuleNamesItsLayer(JavaClasses all) throws IOException {
+    var sources = Paths.get("../ejb/src/main/java/io/restante");
+    try (var files = Files.walk(sources)) {
+      assertThat(files.filter(file -> file.endsWith("package-info.java")))
+          .isNotEmpty()
+          .allSatisfy(
+              file ->
+                  assertThat(file)
+                      .content()
+                      .containsIgnoringCase(
+                          layerOf(sources.relativize(file).getName(0).toString()) + " layer."));
+    }
+  }
+
+  private static String layerOf(String feature) {
+    return LAYERS.keySet().stream()
+        .filter(layer -> List.of(LAYERS.get(layer).split(" ")).contains(feature))
+        .findFirst()
+        .orElseThrow();
+  }
 
   /** The upgrade always produces the same schema, so it must not follow changes of other code. */
   @ArchTest
@@ -412,8 +408,10 @@ class ArchitectureTest {
                       (JavaClass c) ->
                           c.getSimpleName().matches(".*(Impl|Manager|Helper|Utils?)"))));
 
-  private static String[] packages(String... names) {
-    return Stream.of(names).map(name -> "io.restante." + name + "..").toArray(String[]::new);
+  private static String[] packages(String layer) {
+    return Stream.of(LAYERS.get(layer).split(" "))
+        .map(name -> "io.restante." + name + "..")
+        .toArray(String[]::new);
   }
 
   private static boolean readsSystemTime(JavaCall<?> call) {

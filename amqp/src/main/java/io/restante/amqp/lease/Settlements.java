@@ -3,6 +3,7 @@ package io.restante.amqp.lease;
 import io.restante.amqp.Conditions;
 import io.restante.amqp.resource.Feed;
 import io.restante.error.RestanteException;
+import io.restante.list.Parts;
 import io.restante.pipeline.Decision;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.Settlement;
@@ -56,10 +57,7 @@ final class Settlements {
   void submit() {
     for (Settlement how : List.copyOf(waiting.keySet())) {
       if (how != Settlement.ACK || running < BUSY || waiting.get(how).size() >= BATCH) {
-        List<Wanted> all = waiting.remove(how);
-        for (int from = 0; from < all.size(); from += BATCH) {
-          submit(how, all.subList(from, Math.min(all.size(), from + BATCH)));
-        }
+        Parts.of(waiting.remove(how), BATCH).forEach(part -> submit(how, part));
       }
     }
   }

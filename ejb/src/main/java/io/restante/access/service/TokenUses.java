@@ -2,6 +2,7 @@ package io.restante.access.service;
 
 import io.restante.database.BoundedSweep;
 import io.restante.job.MaintenanceTask;
+import io.restante.list.Parts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
@@ -38,9 +39,7 @@ public class TokenUses {
 
   void flush() {
     List<Map.Entry<Long, Instant>> noted = List.copyOf(new TreeMap<>(notes).entrySet());
-    for (int from = 0; from < noted.size(); from += BoundedSweep.BATCH_SIZE) {
-      List<Map.Entry<Long, Instant>> batch =
-          noted.subList(from, Math.min(noted.size(), from + BoundedSweep.BATCH_SIZE));
+    for (List<Map.Entry<Long, Instant>> batch : Parts.of(noted, BoundedSweep.BATCH_SIZE)) {
       store.store(batch);
       batch.forEach(use -> notes.remove(use.getKey(), use.getValue()));
     }

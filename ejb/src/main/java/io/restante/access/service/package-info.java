@@ -1,2 +1,4 @@
-/** Principals with their tokens and grants, and the checks of requests against them. */
+/**
+ * Engine layer. Principals with their tokens and grants, and the checks of requests against them.
+ */
 package io.restante.access.service;

@@ -1,2 +1,5 @@
-/** Quarantine, expiry, lists, checks and other work of administrators and timers on mailboxes. */
+/**
+ * Kinds layer. Quarantine, expiry, lists, checks and other work of administrators and timers on
+ * mailboxes.
+ */
 package io.restante.mailbox.administration;

@@ -1,2 +1,2 @@
-/** The tables of mailboxes, envelopes and tombstones, and the encryption of bodies. */
+/** Kinds layer. The tables of mailboxes, envelopes and tombstones, and the encryption of bodies. */
 package io.restante.mailbox.store;

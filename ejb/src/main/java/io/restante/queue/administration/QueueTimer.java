@@ -2,6 +2,7 @@ package io.restante.queue.administration;
 
 import io.restante.command.CommandBus;
 import io.restante.database.BoundedSweep;
+import io.restante.list.Parts;
 import io.restante.queue.service.QueueReader;
 import io.restante.queue.store.QueueEntry;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -39,10 +40,7 @@ public class QueueTimer {
     List<Long> due;
     do {
       due = reader.withDue(after, QUEUES);
-      List<QueueEntry> queues = reader.entries(due);
-      for (int from = 0; from < queues.size(); from += TOGETHER) {
-        sweepTogether(queues.subList(from, Math.min(queues.size(), from + TOGETHER)));
-      }
+      Parts.of(reader.entries(due), TOGETHER).forEach(this::sweepTogether);
       after = due.isEmpty() ? after : due.get(due.size() - 1);
     } while (due.size() == QUEUES);
   }
@@ -52,11 +50,19 @@ public class QueueTimer {
         queues.stream().map(queue -> sweep(queue, FEW)).toList();
     for (int i = 0; i < queues.size(); i++) {
       QueueEntry queue = queues.get(i);
-      // A command that meets busy messages reports one less than its limit.
-      if (first.get(i).join() >= FEW - 1) {
+      if (mayHaveMore(first.get(i).join())) {
         BoundedSweep.run(limit -> sweep(queue, limit).join(), BATCHES);
       }
     }
+  }
+
+  /**
+   * Returns true if the small command may have left due messages. If applications have locked some
+   * of its messages, it reports at most one less than its limit. These messages stay due, so only a
+   * larger batch reaches the messages behind them.
+   */
+  private static boolean mayHaveMore(int swept) {
+    return swept >= FEW - 1;
   }
 
   private CompletableFuture<Integer> sweep(QueueEntry queue, int limit) {

@@ -1,2 +1,5 @@
-/** Dead letters, purges, lists, checks and other work of administrators and timers on queues. */
+/**
+ * Kinds layer. Dead letters, purges, lists, checks and other work of administrators and timers on
+ * queues.
+ */
 package io.restante.queue.administration;

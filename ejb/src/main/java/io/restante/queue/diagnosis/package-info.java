@@ -1,2 +1,2 @@
-/** Why the messages of a queue wait. It only reads, and takes no lock. */
+/** Kinds layer. Why the messages of a queue wait. It only reads, and takes no lock. */
 package io.restante.queue.diagnosis;

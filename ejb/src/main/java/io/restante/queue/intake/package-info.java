@@ -1,5 +1,6 @@
 /**
- * The intake of queues: the messages that applications have committed without the lock of a queue,
- * and the gates that guard them (ADR 56). {@link io.restante.queue.intake.Intake} takes them in.
+ * Kinds layer. The intake of queues: the messages that applications have committed without the lock
+ * of a queue, and the gates that guard them (ADR 56). {@link io.restante.queue.intake.Intake} takes
+ * them in.
  */
 package io.restante.queue.intake;

@@ -1,4 +1,5 @@
 /**
- * Messages and their transitions, and the counters of their queue. Nothing here uses the database.
+ * Kinds layer. Messages and their transitions, and the counters of their queue. Nothing here uses
+ * the database.
  */
 package io.restante.queue.message;

@@ -1,6 +1,7 @@
 package io.restante.queue.service;
 
 import io.restante.body.EncryptedBody;
+import io.restante.list.Parts;
 import io.restante.queue.message.MessageKey;
 import io.restante.queue.message.QueueMessage;
 import io.restante.queue.store.MessageChanges;
@@ -36,8 +37,7 @@ record JointReads(QueueStores stores, MessageChanges changes, Instant now) {
       return;
     }
     changes.write();
-    for (int from = 0; from < due.size(); from += UnionAll.MAX_PARTS) {
-      List<LockedQueue> part = due.subList(from, Math.min(due.size(), from + UnionAll.MAX_PARTS));
+    for (List<LockedQueue> part : Parts.of(due, UnionAll.MAX_PARTS)) {
       Map<Long, Instant> firstTimers = new LinkedHashMap<>();
       part.forEach(queue -> firstTimers.put(id(queue), queue.counters().starts().firstTimer()));
       Map<Long, TimerStore.Due> taken = stores.timers().takeFew(firstTimers, now);

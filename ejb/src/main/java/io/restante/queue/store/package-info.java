@@ -1,2 +1,2 @@
-/** The tables of messages, and the changes that a transaction writes to them. */
+/** Kinds layer. The tables of messages, and the changes that a transaction writes to them. */
 package io.restante.queue.store;

@@ -1,2 +1,2 @@
-/** The administration of topics, and the tasks that remove old events. */
+/** Kinds layer. The administration of topics, and the tasks that remove old events. */
 package io.restante.topic.administration;

@@ -1,5 +1,5 @@
 /**
- * Consumer groups: receive, settle, dead letters, seek.
+ * Kinds layer. Consumer groups: receive, settle, dead letters, seek.
  *
  * <p>Commands change {@link io.restante.topic.group.LockedGroup}: a group that a transaction has
  * locked, with its unfinished events. They read the topic without a lock.

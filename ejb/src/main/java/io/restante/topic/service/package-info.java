@@ -1,5 +1,5 @@
 /**
- * Topics: publish, read, purge and retention.
+ * Kinds layer. Topics: publish, read, purge and retention.
  *
  * <p>Commands change {@link io.restante.topic.service.LockedTopics}: the topics that a transaction
  * has locked, and their new events. Reads take no locks.

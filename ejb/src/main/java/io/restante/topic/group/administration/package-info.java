@@ -1,2 +1,2 @@
-/** The administration of consumer groups, and their maintenance tasks. */
+/** Kinds layer. The administration of consumer groups, and their maintenance tasks. */
 package io.restante.topic.group.administration;

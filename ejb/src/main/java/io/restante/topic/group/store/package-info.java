@@ -1,2 +1,2 @@
-/** The tables of consumer groups. */
+/** Kinds layer. The tables of consumer groups. */
 package io.restante.topic.group.store;
