@@ -27,6 +27,18 @@ import java.util.concurrent.ExecutorService;
  *
  * <p>After a failure or during a back-off there is no receive, until {@link Pushers} passes the row
  * again.
+ *
+ * <p>The row can change at any time, so the methods name three versions of it:
+ *
+ * <ul>
+ *   <li>{@code latest} is the last one that this node has read. It decides when a receive starts.
+ *   <li>{@code begun} is the one with which a receive started. Its leases use this timeout.
+ *   <li>{@code confirmed} is read after the receive, and before the calls. Their results change the
+ *       back-off only if no other call has changed it since.
+ * </ul>
+ *
+ * <p>The lock of the pusher guards the fields that are not final. No statement or call runs under
+ * it.
  */
 final class Pusher {
   private static final Duration LONGEST_WAIT = Duration.ofSeconds(20);
@@ -36,9 +48,14 @@ final class Pusher {
   private final PushSource source;
   private final OutageRules rules = new OutageRules();
 
-  private StoredPush push;
+  private StoredPush latest;
+
+  /** The receive that has not ended, or null. */
   private PushReceive receive;
+
+  /** The calls that run, including their settlements. */
   private int calls;
+
   private boolean ended;
 
   /**
@@ -63,7 +80,7 @@ final class Pusher {
   Pusher(Node node, PushSource source, StoredPush push) {
     this.node = node;
     this.source = source;
-    this.push = push;
+    this.latest = push;
   }
 
   /**
@@ -71,10 +88,10 @@ final class Pusher {
    * harm, because it is read again before a message is sent.
    */
   synchronized void update(StoredPush read) {
-    if (read.backOff().revision() != push.backOff().revision()) {
+    if (read.backOff().revision() != latest.backOff().revision()) {
       cancelReceive();
     }
-    push = read;
+    latest = read;
     rules.follow(read.backOff());
     start();
   }
@@ -84,7 +101,7 @@ final class Pusher {
    * push.
    */
   synchronized boolean runs(StoredPush read) {
-    return !ended && read.isSame(push);
+    return !ended && read.isSame(latest);
   }
 
   /** Leases no more. Calls that run are completed. */
@@ -100,7 +117,7 @@ final class Pusher {
   }
 
   private synchronized void start() {
-    StoredPush begun = push;
+    StoredPush begun = latest;
     int free = begun.row().concurrency() - calls;
     if (ended || receive != null || free <= 0 || !begun.backOff().isDue(node.clock().instant())) {
       return;
@@ -108,7 +125,7 @@ final class Pusher {
     PushReceive next = new PushReceive(node.slots(), node.steps(), () -> onEmpty(begun));
     receive = next;
     var unused =
-        CompletableFuture.completedStage(needsTrial(begun) ? 1 : free)
+        CompletableFuture.completedStage(needsProbe(begun) ? 1 : free)
             .thenComposeAsync(most -> receive(next, begun, most), node.steps())
             .whenCompleteAsync((nothing, failure) -> onEnd(next, failure), node.steps());
   }
@@ -143,7 +160,7 @@ final class Pusher {
     }
   }
 
-  /** Ends a back-off if no message is left for a trial. */
+  /** Ends a back-off if no message is left for a probe. */
   private void onEmpty(StoredPush begun) {
     try {
       if (begun.backOff().isFailing() && node.store().isDrained(begun)) {
@@ -174,7 +191,7 @@ final class Pusher {
                       begun,
                       message,
                       confirmed
-                          .map(present -> call(present, target, message, deadline))
+                          .map(row -> call(row, target, message, deadline))
                           .orElse(CallResult.WITHDRAWN));
                 } catch (RuntimeException failure) {
                   Settling.logUnlessRefused(WORK, failure);
@@ -188,22 +205,22 @@ final class Pusher {
 
   /**
    * Reads the push after the receive, so that no message goes to an earlier URL or is sent during a
-   * back-off. Begins the trial if one is due. Returns nothing if the messages must be released.
+   * back-off. Begins the probe if one is due. Returns nothing if the messages must be released.
    */
   private Optional<StoredPush> confirm(StoredPush begun) {
     try {
       node.ids().readUnlessKnown();
-      Optional<StoredPush> present = node.store().read(begun.row().id()).filter(begun::isSame);
-      follow(present);
+      Optional<StoredPush> stored = node.store().read(begun.row().id()).filter(begun::isSame);
+      follow(stored);
       Optional<StoredPush> unchanged =
-          present.filter(
+          stored.filter(
               read -> read.backOff().revision() == begun.backOff().revision() && !hasEnded());
-      if (unchanged.isEmpty() || !needsTrial(begun)) {
+      if (unchanged.isEmpty() || !needsProbe(begun)) {
         return unchanged.map(read -> begun.with(read.row()));
       }
-      Optional<StoredPush> trial = node.store().beginTrial(begun);
-      trial.ifPresent(this::update);
-      return trial;
+      Optional<StoredPush> probe = node.store().beginTrial(begun);
+      probe.ifPresent(this::update);
+      return probe;
     } catch (RuntimeException failure) {
       Settling.logUnlessRefused(WORK, failure);
       return Optional.empty();
@@ -214,18 +231,18 @@ final class Pusher {
    * Stores a back-off before the message is released, so that no other receive sends it at once.
    */
   private CallResult call(
-      StoredPush begun, PushTarget target, PushedMessage message, Deadline deadline) {
-    OutageRules.Call call = rules.begin(message.number(), begun.backOff());
+      StoredPush confirmed, PushTarget target, PushedMessage message, Deadline deadline) {
+    OutageRules.Call call = rules.begin(message.number(), confirmed.backOff());
     CallResult answer;
-    LeaseRenewal renewal = new LeaseRenewal(node, source, begun, message);
+    LeaseRenewal renewal = new LeaseRenewal(node, source, confirmed, message);
     try (renewal) {
-      String id = node.ids().of(begun.source(), message);
-      answer = node.client().call(new PushCall(begun, target, message, id), deadline);
+      String id = node.ids().of(confirmed.source(), message);
+      answer = node.client().call(new PushCall(confirmed, target, message, id), deadline);
     }
     OutageRules.Verdict verdict = rules.judge(call, answer, node.clock().instant());
     node.client().count(verdict.result());
     try {
-      report(begun, verdict.report());
+      report(confirmed, verdict.report());
     } catch (RuntimeException failure) {
       // The answer still counts for the message.
       Settling.logUnlessRefused(WORK, failure);
@@ -233,18 +250,18 @@ final class Pusher {
     return verdict.result();
   }
 
-  private void report(StoredPush begun, SendReport report) {
-    if (report.equals(SendReport.UNDECIDED) && !needsTrial(begun)) {
+  private void report(StoredPush confirmed, SendReport report) {
+    if (report.equals(SendReport.UNDECIDED) && !needsProbe(confirmed)) {
       return;
     }
-    boolean endsDoubt = report.passed() && Cause.isDoubtful(current().backOff());
-    if (endsDoubt || begun.backOff().isChangedBy(report, node.clock().instant())) {
-      follow(node.store().apply(begun, report));
+    boolean endsDoubt = report.passed() && Cause.isDoubtful(latest().backOff());
+    if (endsDoubt || confirmed.backOff().isChangedBy(report, node.clock().instant())) {
+      follow(node.store().apply(confirmed, report));
     }
   }
 
   /** Returns true if only one call of one node may run. */
-  private static boolean needsTrial(StoredPush push) {
+  private static boolean needsProbe(StoredPush push) {
     return push.backOff().isFailing() && !Cause.isDoubtful(push.backOff());
   }
 
@@ -271,12 +288,12 @@ final class Pusher {
   }
 
   /** Takes the row, or ends if it was deleted. */
-  private void follow(Optional<StoredPush> present) {
-    present.ifPresentOrElse(this::update, this::end);
+  private void follow(Optional<StoredPush> stored) {
+    stored.ifPresentOrElse(this::update, this::end);
   }
 
-  private synchronized StoredPush current() {
-    return push;
+  private synchronized StoredPush latest() {
+    return latest;
   }
 
   private synchronized boolean hasEnded() {

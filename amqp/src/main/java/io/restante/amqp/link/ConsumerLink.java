@@ -26,6 +26,9 @@ import org.apache.qpid.proton.engine.Sender;
 /**
  * A link on which the client receives. While it has credit and room, it has one receive, which
  * waits for messages. A message is transferred after the commit of its lease.
+ *
+ * <p>The strand of the connection owns all fields. Only a {@link Receive} is also used by other
+ * threads. The sections that comments name are those of AMQP 1.0.
  */
 final class ConsumerLink extends AmqpLink {
   /** After this time, a new receive checks the token and the grant again. */
@@ -41,12 +44,17 @@ final class ConsumerLink extends AmqpLink {
   private final Leases leases;
   private final Unsettled unsettled;
   private final Reserve reserve;
-
   private final Unwritten unwritten;
   private final Transactions transactions;
-  private long checked;
   private long tags;
+
+  /** When the source and the grant were last checked. */
+  private long checked;
+
+  /** The receive that has no answer yet, or null. */
   private Receive receive;
+
+  /** Whether the last receive was refused, and the next one waits for {@link #RETRY}. */
   private boolean pausing;
 
   /** Whether the receiver has had credit for several messages. Only then it gets a reserve. */
@@ -68,7 +76,10 @@ final class ConsumerLink extends AmqpLink {
     this.reserve = new Reserve(peer, this::releaseReserved);
   }
 
-  /** One request for messages. */
+  /**
+   * One request for messages. The worker that runs it uses the volatile fields, and the strand owns
+   * the others.
+   */
   private final class Receive implements WaitingClient {
     private volatile boolean cancelled;
     private volatile Runnable wake = () -> {};
@@ -118,7 +129,7 @@ final class ConsumerLink extends AmqpLink {
       return page;
     }
 
-    /** The receive ends soon. It still has messages if their lease was under way. */
+    /** The receive ends soon. It still has messages if their lease was being committed. */
     void cancel() {
       cancelled = true;
       wake.run();
@@ -150,31 +161,47 @@ final class ConsumerLink extends AmqpLink {
     while (!reserve.isEmpty() && sender.getCredit() > 0 && unsettled.room() > 0) {
       transfer(reserve.take());
     }
-    int ahead = ahead();
-    int credit = Math.max(0, sender.getCredit());
-    if (receive != null || hasEnded() || credit + ahead <= 0 || isDrained()) {
+    if (!needsReceive()) {
       return;
     }
-    int wanted =
-        Math.min(
-            Math.min(Math.min(credit, UnsettledLimit.LEAST) + ahead, unsettled.room())
-                - reserve.size(),
-            ReceiveRequest.MAX_MESSAGES);
+    int wanted = wanted();
     if (wanted <= 0 || pausing) {
+      // A drain must end even if the link can lease nothing now (section 2.6.7).
       exhausted = sender.getDrain();
     } else if (peer.memory().mayLease()) {
-      Receive next = new Receive();
-      next.reserves = wanted > credit;
-      Duration patience = next.reserves ? Reserve.HOLD : WAIT;
-      Feed.Demand demand =
-          new Feed.Demand(wanted, sender.getDrain() ? Duration.ZERO : patience, next);
-      Optional<Duration> lease = feed.lease();
-      receive = next;
-      // The page is counted before it waits for the strand, so that other receives see its bytes.
-      peer.call(
-          () -> feed.next(peer.caller(), demand).thenApply(page -> next.count(page, 1)),
-          page -> onPage(demand, lease, page));
+      startReceive(wanted);
     }
+  }
+
+  /** Returns true if the link has no receive, and could use more messages. */
+  private boolean needsReceive() {
+    return receive == null && !hasEnded() && credit() + prefetch() > 0 && !isDrained();
+  }
+
+  /** Returns the size of the next receive. The messages of the reserve count as received. */
+  private int wanted() {
+    int asked = Math.min(credit(), UnsettledLimit.LEAST) + prefetch();
+    int allowed = Math.min(asked, unsettled.room());
+    return Math.min(allowed - reserve.size(), ReceiveRequest.MAX_MESSAGES);
+  }
+
+  /** A receiver may take credit back while transfers are in flight, so it can be negative. */
+  private int credit() {
+    return Math.max(0, sender.getCredit());
+  }
+
+  private void startReceive(int wanted) {
+    Receive next = new Receive();
+    next.reserves = wanted > credit();
+    // A drain asks only for the messages that are available now (section 2.6.7).
+    Duration patience = sender.getDrain() ? Duration.ZERO : next.reserves ? Reserve.HOLD : WAIT;
+    Feed.Demand demand = new Feed.Demand(wanted, patience, next);
+    Optional<Duration> lease = feed.lease();
+    receive = next;
+    // The page is counted before it waits for the strand, so that other receives see its bytes.
+    peer.call(
+        () -> feed.next(peer.caller(), demand).thenApply(page -> next.count(page, 1)),
+        page -> onPage(demand, lease, page));
   }
 
   /** The engine would forget the credit of unwritten deliveries, so a drain ends after them. */
@@ -224,7 +251,7 @@ final class ConsumerLink extends AmqpLink {
   }
 
   /** Returns how many messages the link may lease beyond its credit. */
-  private int ahead() {
+  private int prefetch() {
     return prefetches
             && !sender.getDrain()
             && feed.address() instanceof QueueAddress

@@ -23,7 +23,10 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
-/** Routes that set, show and delete the push of a queue. */
+/**
+ * Routes that set, show and delete the push of a queue. {@link PushWrites} has their logic. The
+ * routes of a group need a class of their own, because JAX-RS first selects a class by its path.
+ */
 @Path("/v1/domains/{domain}/queues/{queue}/push")
 @ApplicationScoped
 @Produces(MediaType.APPLICATION_JSON)
