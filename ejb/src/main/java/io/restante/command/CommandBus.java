@@ -49,24 +49,16 @@ public class CommandBus {
    * executor.
    */
   public <T> CompletionStage<Answer<T>> run(Command<T> command) {
-    return run(command, null);
+    return run(command, Lull.NONE);
   }
 
-  /**
-   * Runs a command of a consumer. During a lull, it first waits up to 5 ms for another command.
-   *
-   * @param lull null to run it now
-   */
+  /** Runs a command of a consumer. During a lull, it first waits up to 5 ms for another command. */
   @SuppressWarnings("unchecked") // A command's answer has the command's type.
   public <T> CompletionStage<Answer<T>> run(Command<T> command, Lull lull) {
     ResourceId resource = command.resources().iterator().next();
     CompletableFuture<CompletionStage<Answer<?>>> submitted = new CompletableFuture<>();
     Runnable submission = () -> submitted.complete(submit(resource.kind(), command));
-    if (lull == null) {
-      companions.lead(resource, command.phase(), submission);
-    } else {
-      companions.follow(resource, command.phase(), lull, submission);
-    }
+    companions.follow(resource, command.phase(), lull, submission);
     return submitted.thenCompose(Function.identity()).thenApply(answer -> (Answer<T>) answer);
   }
 

@@ -2,21 +2,37 @@ package io.restante.command;
 
 /**
  * What a consumer with a lasting connection knows about its resource: that it was empty, and that
- * this node has not written to it since. During a lull, its commands have no hurry. See {@link
- * Companions}.
+ * this node has not written to it since. During a lull, the commands of the consumer wait briefly
+ * for the next send, to share its transaction. See {@link Companions}.
  */
 public final class Lull {
+  /** Of a caller whose commands never wait, such as a REST request. */
+  public static final Lull NONE = new Lull(false);
+
+  private final boolean canBegin;
   private volatile boolean empty;
   private volatile long writes;
 
+  public Lull() {
+    this(true);
+  }
+
+  private Lull(boolean canBegin) {
+    this.canBegin = canBegin;
+  }
+
   /** Notes whether the last receive has taken the last message. */
   public void setEmpty(boolean isEmpty) {
-    empty = isEmpty;
+    if (canBegin) {
+      empty = isEmpty;
+    }
   }
 
   /** Notes the number of writes that are before a receive. */
   void receivesAfter(long number) {
-    writes = number;
+    if (canBegin) {
+      writes = number;
+    }
   }
 
   boolean lastsAt(long number) {

@@ -5,6 +5,7 @@ import io.restante.access.Capability;
 import io.restante.access.Protection;
 import io.restante.access.service.AccessControl;
 import io.restante.body.ProtectedContent;
+import io.restante.command.Lull;
 import io.restante.error.NotFoundException;
 import io.restante.identifier.Address;
 import io.restante.notification.WaitingClient;
@@ -100,8 +101,8 @@ class PushSources {
     public CompletionStage<List<PushedMessage>> receive(
         Caller caller, ReceiveRequest request, Duration wait, WaitingClient client) {
       return queues
-          .receiveTimed(caller, queue, request, wait, client, null)
-          .thenApply(deliveries -> deliveries.stream().map(PushedMessage::of).toList());
+          .receive(caller, queue, request, wait, client, Lull.NONE)
+          .thenApply(page -> page.timed().stream().map(PushedMessage::of).toList());
     }
 
     @Override
@@ -111,7 +112,8 @@ class PushSources {
 
     @Override
     public CompletionStage<?> settle(Caller caller, Settlement how, DeliverySettlement delivery) {
-      return queues.settle(caller, queue, how, List.of(Decision.of(delivery)), Optional.empty());
+      return queues.settle(
+          caller, queue, how, List.of(Decision.of(delivery)), Optional.empty(), Lull.NONE);
     }
   }
 

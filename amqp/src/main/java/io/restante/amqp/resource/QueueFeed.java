@@ -16,7 +16,6 @@ import io.restante.queue.message.ReceivedPage;
 import io.restante.queue.message.TimedDelivery;
 import io.restante.queue.selection.SelectedReceives;
 import io.restante.queue.selection.Selection;
-import io.restante.queue.service.QueueService;
 import io.restante.selector.MessageFields;
 import java.util.HashMap;
 import java.util.List;
@@ -59,34 +58,34 @@ final class QueueFeed extends LeasedFeed {
   @Override
   public CompletionStage<List<Outgoing>> next(Caller caller, Demand demand) {
     ReceiveRequest request = request(demand.messages());
-    CompletionStage<List<TimedDelivery>> deliveries =
+    CompletionStage<ReceivedPage> received =
         selection == null
             ? services
                 .queues()
-                .receiveTimed(caller, queue, request, demand.patience(), demand.client(), lull)
+                .receive(caller, queue, request, demand.patience(), demand.client(), lull)
             : services
                 .selected()
                 .receive(
                     new SelectedReceives.Asked(caller, queue, request, selection),
                     demand.patience(),
-                    demand.client())
-                .thenApply(ReceivedPage::timed);
-    return deliveries.thenApply(page -> page.stream().map(this::outgoing).toList());
+                    demand.client());
+    return received.thenApply(page -> page.timed().stream().map(this::outgoing).toList());
   }
 
   @Override
   public CompletionStage<List<? extends Decision<?>>> settle(
       Caller caller, Settlement how, List<DeliverySettlement> deliveries) {
-    QueueService queues = services.queues();
-    return (how == Settlement.ACK
-            ? queues.acknowledge(caller, queue, items(deliveries), lull)
-            : queues.settle(caller, queue, how, items(deliveries), Optional.empty()))
+    // Only an acknowledgement may wait. The others free a message or extend its lease.
+    Lull mayWait = how == Settlement.ACK ? lull : Lull.NONE;
+    return services
+        .queues()
+        .settle(caller, queue, how, items(deliveries), Optional.empty(), mayWait)
         .thenApply(Answer::outcome);
   }
 
   @Override
   public void neverLinger() {
-    lull = null;
+    lull = Lull.NONE;
   }
 
   private Outgoing outgoing(TimedDelivery timed) {

@@ -3,6 +3,7 @@ package io.restante.queue.selection;
 import io.restante.access.Caller;
 import io.restante.body.WideInput;
 import io.restante.command.CommandTransaction;
+import io.restante.command.Lull;
 import io.restante.database.TransactionRetry;
 import io.restante.notification.Arrivals;
 import io.restante.notification.LongPolls;
@@ -165,7 +166,7 @@ public class SelectedReceives {
               among(command, selection),
               () -> among(command(asked, command.waits()), selection),
               client,
-              null)
+              Lull.NONE)
           .thenCompose(
               attempt -> {
                 ReceiveCommand.Received received = attempt.received();

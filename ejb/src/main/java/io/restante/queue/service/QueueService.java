@@ -11,8 +11,6 @@ import io.restante.notification.LargeReceives;
 import io.restante.notification.LongPolls;
 import io.restante.notification.WaitingClient;
 import io.restante.pipeline.Decision;
-import io.restante.queue.Delivery;
-import io.restante.queue.DeliveryPage;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.EnqueueReceipt;
 import io.restante.queue.MessageState;
@@ -23,7 +21,6 @@ import io.restante.queue.ReceiveRequest;
 import io.restante.queue.Settlement;
 import io.restante.queue.message.MessageBusyException;
 import io.restante.queue.message.ReceivedPage;
-import io.restante.queue.message.TimedDelivery;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.concurrent.ManagedExecutorService;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -86,26 +83,14 @@ public class QueueService {
    *
    * @param client must be connected and have a valid token before each lease
    */
-  public CompletionStage<DeliveryPage<Delivery>> receive(
-      Caller caller,
-      QueueAddress queue,
-      ReceiveRequest request,
-      Duration wait,
-      WaitingClient client) {
-    return poll(new Poll(caller, queue, request, System.nanoTime() + wait.toNanos(), client, null))
-        .thenApply(ReceivedPage::deliveries);
-  }
-
-  /** Leases messages as {@link #receive} does, and returns them with their times. */
-  public CompletionStage<List<TimedDelivery>> receiveTimed(
+  public CompletionStage<ReceivedPage> receive(
       Caller caller,
       QueueAddress queue,
       ReceiveRequest request,
       Duration wait,
       WaitingClient client,
       Lull lull) {
-    return poll(new Poll(caller, queue, request, System.nanoTime() + wait.toNanos(), client, lull))
-        .thenApply(ReceivedPage::timed);
+    return poll(new Poll(caller, queue, request, System.nanoTime() + wait.toNanos(), client, lull));
   }
 
   /** Returns the policy of a queue. The caller checks the grant. */
@@ -119,11 +104,12 @@ public class QueueService {
       QueueAddress queue,
       Settlement settlement,
       List<Decision<DeliverySettlement>> deliveries,
-      Optional<Replay<List<Decision<MessageState>>>> replay) {
+      Optional<Replay<List<Decision<MessageState>>>> replay,
+      Lull lull) {
     return settle(
         commands.settle(
             caller, queue, settlement, deliveries, replay.map(r -> r.on(queue.resource(), false))),
-        null,
+        lull,
         BUSY_REPETITIONS);
   }
 
@@ -135,16 +121,7 @@ public class QueueService {
             .settle(
                 caller, queue, Settlement.RELEASE, List.of(Decision.of(delivery)), Optional.empty())
             .postponing(),
-        null,
-        BUSY_REPETITIONS);
-  }
-
-  /** Acknowledges deliveries whose consumer does not wait for the answer. */
-  public CompletionStage<Answer<List<Decision<MessageState>>>> acknowledge(
-      Caller caller, QueueAddress queue, List<Decision<DeliverySettlement>> deliveries, Lull lull) {
-    return settle(
-        commands.settle(caller, queue, Settlement.ACK, deliveries, Optional.empty()),
-        lull,
+        Lull.NONE,
         BUSY_REPETITIONS);
   }
 
@@ -159,15 +136,11 @@ public class QueueService {
             failure ->
                 repetitions > 0 && failure.getCause() instanceof MessageBusyException
                     ? CompletableFuture.supplyAsync(() -> repetitions - 1, AFTER_BUSY)
-                        .thenCompose(left -> settle(command, null, left))
+                        .thenCompose(left -> settle(command, Lull.NONE, left))
                     : CompletableFuture.failedStage(failure));
   }
 
-  /**
-   * A receive, which is repeated until it gets messages or its time is over.
-   *
-   * @param lull null for a single request
-   */
+  /** A receive, which is repeated until it gets messages or its time is over. */
   private record Poll(
       Caller caller,
       QueueAddress queue,
@@ -198,7 +171,6 @@ public class QueueService {
    * Runs a receive once. If it meets a large message, it waits for memory, and runs again.
    *
    * @param again returns the same command after a new check of the grants
-   * @param lull null for a single request
    */
   public CompletionStage<Attempt> attempt(
       ReceiveCommand command, Supplier<ReceiveCommand> again, WaitingClient client, Lull lull) {
@@ -208,7 +180,7 @@ public class QueueService {
                 large.orAgain(
                     first,
                     client,
-                    memory -> run(again.get().forClient(client::isThere, memory), null)));
+                    memory -> run(again.get().forClient(client::isThere, memory), Lull.NONE)));
   }
 
   public ReceivedPage page(Attempt attempt) {
@@ -230,7 +202,7 @@ public class QueueService {
         () -> commands.receive(poll.caller(), poll.queue(), poll.request(), waits);
     ReceiveCommand command = checked.get();
     if (!waits) {
-      return attempt(command, checked, poll.client(), null)
+      return attempt(command, checked, poll.client(), Lull.NONE)
           .thenCompose(
               attempt ->
                   attempt.received().postponed()
@@ -244,9 +216,7 @@ public class QueueService {
               if (attempt == null || attempt.hasMessages()) {
                 waiter.leave();
               }
-              if (poll.lull() != null) {
-                poll.lull().setEmpty(attempt != null && attempt.received().tookLast());
-              }
+              poll.lull().setEmpty(attempt != null && attempt.received().tookLast());
             })
         .thenCompose(
             attempt -> {

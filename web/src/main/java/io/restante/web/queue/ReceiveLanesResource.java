@@ -1,10 +1,12 @@
 package io.restante.web.queue;
 
+import io.restante.command.Lull;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
 import io.restante.queue.Delivery;
 import io.restante.queue.DeliveryPage;
+import io.restante.queue.message.ReceivedPage;
 import io.restante.queue.service.QueueService;
 import io.restante.ratelimit.RateLimit;
 import io.restante.web.call.Call;
@@ -119,8 +121,15 @@ public class ReceiveLanesResource {
   private CompletionStage<DeliveryPage<Delivery>> receive(
       Lanes lanes, ReceiveLanesRequest.Asked lane) {
     try {
-      return queues.receive(
-          lanes.facts().caller(), lane.queue(), lane.request(), Duration.ZERO, lanes.client());
+      return queues
+          .receive(
+              lanes.facts().caller(),
+              lane.queue(),
+              lane.request(),
+              Duration.ZERO,
+              lanes.client(),
+              Lull.NONE)
+          .thenApply(ReceivedPage::deliveries);
     } catch (RuntimeException failure) {
       return CompletableFuture.failedStage(failure);
     }

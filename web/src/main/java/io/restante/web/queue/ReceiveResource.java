@@ -1,8 +1,10 @@
 package io.restante.web.queue;
 
+import io.restante.command.Lull;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.ReceiveRequest;
 import io.restante.queue.Settlement;
+import io.restante.queue.message.ReceivedPage;
 import io.restante.queue.selection.SelectedReceives;
 import io.restante.queue.service.QueueService;
 import io.restante.ratelimit.RateLimit;
@@ -63,10 +65,13 @@ public class ReceiveResource {
     return receives.run(
         call,
         body,
-        (acks, replay) -> queues.settle(call.caller(), queue, Settlement.ACK, acks, replay),
+        (acks, replay) ->
+            queues.settle(call.caller(), queue, Settlement.ACK, acks, replay, Lull.NONE),
         (wait, client) ->
             request.selector() == null
-                ? queues.receive(call.caller(), queue, request, wait, client)
+                ? queues
+                    .receive(call.caller(), queue, request, wait, client, Lull.NONE)
+                    .thenApply(ReceivedPage::deliveries)
                 : selected.receive(call.caller(), queue, request, wait, client),
         (acks, page) ->
             new DeliveryView.Received(
