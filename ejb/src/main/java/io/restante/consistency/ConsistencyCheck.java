@@ -40,7 +40,7 @@ public class ConsistencyCheck {
    * @param after the position of the previous batch, or 0
    */
   public <F extends ResourceTotals<F>> Batch<F> run(
-      CountedResources<F> resources, String domain, NameRange names, long after) {
+      CountStore<F> resources, String domain, NameRange names, long after) {
     List<Long> ids = transaction.ids(resources, domain, names, after, MAX_RESOURCES);
     List<Comparison<F>> found = new ArrayList<>();
     long position = after;
@@ -64,7 +64,7 @@ public class ConsistencyCheck {
 
   /** Compares one resource under its lock, and marks it if it is inconsistent. */
   public <F extends ResourceTotals<F>> Optional<Comparison<F>> confirm(
-      CountedResources<F> resources, long id) {
+      CountStore<F> resources, long id) {
     return retry.call(() -> transaction.confirm(resources, id));
   }
 

@@ -21,7 +21,7 @@ class ConsistencyTasks {
   private final Map<ResourceKind, AtomicLong> marked = new EnumMap<>(ResourceKind.class);
 
   @Produces
-  MaintenanceTask check(ConsistencyCheck check, @Any Instance<CountedResources<?>> kinds) {
+  MaintenanceTask check(ConsistencyCheck check, @Any Instance<CountStore<?>> kinds) {
     return MaintenanceTask.hourly(
             "17",
             "45",
@@ -39,8 +39,8 @@ class ConsistencyTasks {
    */
   @Produces
   MaintenanceTask count(
-      ConsistencyTransaction transaction, Meters meters, @Any Instance<CountedResources<?>> kinds) {
-    for (CountedResources<?> resources : kinds) {
+      ConsistencyTransaction transaction, Meters meters, @Any Instance<CountStore<?>> kinds) {
+    for (CountStore<?> resources : kinds) {
       AtomicLong count = new AtomicLong();
       marked.put(resources.kind(), count);
       String label = resources.kind().label();
@@ -58,7 +58,7 @@ class ConsistencyTasks {
   }
 
   private static <F extends ResourceTotals<F>> void check(
-      ConsistencyCheck check, CountedResources<F> resources) {
+      ConsistencyCheck check, CountStore<F> resources) {
     ConsistencyCheck.Batch<F> batch;
     long position = 0;
     do {

@@ -36,20 +36,20 @@ public class ConsistencyTransaction {
 
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
   public List<Long> ids(
-      CountedResources<?> resources, String domain, NameRange names, long after, int limit) {
+      CountStore<?> resources, String domain, NameRange names, long after, int limit) {
     return resources.ids(domain, names, after, limit);
   }
 
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
   public <F extends ResourceTotals<F>> Optional<Comparison<F>> compare(
-      CountedResources<F> resources, long id) {
+      CountStore<F> resources, long id) {
     return resources.compare(id);
   }
 
   /** Compares under the lock, and marks the resource if it is inconsistent. */
   @TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
   public <F extends ResourceTotals<F>> Optional<Comparison<F>> confirm(
-      CountedResources<F> resources, long id) {
+      CountStore<F> resources, long id) {
     return resources.lock(id)
         ? resources
             .compare(id)
@@ -60,7 +60,7 @@ public class ConsistencyTransaction {
   }
 
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
-  public long countMarked(CountedResources<?> resources) {
+  public long countMarked(CountStore<?> resources) {
     return resources.countMarked();
   }
 
@@ -73,7 +73,7 @@ public class ConsistencyTransaction {
 
   /** Corrects the counters of a resource by its rows, so that it accepts writes again. */
   public <F extends ResourceTotals<F>> Repair<F> repair(
-      Caller caller, CountedResources<F> resources, String domain, String name) {
+      Caller caller, CountStore<F> resources, String domain, String name) {
     String action = resources.kind().label() + ".repair";
     access.requireAdministrator(caller, action);
     long id = resources.find(domain, name).orElseThrow(NotFoundException::new);
@@ -111,7 +111,7 @@ public class ConsistencyTransaction {
   }
 
   private <F extends ResourceTotals<F>> Comparison<F> mark(
-      CountedResources<F> resources, long id, Comparison<F> found) {
+      CountStore<F> resources, long id, Comparison<F> found) {
     Instant now = clock.instant();
     resources.mark(id, now);
     audit.record(

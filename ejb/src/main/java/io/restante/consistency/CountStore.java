@@ -3,15 +3,21 @@ package io.restante.consistency;
 import io.restante.database.Row;
 import io.restante.database.Sql;
 import io.restante.resource.NameRange;
+import io.restante.resource.ResourceKind;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
+import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /**
- * The statements that the checks of all kinds share. Each kind adds its comparison and its repair.
+ * Compares and repairs the counters of one kind of resource, in the transaction of its caller.
+ *
+ * <p>One statement compares a resource. It sees one moment, so counters and rows match although
+ * nothing is locked. To mark or repair a resource, a transaction needs its lock.
  */
-public abstract class CountStore<F extends ResourceTotals<F>> implements CountedResources<F> {
+public abstract class CountStore<F extends ResourceTotals<F>> implements SequencedResources {
   private static final String IDS =
       """
       SELECT %2$s FROM %1$s JOIN domain d ON d.id = r.domain_id
@@ -19,6 +25,8 @@ public abstract class CountStore<F extends ResourceTotals<F>> implements Counted
         ORDER BY %2$s LIMIT ?5
       """;
 
+  private final ResourceKind kind;
+  private final Sql comparison;
   private final Sql ids;
   private final Sql mark;
   private final Sql countMarked;
@@ -26,30 +34,85 @@ public abstract class CountStore<F extends ResourceTotals<F>> implements Counted
   @PersistenceContext protected EntityManager entities;
 
   /**
+   * The tables of a kind.
+   *
    * @param named the tables of the resources. The one with name and domain has the alias {@code r}
    * @param id the id of a resource in these tables
    * @param counters the table of the counters
    * @param key the id of a resource in this table
    */
-  protected CountStore(String named, String id, String counters, String key) {
-    ids = Sql.numbered(IDS.formatted(named, id));
-    mark = new Sql("UPDATE %s SET inconsistent_since = ? WHERE %s = ?".formatted(counters, key));
+  public record Tables(String named, String id, String counters, String key) {}
+
+  /**
+   * @param comparison selects the components of a {@link Comparison} in their order, for the
+   *     resource with the id {@code ?1}
+   */
+  protected CountStore(ResourceKind kind, Tables tables, Sql comparison) {
+    this.kind = kind;
+    this.comparison = comparison;
+    ids = Sql.numbered(IDS.formatted(tables.named(), tables.id()));
+    mark =
+        new Sql(
+            "UPDATE %s SET inconsistent_since = ? WHERE %s = ?"
+                .formatted(tables.counters(), tables.key()));
     countMarked =
-        new Sql("SELECT COUNT(*) FROM " + counters + " c WHERE c.inconsistent_since IS NOT NULL");
+        new Sql(
+            "SELECT COUNT(*) FROM "
+                + tables.counters()
+                + " c WHERE c.inconsistent_since IS NOT NULL");
   }
 
+  public abstract Optional<Long> find(String domain, String name);
+
+  /** Locks a resource. Returns false if it does not exist. */
+  public abstract boolean lock(long id);
+
+  /** Sets the counters of a locked resource, and removes its mark. */
+  public abstract void repair(long id, F counters);
+
+  /** Reads the next columns of a comparison: those of the counters, or those of the rows. */
+  protected abstract F totals(Row row) throws SQLException;
+
   @Override
+  public ResourceKind kind() {
+    return kind;
+  }
+
+  /**
+   * Returns ids in ascending order.
+   *
+   * @param domain null for all domains
+   * @param after the last id of the previous page, or 0
+   */
   public List<Long> ids(String domain, NameRange names, long after, int limit) {
     return ids.list(entities, Row::number, after, names.lowest(), names.end(), domain, limit);
   }
 
-  @Override
+  /** Compares a resource without a lock. */
+  public Optional<Comparison<F>> compare(long id) {
+    return comparison.list(entities, this::read, id).stream().findFirst();
+  }
+
+  /** Marks a locked resource as inconsistent, so that it accepts no writes. */
   public void mark(long id, Instant now) {
     mark.execute(entities, now, id);
   }
 
-  @Override
+  /** Returns how many resources are marked as inconsistent. */
   public long countMarked() {
     return countMarked.list(entities, Row::number).get(0);
+  }
+
+  private Comparison<F> read(Row row) throws SQLException {
+    return new Comparison<>(
+        row.text(),
+        row.text(),
+        row.instant(),
+        totals(row),
+        totals(row),
+        row.number(),
+        row.number(),
+        row.number(),
+        row.number());
   }
 }

@@ -2,7 +2,7 @@ package io.restante.retention;
 
 import io.restante.consistency.Comparison;
 import io.restante.consistency.ConsistencyCheck;
-import io.restante.consistency.CountedResources;
+import io.restante.consistency.CountStore;
 import io.restante.database.BoundedSweep;
 import io.restante.database.TransactionRetry;
 import io.restante.dispatch.DispatchGate;
@@ -28,7 +28,7 @@ public class RetentionRunner {
 
   @Inject private RetentionBatchTransaction batches;
   @Inject private ConsistencyCheck check;
-  @Inject private CountedResources<MailboxTotals> counters;
+  @Inject private CountStore<MailboxTotals> counters;
   @Inject private TransactionRetry retry;
   @Inject private DispatchGate gate;
   @Resource private ManagedExecutorService executor;

@@ -2,7 +2,7 @@ package io.restante.mailbox.administration;
 
 import io.restante.command.CommandBus;
 import io.restante.consistency.ConsistencyCheck;
-import io.restante.consistency.CountedResources;
+import io.restante.consistency.CountStore;
 import io.restante.database.BoundedSweep;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
@@ -32,7 +32,7 @@ public class EnvelopeExpirer {
   @Inject private EnvelopeReader reader;
   @Inject private CommandBus commands;
   @Inject private ConsistencyCheck check;
-  @Inject private CountedResources<MailboxTotals> counters;
+  @Inject private CountStore<MailboxTotals> counters;
 
   void expire() {
     long expired = 0;

@@ -1,6 +1,5 @@
 package io.restante.mailbox.administration;
 
-import io.restante.consistency.Comparison;
 import io.restante.consistency.CountStore;
 import io.restante.database.Row;
 import io.restante.database.Sql;
@@ -10,16 +9,11 @@ import io.restante.resource.ResourceKind;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.sql.SQLException;
-import java.time.Instant;
 import java.util.Optional;
 
 /**
  * The comparison of the counters in table {@code mailbox} with the rows of {@code envelope}, {@code
- * tombstone} and {@code quarantined_envelope}.
- *
- * <p>One statement compares a mailbox. It sees one moment, so counters and rows match although
- * nothing is locked. It reads all these rows of the mailbox by their primary keys. To mark or
- * repair a mailbox, a transaction needs its row lock.
+ * tombstone} and {@code quarantined_envelope}. It reads all these rows by their primary keys.
  */
 @ApplicationScoped
 class MailboxCountStore extends CountStore<MailboxTotals> {
@@ -29,7 +23,8 @@ class MailboxCountStore extends CountStore<MailboxTotals> {
           """
           SELECT d.name AS domain, m.name, m.inconsistent_since, m.pending_count, m.pending_bytes,
             m.quarantined_count, m.next_sequence, e.envelopes, e.bytes, q.quarantined,
-            GREATEST(e.highest, t.highest, q.highest) + 1, t.tombstones, e.misplaced
+            GREATEST(e.highest, t.highest, q.highest) + 1,
+            e.misplaced, 0, 0, e.envelopes + q.quarantined + t.tombstones
             FROM mailbox m JOIN domain d ON d.id = m.domain_id,
               (SELECT COUNT(*) AS envelopes, COALESCE(SUM(body_bytes), 0) AS bytes,
                   COALESCE(MAX(sequence), 0) AS highest,
@@ -57,12 +52,7 @@ class MailboxCountStore extends CountStore<MailboxTotals> {
   @Inject private MailboxStore store;
 
   MailboxCountStore() {
-    super("mailbox r", "r.id", "mailbox", "id");
-  }
-
-  @Override
-  public ResourceKind kind() {
-    return ResourceKind.MAILBOX;
+    super(ResourceKind.MAILBOX, new Tables("mailbox r", "r.id", "mailbox", "id"), COUNT);
   }
 
   @Override
@@ -76,11 +66,6 @@ class MailboxCountStore extends CountStore<MailboxTotals> {
   }
 
   @Override
-  public Optional<Comparison<MailboxTotals>> compare(long id) {
-    return COUNT.list(entities, MailboxCountStore::comparison, id).stream().findFirst();
-  }
-
-  @Override
   public void repair(long id, MailboxTotals totals) {
     REPAIR.execute(
         entities, id, totals.count(), totals.bytes(), totals.quarantined(), totals.nextSequence());
@@ -91,18 +76,8 @@ class MailboxCountStore extends CountStore<MailboxTotals> {
     return SKIP.execute(entities, skipped);
   }
 
-  private static Comparison<MailboxTotals> comparison(Row row) throws SQLException {
-    String domain = row.text();
-    String name = row.text();
-    Instant inconsistentSince = row.instant();
-    MailboxTotals counters = totals(row);
-    MailboxTotals rows = totals(row);
-    long rowsRead = rows.count() + rows.quarantined() + row.number();
-    return new Comparison<>(
-        domain, name, inconsistentSince, counters, rows, row.number(), 0, 0, rowsRead);
-  }
-
-  private static MailboxTotals totals(Row row) throws SQLException {
+  @Override
+  protected MailboxTotals totals(Row row) throws SQLException {
     return new MailboxTotals(row.number(), row.number(), row.number(), row.number());
   }
 }

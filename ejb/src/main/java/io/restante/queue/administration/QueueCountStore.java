@@ -1,6 +1,5 @@
 package io.restante.queue.administration;
 
-import io.restante.consistency.Comparison;
 import io.restante.consistency.CountStore;
 import io.restante.database.Row;
 import io.restante.database.Sql;
@@ -20,11 +19,7 @@ import java.util.Optional;
 
 /**
  * The comparison of the counters in table {@code queue_counter} with the rows of {@code
- * queue_message} and {@code queue_body}.
- *
- * <p>One statement compares a queue. It sees one moment, so counters and rows match although
- * nothing is locked. It reads all these rows of the queue by their primary keys. To mark or repair
- * a queue, a transaction needs the lock of its counters.
+ * queue_message} and {@code queue_body}. It reads all these rows by their primary keys.
  */
 @ApplicationScoped
 class QueueCountStore extends CountStore<QueueTotals> {
@@ -193,12 +188,7 @@ class QueueCountStore extends CountStore<QueueTotals> {
   @Inject private GateStore gates;
 
   QueueCountStore() {
-    super("queue r", "r.id", "queue_counter", "queue_id");
-  }
-
-  @Override
-  public ResourceKind kind() {
-    return ResourceKind.QUEUE;
+    super(ResourceKind.QUEUE, new Tables("queue r", "r.id", "queue_counter", "queue_id"), COUNT);
   }
 
   @Override
@@ -209,11 +199,6 @@ class QueueCountStore extends CountStore<QueueTotals> {
   @Override
   public boolean lock(long id) {
     return store.lockToChange(id).isPresent();
-  }
-
-  @Override
-  public Optional<Comparison<QueueTotals>> compare(long id) {
-    return COUNT.list(entities, QueueCountStore::comparison, id).stream().findFirst();
   }
 
   @Override
@@ -252,20 +237,8 @@ class QueueCountStore extends CountStore<QueueTotals> {
     return queues;
   }
 
-  private static Comparison<QueueTotals> comparison(Row row) throws SQLException {
-    return new Comparison<>(
-        row.text(),
-        row.text(),
-        row.instant(),
-        totals(row),
-        totals(row),
-        row.number(),
-        row.number(),
-        row.number(),
-        row.number());
-  }
-
-  private static QueueTotals totals(Row row) throws SQLException {
+  @Override
+  protected QueueTotals totals(Row row) throws SQLException {
     QueueCounters counters =
         new QueueCounters(
             row.number(), row.number(), row.number(), row.number(), row.number(), row.number());

@@ -1,6 +1,5 @@
 package io.restante.record.store;
 
-import io.restante.consistency.Comparison;
 import io.restante.consistency.CountStore;
 import io.restante.database.Row;
 import io.restante.database.Sql;
@@ -9,7 +8,6 @@ import io.restante.resource.ResourceKind;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.sql.SQLException;
-import java.time.Instant;
 import java.util.Optional;
 
 /** The comparison of the counters in table {@code collection} with the rows of {@code record}. */
@@ -18,16 +16,16 @@ class CollectionCountStore extends CountStore<CollectionTotals> {
 
   /** A record is misplaced if the search for expired records would not find it. */
   private static final Sql COUNT =
-      new Sql(
+      Sql.numbered(
           """
           SELECT d.name, c.name, c.inconsistent_since,
             c.record_count, c.record_bytes, c.next_revision,
             COUNT(r.revision), COALESCE(SUM(LENGTH(r.record_key) + r.value_bytes), 0),
             COALESCE(MAX(r.revision), 0) + 1,
-            COUNT(r.expires_at) - COALESCE(SUM(r.expires_at >= c.first_expiry), 0)
+            COUNT(r.expires_at) - COALESCE(SUM(r.expires_at >= c.first_expiry), 0), 0, 0, COUNT(r.revision)
             FROM collection c JOIN domain d ON d.id = c.domain_id
               LEFT JOIN record r ON r.collection_id = c.id
-            WHERE c.id = ? GROUP BY c.id
+            WHERE c.id = ?1 GROUP BY c.id
           """);
 
   private static final Sql REPAIR =
@@ -44,12 +42,7 @@ class CollectionCountStore extends CountStore<CollectionTotals> {
   @Inject private CollectionStore store;
 
   CollectionCountStore() {
-    super("collection r", "r.id", "collection", "id");
-  }
-
-  @Override
-  public ResourceKind kind() {
-    return ResourceKind.COLLECTION;
+    super(ResourceKind.COLLECTION, new Tables("collection r", "r.id", "collection", "id"), COUNT);
   }
 
   @Override
@@ -63,21 +56,6 @@ class CollectionCountStore extends CountStore<CollectionTotals> {
   }
 
   @Override
-  public Optional<Comparison<CollectionTotals>> compare(long id) {
-    return COUNT.list(entities, CollectionCountStore::comparison, id).stream().findFirst();
-  }
-
-  private static Comparison<CollectionTotals> comparison(Row row) throws SQLException {
-    String domain = row.text();
-    String name = row.text();
-    Instant inconsistentSince = row.instant();
-    CollectionTotals counters = CollectionTotals.read(row);
-    CollectionTotals rows = CollectionTotals.read(row);
-    return new Comparison<>(
-        domain, name, inconsistentSince, counters, rows, row.number(), 0, 0, rows.recordCount());
-  }
-
-  @Override
   public void repair(long id, CollectionTotals totals) {
     REPAIR.execute(
         entities, totals.recordCount(), totals.recordBytes(), totals.nextRevision(), id, id);
@@ -86,5 +64,10 @@ class CollectionCountStore extends CountStore<CollectionTotals> {
   @Override
   public int skipSequences(long skipped) {
     return SKIP.execute(entities, skipped);
+  }
+
+  @Override
+  protected CollectionTotals totals(Row row) throws SQLException {
+    return CollectionTotals.read(row);
   }
 }

@@ -1,6 +1,5 @@
 package io.restante.topic.administration;
 
-import io.restante.consistency.Comparison;
 import io.restante.consistency.CountStore;
 import io.restante.database.Row;
 import io.restante.database.Sql;
@@ -11,7 +10,6 @@ import io.restante.topic.store.TopicStore;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.sql.SQLException;
-import java.time.Instant;
 import java.util.Optional;
 
 /**
@@ -23,7 +21,7 @@ class TopicCountStore extends CountStore<TopicTotals> {
 
   /** An event is misplaced if its totals are not those of the events before it and its own. */
   private static final Sql COUNT =
-      new Sql(
+      Sql.numbered(
           """
           SELECT d.name, t.name, c.inconsistent_since,
             c.total_events - c.removed_events, c.total_bytes - c.removed_bytes, c.next_position,
@@ -34,16 +32,16 @@ class TopicCountStore extends CountStore<TopicTotals> {
             (SELECT COALESCE(SUM(l.body_bytes), 0) FROM topic_latest l
               WHERE l.topic_id = t.id AND t.latest_per_key),
             COALESCE(SUM(e.total_events <> c.removed_events + e.events
-              OR e.total_bytes <> c.removed_bytes + e.bytes), 0)
+              OR e.total_bytes <> c.removed_bytes + e.bytes), 0), 0, 0, COUNT(e.position)
             FROM topic_counter c JOIN topic t ON t.id = c.topic_id
               JOIN domain d ON d.id = t.domain_id
               LEFT JOIN (SELECT x.topic_id, x.position, x.body_bytes, x.total_events, x.total_bytes,
                   ROW_NUMBER() OVER (ORDER BY x.position) AS events,
                   SUM(x.body_bytes) OVER (ORDER BY x.position) AS bytes
                 FROM topic_event x JOIN topic_counter k ON k.topic_id = x.topic_id
-                WHERE x.topic_id = ? AND x.position >= k.first_position) e
+                WHERE x.topic_id = ?1 AND x.position >= k.first_position) e
                 ON e.topic_id = c.topic_id
-            WHERE c.topic_id = ? GROUP BY c.topic_id
+            WHERE c.topic_id = ?1 GROUP BY c.topic_id
           """);
 
   private static final Sql REPAIR_EVENTS =
@@ -81,12 +79,7 @@ class TopicCountStore extends CountStore<TopicTotals> {
   @Inject private TopicStore store;
 
   TopicCountStore() {
-    super("topic r", "r.id", "topic_counter", "topic_id");
-  }
-
-  @Override
-  public ResourceKind kind() {
-    return ResourceKind.TOPIC;
+    super(ResourceKind.TOPIC, new Tables("topic r", "r.id", "topic_counter", "topic_id"), COUNT);
   }
 
   @Override
@@ -97,34 +90,6 @@ class TopicCountStore extends CountStore<TopicTotals> {
   @Override
   public boolean lock(long id) {
     return store.lockToChange(id).isPresent();
-  }
-
-  @Override
-  public Optional<Comparison<TopicTotals>> compare(long id) {
-    return COUNT
-        .list(
-            entities,
-            row -> {
-              String domain = row.text();
-              String name = row.text();
-              Instant inconsistentSince = row.instant();
-              TopicTotals counters = totals(row);
-              TopicTotals rows = totals(row);
-              return new Comparison<>(
-                  domain,
-                  name,
-                  inconsistentSince,
-                  counters,
-                  rows,
-                  row.number(),
-                  0,
-                  0,
-                  rows.storedEvents());
-            },
-            id,
-            id)
-        .stream()
-        .findFirst();
   }
 
   @Override
@@ -148,7 +113,8 @@ class TopicCountStore extends CountStore<TopicTotals> {
     return SKIP.execute(entities, skipped, skipped);
   }
 
-  private static TopicTotals totals(Row row) throws SQLException {
+  @Override
+  protected TopicTotals totals(Row row) throws SQLException {
     return new TopicTotals(row.number(), row.number(), row.number(), row.number(), row.number());
   }
 }

@@ -4,7 +4,7 @@ import io.restante.access.Caller;
 import io.restante.access.service.Authorization;
 import io.restante.consistency.ConsistencyCheck;
 import io.restante.consistency.ConsistencyTransaction;
-import io.restante.consistency.CountedResources;
+import io.restante.consistency.CountStore;
 import io.restante.consistency.Repair;
 import io.restante.consistency.ResourceTotals;
 import io.restante.identifier.Identifiers;
@@ -50,11 +50,11 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 public class CheckResource {
   @Inject private ConsistencyCheck check;
   @Inject private ConsistencyTransaction transaction;
-  @Inject private CountedResources<MailboxTotals> mailboxes;
-  @Inject private CountedResources<QueueTotals> queues;
-  @Inject private CountedResources<TopicTotals> topics;
-  @Inject private CountedResources<GroupTotals> groups;
-  @Inject private CountedResources<CollectionTotals> collections;
+  @Inject private CountStore<MailboxTotals> mailboxes;
+  @Inject private CountStore<QueueTotals> queues;
+  @Inject private CountStore<TopicTotals> topics;
+  @Inject private CountStore<GroupTotals> groups;
+  @Inject private CountStore<CollectionTotals> collections;
   @Inject private Cursors cursors;
   @Inject private Writes writes;
 
@@ -115,7 +115,7 @@ public class CheckResource {
   }
 
   private <F extends ResourceTotals<F>> Response check(
-      HttpServletRequest http, CheckRequest request, CountedResources<F> resources) {
+      HttpServletRequest http, CheckRequest request, CountStore<F> resources) {
     return check(
         http,
         request,
@@ -126,7 +126,7 @@ public class CheckResource {
   private <F extends ResourceTotals<F>> Response check(
       HttpServletRequest http,
       CheckRequest request,
-      CountedResources<F> resources,
+      CountStore<F> resources,
       BiFunction<ConsistencyCheck.Batch<F>, String, Record> view) {
     RequestFacts facts = RequestFacts.of(http);
     ResourceKind kind = resources.kind();
@@ -146,7 +146,7 @@ public class CheckResource {
   }
 
   private <F extends ResourceTotals<F>> Response repair(
-      HttpServletRequest http, CheckRequest.Repair request, CountedResources<F> resources) {
+      HttpServletRequest http, CheckRequest.Repair request, CountStore<F> resources) {
     return repair(
         http, request, resources, done -> TotalsCheckView.Repaired.of(resources.kind(), done));
   }
@@ -154,7 +154,7 @@ public class CheckResource {
   private <F extends ResourceTotals<F>> Response repair(
       HttpServletRequest http,
       CheckRequest.Repair request,
-      CountedResources<F> resources,
+      CountStore<F> resources,
       Function<Repair<F>, Record> view) {
     RequestFacts facts = RequestFacts.of(http);
     return writes.run(

@@ -1,7 +1,7 @@
 package io.restante.topic.group.administration;
 
-import io.restante.consistency.Comparison;
 import io.restante.consistency.CountStore;
+import io.restante.database.Row;
 import io.restante.database.Sql;
 import io.restante.error.NotFoundException;
 import io.restante.resource.ResourceKind;
@@ -12,7 +12,7 @@ import io.restante.topic.group.store.GroupProgress;
 import io.restante.topic.group.store.GroupStore;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.time.Instant;
+import java.sql.SQLException;
 import java.util.Optional;
 
 /**
@@ -30,7 +30,7 @@ class GroupCountStore extends CountStore<GroupTotals> {
    * events. Neither holds in a group that has lost events, because it does not move.
    */
   private static final Sql COUNT =
-      new Sql(
+      Sql.numbered(
           """
           SELECT d.name, CONCAT(t.name, '/groups/', g.name), p.inconsistent_since,
             p.unfinished, p.dead_letters, p.next_fence,
@@ -47,10 +47,11 @@ class GroupCountStore extends CountStore<GroupTotals> {
               OR EXISTS (SELECT 1 FROM topic_delivery x LEFT JOIN topic_busy_key b
                   ON b.group_id = x.group_id AND b.event_key = x.event_key
                 WHERE x.group_id = p.group_id AND x.event_key IS NOT NULL AND (b.head IS NULL
-                  OR (b.head = x.position) = (x.state = 3) OR (b.oldest = x.position) <> (x.number > 0))))
+                  OR (b.head = x.position) = (x.state = 3) OR (b.oldest = x.position) <> (x.number > 0)))),
+            0, 0, GREATEST(p.unfinished, 0)
             FROM topic_progress p JOIN topic_group g ON g.id = p.group_id
               JOIN topic t ON t.id = g.topic_id JOIN domain d ON d.id = t.domain_id
-            WHERE p.group_id = ?
+            WHERE p.group_id = ?1
           """
               .formatted(GroupStore.NEEDS_AFTER));
 
@@ -79,12 +80,14 @@ class GroupCountStore extends CountStore<GroupTotals> {
   @Inject private GroupRestart restart;
 
   GroupCountStore() {
-    super("topic_group g JOIN topic r ON r.id = g.topic_id", "g.id", "topic_progress", "group_id");
-  }
-
-  @Override
-  public ResourceKind kind() {
-    return ResourceKind.GROUP;
+    super(
+        ResourceKind.GROUP,
+        new Tables(
+            "topic_group g JOIN topic r ON r.id = g.topic_id",
+            "g.id",
+            "topic_progress",
+            "group_id"),
+        COUNT);
   }
 
   @Override
@@ -105,33 +108,6 @@ class GroupCountStore extends CountStore<GroupTotals> {
     return store.lock(id).isPresent();
   }
 
-  @Override
-  public Optional<Comparison<GroupTotals>> compare(long id) {
-    return COUNT
-        .list(
-            entities,
-            row -> {
-              String domain = row.text();
-              String name = row.text();
-              Instant inconsistentSince = row.instant();
-              GroupTotals counters = new GroupTotals(row.number(), row.number(), row.number());
-              GroupTotals rows = new GroupTotals(row.number(), row.number(), row.number());
-              return new Comparison<>(
-                  domain,
-                  name,
-                  inconsistentSince,
-                  counters,
-                  rows,
-                  row.number(),
-                  0,
-                  0,
-                  rows.unfinished());
-            },
-            id)
-        .stream()
-        .findFirst();
-  }
-
   /**
    * Lets the group begin again at its checkpoint. Events that were finished above it are delivered
    * again, so none is lost.
@@ -149,5 +125,10 @@ class GroupCountStore extends CountStore<GroupTotals> {
     int groups = SKIP.execute(entities, skipped);
     FOLLOW_EMPTY_TOPICS.execute(entities, skipped);
     return groups;
+  }
+
+  @Override
+  protected GroupTotals totals(Row row) throws SQLException {
+    return new GroupTotals(row.number(), row.number(), row.number());
   }
 }
