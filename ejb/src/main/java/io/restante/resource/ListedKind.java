@@ -37,9 +37,9 @@ public interface ListedKind<T> {
     return "FALSE";
   }
 
-  /** Returns the condition for {@link ListedState#INCONSISTENT}. */
-  default String inconsistent() {
-    return "FALSE";
+  /** Returns the column with the time at which the counters were found inconsistent. */
+  default String inconsistentSince() {
+    return "NULL";
   }
 
   /** Returns the condition without a {@link ListedState}, for kinds that have their own states. */

@@ -43,10 +43,11 @@ record ListedRows(String sql, List<Object> parameters) {
     if (state == null) {
       return kind.filter();
     }
+    String inconsistent = kind.inconsistentSince() + " IS NOT NULL";
     return switch (state) {
-      case RUNNING -> "NOT (" + kind.paused() + " OR " + kind.inconsistent() + ")";
+      case RUNNING -> "NOT (" + kind.paused() + " OR " + inconsistent + ")";
       case PAUSED -> kind.paused();
-      case INCONSISTENT -> kind.inconsistent();
+      case INCONSISTENT -> inconsistent;
     };
   }
 }

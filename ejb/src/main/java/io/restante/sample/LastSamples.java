@@ -107,7 +107,7 @@ public class LastSamples {
 
   /** Returns resources that need a sample, by ascending id. Locks nothing. */
   List<Changed> changed(SampledKind<?> kind, Instant now, long after, int limit) {
-    return Sql.numbered(CHANGED.formatted(kind.counters(), join(kind.code(), "n.id")))
+    return Sql.numbered(CHANGED.formatted(kind.sampledCounters(), join(kind.sampleCode(), "n.id")))
         .list(
             entities,
             row ->
@@ -134,8 +134,12 @@ public class LastSamples {
   /** Deletes up to {@code limit} rows of deleted resources. Returns how many. */
   int deleteOrphans(SampledKind<?> kind, int limit) {
     List<Map.Entry<Integer, Long>> orphans =
-        new Sql(OF_DELETED.formatted(kind.table()))
-            .list(entities, row -> Map.entry(kind.code(), row.number()), kind.code(), limit);
+        new Sql(OF_DELETED.formatted(kind.resourceTable()))
+            .list(
+                entities,
+                row -> Map.entry(kind.sampleCode(), row.number()),
+                kind.sampleCode(),
+                limit);
     DELETE.run(entities, orphans);
     return orphans.size();
   }

@@ -1,6 +1,7 @@
 package io.restante.sample;
 
 import io.restante.access.Caller;
+import io.restante.access.service.AccessControl;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Address;
 import jakarta.ejb.Stateless;
@@ -24,6 +25,7 @@ public class SampleReader {
 
   private static final Duration USUAL_RANGE = Duration.ofHours(3);
 
+  @Inject private AccessControl access;
   @Inject private RoundStore rounds;
   @Inject private LastSamples last;
   @Inject private SampleStore samples;
@@ -37,7 +39,8 @@ public class SampleReader {
    */
   public <A extends Address> History read(
       Caller caller, SampledKind<A> kind, A address, Instant from, Instant to) {
-    long subject = kind.require(caller, address);
+    access.requireAny(caller, kind.readers(), address);
+    long subject = kind.requireId(caller, address);
     Instant now = clock.instant();
     Instant begin = from == null ? now.minus(USUAL_RANGE) : from;
     Span span =
@@ -54,7 +57,7 @@ public class SampleReader {
             : span.steps(
                 Collections.max(List.of(begin, round.firstAt())),
                 Collections.min(List.of(now, round.lastAt())));
-    List<Sample> steps = steps(span, ends, kind.code(), subject);
+    List<Sample> steps = steps(span, ends, kind.sampleCode(), subject);
     int shown =
         to == null || to.isAfter(now)
             ? ends.size()

@@ -1,7 +1,9 @@
 package io.restante.sample;
 
 import io.restante.access.Caller;
+import io.restante.access.Capability;
 import io.restante.identifier.Address;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -11,14 +13,14 @@ import java.util.Set;
  */
 public interface SampledKind<A extends Address> {
   /** Returns the stored number of the kind. A round stores the kinds in this order. */
-  int code();
+  int sampleCode();
 
   /** Returns the table that has a row with the column {@code id} for each resource. */
-  String table();
+  String resourceTable();
 
   /**
    * Returns a statement that selects the counters of all resources, and locks nothing. {@code ?1}
-   * is the present time. The columns are:
+   * is the current time. The columns are:
    *
    * <ul>
    *   <li>{@code id}
@@ -27,11 +29,16 @@ public interface SampledKind<A extends Address> {
    *   <li>{@code stored}, {@code dead} and {@code oldest_seconds}, which may be NULL
    * </ul>
    */
-  String counters();
+  String sampledCounters();
 
   /** Returns the values that have a meaning for this kind. */
   Set<Series> series();
 
-  /** Requires that the caller may read a resource, and that it exists. Returns its id. */
-  long require(Caller caller, A address);
+  /** Returns the capabilities that allow to read a resource. Each of them is enough. */
+  List<Capability> readers();
+
+  /**
+   * Returns the id of a resource on which the caller has such a capability, or throws NOT_FOUND.
+   */
+  long requireId(Caller caller, A address);
 }

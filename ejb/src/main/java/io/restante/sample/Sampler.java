@@ -40,12 +40,12 @@ public class Sampler {
       return;
     }
     for (SampledKind<?> kind :
-        kinds.stream().sorted(Comparator.comparingInt(SampledKind::code)).toList()) {
+        kinds.stream().sorted(Comparator.comparingInt(SampledKind::sampleCode)).toList()) {
       List<LastSamples.Changed> page = List.of();
       do {
         long after = page.isEmpty() ? 0 : page.get(page.size() - 1).subject();
         page = last.changed(kind, clock.instant(), after, PAGE);
-        store(kind.code(), page, round, minute);
+        store(kind.sampleCode(), page, round, minute);
       } while (page.size() == PAGE);
     }
     rounds.save(round.next(minute));

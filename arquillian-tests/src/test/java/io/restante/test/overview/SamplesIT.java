@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.restante.queue.administration.QueueSamples;
+import io.restante.queue.administration.QueueDescription;
 import io.restante.test.contract.OwnResources;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.group.RestGroup;
@@ -151,7 +151,7 @@ record SamplesIT(TestDomain domain) {
       queue.enqueue("later-" + i, Map.of("notBefore", later)).expect(201);
     }
     String age =
-        new QueueSamples().counters().replace("?1", "TIMESTAMP '2100-01-01 00:00:00'")
+        new QueueDescription().sampledCounters().replace("?1", "TIMESTAMP '2100-01-01 00:00:00'")
             + " WHERE c.queue_id = "
             + Rows.count("SELECT id FROM queue WHERE name = ?", queue.name());
 

@@ -181,10 +181,10 @@ public class AccessControl {
     require(caller, wanted, address.domain(), address.resource());
   }
 
-  /** Requires one of two capabilities on the resource. A refusal names the second one. */
-  public void requireEither(Caller caller, Capability one, Capability other, Address address) {
-    if (!allows(caller, one, address)) {
-      require(caller, other, address);
+  /** Requires that the caller has one of the capabilities. A refusal names the first one. */
+  public void requireAny(Caller caller, List<Capability> capabilities, Address address) {
+    if (capabilities.stream().skip(1).noneMatch(other -> allows(caller, other, address))) {
+      require(caller, capabilities.get(0), address);
     }
   }
 

@@ -2,7 +2,6 @@ package io.restante.queue.administration;
 
 import io.restante.access.Caller;
 import io.restante.access.Capability;
-import io.restante.access.service.AccessControl;
 import io.restante.identifier.Address;
 import io.restante.identifier.Identifiers;
 import io.restante.resource.DomainService;
@@ -13,6 +12,7 @@ import io.restante.sample.Series;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Set;
 
 /** The samples of domains: the sums of their queues. */
@@ -38,9 +38,8 @@ public class DomainSamples implements SampledKind<DomainSamples.AllQueues> {
           LEFT JOIN queue q ON q.domain_id = d.id%s
         GROUP BY d.id
       """
-          .formatted(CODE, LastSamples.join(QueueSamples.CODE, "q.id"));
+          .formatted(CODE, LastSamples.join(QueueDescription.SAMPLE_CODE, "q.id"));
 
-  @Inject private AccessControl access;
   @Inject private DomainService domains;
 
   /** The queues of a domain. Only a grant on all of them matches this address. */
@@ -56,17 +55,22 @@ public class DomainSamples implements SampledKind<DomainSamples.AllQueues> {
   }
 
   @Override
-  public int code() {
+  public List<Capability> readers() {
+    return QueueDescription.READERS;
+  }
+
+  @Override
+  public int sampleCode() {
     return CODE;
   }
 
   @Override
-  public String table() {
+  public String resourceTable() {
     return "domain";
   }
 
   @Override
-  public String counters() {
+  public String sampledCounters() {
     return COUNTERS;
   }
 
@@ -76,8 +80,7 @@ public class DomainSamples implements SampledKind<DomainSamples.AllQueues> {
   }
 
   @Override
-  public long require(Caller caller, AllQueues address) {
-    access.requireEither(caller, Capability.QUEUE_INSPECT, Capability.QUEUE_MANAGE, address);
+  public long requireId(Caller caller, AllQueues address) {
     return domains.requireId(address.domain());
   }
 }

@@ -166,7 +166,7 @@ public class QueueAdministration {
   /** Requires that the caller may see a queue, and that it exists. */
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
   public QueueEntry requireReader(Caller caller, QueueAddress address) {
-    access.requireEither(caller, Capability.QUEUE_INSPECT, Capability.QUEUE_MANAGE, address);
+    access.requireAny(caller, QueueDescription.READERS, address);
     return store.find(address).orElseThrow(NotFoundException::new);
   }
 

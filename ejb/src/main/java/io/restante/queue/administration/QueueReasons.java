@@ -26,7 +26,7 @@ class QueueReasons implements DeadLetterSource {
   @Override
   public List<Holder> holders(HolderSearch search) {
     return search.byCounter(
-        entities, new QueueList().tables(), "r.id", "r.name", "c.dead_letter_messages");
+        entities, QueueDescription.TABLES, "r.id", "r.name", QueueDescription.DEAD);
   }
 
   @Override

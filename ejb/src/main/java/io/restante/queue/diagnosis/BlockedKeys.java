@@ -7,8 +7,9 @@ import io.restante.overview.Condition;
 import io.restante.overview.OverviewPart;
 import io.restante.overview.Survey;
 import io.restante.queue.MessageState;
-import io.restante.queue.administration.QueueList;
+import io.restante.queue.administration.QueueDescription;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 
@@ -36,10 +37,11 @@ class BlockedKeys implements OverviewPart {
           """);
 
   @PersistenceContext private EntityManager entities;
+  @Inject private QueueDescription queues;
 
   @Override
   public void addTo(Survey survey) {
-    for (Survey.Found queue : survey.rows(new QueueList()).find(MAY_HAVE)) {
+    for (Survey.Found queue : survey.rows(queues).find(MAY_HAVE)) {
       String resource = queue.entry().resource();
       COUNT
           .list(

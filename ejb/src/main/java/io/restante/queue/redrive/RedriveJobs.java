@@ -133,6 +133,7 @@ public class RedriveJobs {
   }
 
   private void requireReader(Caller caller, QueueAddress queue) {
-    access.requireEither(caller, Capability.DEADLETTER_REDRIVE, Capability.DEADLETTER_READ, queue);
+    access.requireAny(
+        caller, List.of(Capability.DEADLETTER_READ, Capability.DEADLETTER_REDRIVE), queue);
   }
 }

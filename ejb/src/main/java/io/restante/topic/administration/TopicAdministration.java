@@ -159,7 +159,7 @@ public class TopicAdministration {
   /** Returns the committed state of a topic. Reads outside the caller's transaction. */
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
   public TopicState get(Caller caller, TopicAddress address) {
-    access.requireEither(caller, Capability.TOPIC_READ, Capability.TOPIC_MANAGE, address);
+    access.requireAny(caller, TopicDescription.READERS, address);
     return store
         .find(address)
         .flatMap(entry -> store.topic(entry.id()))

@@ -1,6 +1,6 @@
 package io.restante.web.mailbox;
 
-import io.restante.mailbox.administration.MailboxList;
+import io.restante.mailbox.administration.MailboxDescription;
 import io.restante.resource.ResourceLists;
 import io.restante.web.call.Call;
 import io.restante.web.request.ListParameters;
@@ -21,6 +21,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Tag(name = "Mailboxes")
 public class MailboxListResource {
   @Inject private ResourceLists lists;
+  @Inject private MailboxDescription kind;
 
   @GET
   @Operation(
@@ -28,7 +29,6 @@ public class MailboxListResource {
       summary = "List the mailboxes that the caller may read, with their counters",
       description = "`sort` is `name`, `pendingCount`, `fullPercent` or `quarantinedCount`.")
   public MailboxView.Page list(@BeanParam Call call, @BeanParam ListParameters parameters) {
-    return MailboxView.Page.of(
-        lists.page(call.caller(), new MailboxList(), parameters.of(call.domain())));
+    return MailboxView.Page.of(lists.page(call.caller(), kind, parameters.of(call.domain())));
   }
 }

@@ -1,7 +1,7 @@
 package io.restante.web.operator;
 
 import io.restante.sample.SampleReader;
-import io.restante.topic.group.administration.GroupSamples;
+import io.restante.topic.group.administration.GroupDescription;
 import io.restante.web.call.GroupCall;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -20,7 +20,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Tag(name = "Overview")
 public class GroupSampleResource {
   @Inject private SampleReader reader;
-  @Inject private GroupSamples kind;
+  @Inject private GroupDescription kind;
 
   @GET
   @Operation(operationId = "getGroupSamples", summary = "Show the history of a group")

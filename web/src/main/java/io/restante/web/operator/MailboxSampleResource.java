@@ -1,6 +1,6 @@
 package io.restante.web.operator;
 
-import io.restante.mailbox.administration.MailboxSamples;
+import io.restante.mailbox.administration.MailboxDescription;
 import io.restante.sample.SampleReader;
 import io.restante.web.call.MailboxCall;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -20,7 +20,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Tag(name = "Overview")
 public class MailboxSampleResource {
   @Inject private SampleReader reader;
-  @Inject private MailboxSamples kind;
+  @Inject private MailboxDescription kind;
 
   @GET
   @Operation(operationId = "getMailboxSamples", summary = "Show the history of a mailbox")

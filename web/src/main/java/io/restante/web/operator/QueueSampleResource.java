@@ -1,6 +1,6 @@
 package io.restante.web.operator;
 
-import io.restante.queue.administration.QueueSamples;
+import io.restante.queue.administration.QueueDescription;
 import io.restante.sample.SampleReader;
 import io.restante.web.call.QueueCall;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -20,7 +20,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Tag(name = "Overview")
 public class QueueSampleResource {
   @Inject private SampleReader reader;
-  @Inject private QueueSamples kind;
+  @Inject private QueueDescription kind;
 
   @GET
   @Operation(operationId = "getQueueSamples", summary = "Show the history of a queue")

@@ -1,7 +1,7 @@
 package io.restante.web.operator;
 
 import io.restante.sample.SampleReader;
-import io.restante.topic.administration.TopicSamples;
+import io.restante.topic.administration.TopicDescription;
 import io.restante.web.call.TopicCall;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -20,7 +20,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Tag(name = "Overview")
 public class TopicSampleResource {
   @Inject private SampleReader reader;
-  @Inject private TopicSamples kind;
+  @Inject private TopicDescription kind;
 
   @GET
   @Operation(operationId = "getTopicSamples", summary = "Show the history of a topic")

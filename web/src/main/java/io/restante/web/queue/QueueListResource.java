@@ -1,6 +1,6 @@
 package io.restante.web.queue;
 
-import io.restante.queue.administration.QueueList;
+import io.restante.queue.administration.QueueDescription;
 import io.restante.resource.ResourceLists;
 import io.restante.web.call.Call;
 import io.restante.web.request.ListParameters;
@@ -21,6 +21,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Tag(name = "Queues")
 public class QueueListResource {
   @Inject private ResourceLists lists;
+  @Inject private QueueDescription kind;
 
   @GET
   @Operation(
@@ -30,7 +31,6 @@ public class QueueListResource {
           "`sort` is `name`, `storedMessages`, `inFlightMessages`, `deadLetterMessages`,"
               + " `oldestSeconds`, `sentPerMinute` or `finishedPerMinute`.")
   public QueueView.Page list(@BeanParam Call call, @BeanParam ListParameters parameters) {
-    return QueueView.Page.of(
-        lists.page(call.caller(), new QueueList(), parameters.of(call.domain())));
+    return QueueView.Page.of(lists.page(call.caller(), kind, parameters.of(call.domain())));
   }
 }

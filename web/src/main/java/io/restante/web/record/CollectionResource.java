@@ -4,7 +4,7 @@ import io.restante.access.Capability;
 import io.restante.access.service.Authorization;
 import io.restante.record.CollectionAddress;
 import io.restante.record.service.CollectionAdministration;
-import io.restante.record.store.CollectionList;
+import io.restante.record.store.CollectionDescription;
 import io.restante.record.store.CollectionRow;
 import io.restante.resource.Change;
 import io.restante.resource.ResourceLists;
@@ -44,6 +44,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 public class CollectionResource {
   @Inject private CollectionAdministration collections;
   @Inject private ResourceLists lists;
+  @Inject private CollectionDescription kind;
   @Inject private Writes writes;
 
   @GET
@@ -54,7 +55,7 @@ public class CollectionResource {
   public CollectionView.Page list(@BeanParam Call call, @BeanParam ListParameters parameters) {
     return CollectionView.Page.of(
         lists
-            .page(call.caller(), new CollectionList(), parameters.of(call.domain()))
+            .page(call.caller(), kind, parameters.of(call.domain()))
             .map(row -> CollectionView.of(call.domain(), row)));
   }
 

@@ -1,7 +1,7 @@
 package io.restante.web.topic;
 
 import io.restante.resource.ResourceLists;
-import io.restante.topic.administration.TopicList;
+import io.restante.topic.administration.TopicDescription;
 import io.restante.web.call.Call;
 import io.restante.web.request.ListParameters;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -21,6 +21,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Tag(name = "Topics")
 public class TopicListResource {
   @Inject private ResourceLists lists;
+  @Inject private TopicDescription kind;
 
   @GET
   @Operation(
@@ -28,7 +29,6 @@ public class TopicListResource {
       summary = "List the topics that the caller may read, with their counters",
       description = "`sort` is `name`, `storedEvents`, `storedBytes`, `fullPercent` or `groups`.")
   public TopicView.Page list(@BeanParam Call call, @BeanParam ListParameters parameters) {
-    return TopicView.Page.of(
-        lists.page(call.caller(), new TopicList(), parameters.of(call.domain())));
+    return TopicView.Page.of(lists.page(call.caller(), kind, parameters.of(call.domain())));
   }
 }

@@ -40,8 +40,8 @@ record GroupList(TopicAddress topic, long topicId) implements ListedKind<StoredG
   }
 
   @Override
-  public String inconsistent() {
-    return "p.inconsistent_since IS NOT NULL";
+  public String inconsistentSince() {
+    return "p.inconsistent_since";
   }
 
   @Override

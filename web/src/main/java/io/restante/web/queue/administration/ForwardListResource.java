@@ -4,7 +4,7 @@ import io.restante.backoff.Failing;
 import io.restante.resource.ResourceLists;
 import io.restante.resource.ResourcePage;
 import io.restante.resource.ResourceQuery;
-import io.restante.transfer.ForwardList;
+import io.restante.transfer.ForwardDescription;
 import io.restante.transfer.ForwardState;
 import io.restante.web.call.Call;
 import io.restante.web.request.QueryNumbers;
@@ -30,6 +30,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Tag(name = "Queues")
 public class ForwardListResource {
   @Inject private ResourceLists lists;
+  @Inject private ForwardDescription kind;
 
   /** A forward, and the name of its queue. */
   public record ListedForward(
@@ -43,7 +44,7 @@ public class ForwardListResource {
       Instant createdAt,
       Instant lastAcceptedAt,
       Failing failing) {
-    private static ListedForward of(ForwardList.Item item) {
+    private static ListedForward of(ForwardDescription.Item item) {
       ForwardState state = item.state();
       return new ListedForward(
           item.source(),
@@ -85,7 +86,7 @@ public class ForwardListResource {
             (int) QueryNumbers.parse("limit", limit, 50, 1, 100),
             cursor);
     ResourcePage<ListedForward> page =
-        lists.page(call.caller(), new ForwardList(), query).map(ListedForward::of);
+        lists.page(call.caller(), kind, query).map(ListedForward::of);
     return new ForwardPage(page.items(), page.total(), page.hasMore(), page.nextCursor());
   }
 }

@@ -2,16 +2,23 @@ package io.restante.schedule.service;
 
 import io.restante.due.service.DueReports;
 import io.restante.gauge.GaugedKind;
+import io.restante.overview.AttentionReason;
+import io.restante.overview.Condition;
+import io.restante.overview.OverviewPart;
+import io.restante.overview.Survey;
 import io.restante.resource.ResourceKind;
 import io.restante.schedule.ScheduleState;
 import io.restante.schedule.service.HistoryEntry.Outcome;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 
-/** The gauges of schedules. Their counters are registered at the same time. */
+/**
+ * The gauges and the overview of schedules. {@link ScheduleList} has their table and their states.
+ */
 @ApplicationScoped
-class ScheduleGauges {
+class ScheduleDescription implements OverviewPart {
 
+  /** Also registers the counters of schedules. */
   @Produces
   GaugedKind gauges(DueReports reports) {
     reports.register(
@@ -26,5 +33,15 @@ class ScheduleGauges {
         "schedule r",
         ScheduleState.values(),
         state -> new ScheduleList(state, null).filter());
+  }
+
+  /** Adds the schedules that cannot send. */
+  @Override
+  public void addTo(Survey survey) {
+    ScheduleList refused = new ScheduleList(ScheduleState.REFUSED, null);
+    survey
+        .rows(refused)
+        .where(refused.filter())
+        .check(Condition.since(AttentionReason.FAILING, "r.refused_at").withCode("r.refusal"));
   }
 }

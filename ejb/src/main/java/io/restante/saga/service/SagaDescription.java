@@ -1,6 +1,8 @@
 package io.restante.saga.service;
 
 import io.restante.due.SendRefusal;
+import io.restante.due.service.DueReports;
+import io.restante.gauge.GaugedKind;
 import io.restante.overview.Attention;
 import io.restante.overview.AttentionReason;
 import io.restante.overview.Condition;
@@ -9,11 +11,24 @@ import io.restante.overview.Survey;
 import io.restante.resource.ResourceKind;
 import io.restante.saga.SagaState;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Produces;
 
-/** The sagas that cannot send, and those that wait for a decision. Both have an index. */
+/** The gauges and the overview of sagas. {@link SagaList} has their table and their states. */
 @ApplicationScoped
-class SagaOverview implements OverviewPart {
+class SagaDescription implements OverviewPart {
 
+  /** Also registers the counters of sagas. */
+  @Produces
+  GaugedKind gauges(DueReports reports) {
+    reports.register(ResourceKind.SAGA, SagaState.TIMED_OUT, SagaState.CANCELLED);
+    return GaugedKind.ByState.of(
+        "sagas",
+        "saga r FORCE INDEX (saga_by_state)",
+        SagaState.values(),
+        state -> new SagaList(state, null).filter());
+  }
+
+  /** Adds the sagas that cannot send, and those that wait for a decision. Each has an index. */
   @Override
   public void addTo(Survey survey) {
     SagaList timedOut = new SagaList(SagaState.TIMED_OUT, null);

@@ -3,12 +3,21 @@ package io.restante.transfer;
 import io.restante.access.Capability;
 import io.restante.backoff.Failing;
 import io.restante.database.Row;
+import io.restante.overview.AttentionReason;
+import io.restante.overview.Condition;
+import io.restante.overview.OverviewPart;
+import io.restante.overview.Survey;
 import io.restante.resource.ListedKind;
+import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.SQLException;
 import java.util.List;
 
-/** The list of forwards, by the names of their queues. */
-public final class ForwardList implements ListedKind<ForwardList.Item> {
+/**
+ * The tables of forwards, as their list and the overview read them. A forward has the name of its
+ * queue.
+ */
+@ApplicationScoped
+public class ForwardDescription implements ListedKind<ForwardDescription.Item>, OverviewPart {
   /**
    * A forward in a list.
    *
@@ -52,5 +61,17 @@ public final class ForwardList implements ListedKind<ForwardList.Item> {
             row.instant(),
             row.instant(),
             Failing.of(row.text(), row.instant(), row.instant())));
+  }
+
+  /** Adds the forwards that back off. */
+  @Override
+  public void addTo(Survey survey) {
+    survey
+        .rows(collection(), tables(), "r.id", "r.name")
+        .granted(
+            List.of(Capability.TRANSFER_OPERATE, Capability.QUEUE_MANAGE, Capability.QUEUE_INSPECT),
+            "r.name")
+        .check(
+            Condition.since(AttentionReason.FAILING, "f.failing_since").withCode("f.last_error"));
   }
 }

@@ -1,19 +1,7 @@
 package io.restante.queue.administration;
 
-import io.restante.access.Caller;
-import io.restante.queue.QueueAddress;
-import io.restante.sample.SampledKind;
-import io.restante.sample.Series;
-import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.inject.Inject;
-import java.util.EnumSet;
-import java.util.Set;
-
-/** The samples of queues. */
-@ApplicationScoped
-public class QueueSamples implements SampledKind<QueueAddress> {
-  static final int CODE = 1;
-
+/** The SQL for how long the next message of a queue has waited. The counters have the alias c. */
+final class ReadyAge {
   /** Whether a queue with the counters {@code c} may have a ready message. */
   static final String HAS_READY =
       "(c.stored_messages > c.in_flight_messages + c.dead_letter_messages"
@@ -26,7 +14,7 @@ public class QueueSamples implements SampledKind<QueueAddress> {
    * unfinished message, because MariaDB uses no range with a bound from an outer query. {@code ?1}
    * is the present time.
    */
-  static final String OLDEST_SECONDS =
+  static final String SECONDS =
       """
       IF(%s, NULLIF(GREATEST(
         COALESCE((SELECT GREATEST(0, TIMESTAMPDIFF(SECOND, m.state_time, ?1))
@@ -50,40 +38,5 @@ public class QueueSamples implements SampledKind<QueueAddress> {
               ORDER BY b.queue_id, b.sequence LIMIT 1), NULL), -1)), -1), NULL)"""
           .formatted(HAS_READY);
 
-  private static final String COUNTERS =
-      """
-      SELECT c.queue_id AS id, c.sent_messages AS sent, c.next_fence - 1 AS leased,
-          NULL AS finished, c.parked_messages AS parked, c.stored_messages AS stored,
-          c.dead_letter_messages AS dead,
-          %s AS oldest_seconds
-        FROM queue_counter c FORCE INDEX (PRIMARY)
-      """
-          .formatted(OLDEST_SECONDS);
-
-  @Inject private QueueAdministration queues;
-
-  @Override
-  public int code() {
-    return CODE;
-  }
-
-  @Override
-  public String table() {
-    return "queue";
-  }
-
-  @Override
-  public String counters() {
-    return COUNTERS;
-  }
-
-  @Override
-  public Set<Series> series() {
-    return EnumSet.allOf(Series.class);
-  }
-
-  @Override
-  public long require(Caller caller, QueueAddress address) {
-    return queues.requireReader(caller, address).id();
-  }
+  private ReadyAge() {}
 }

@@ -1,0 +1,168 @@
+package io.restante.mailbox.administration;
+
+import io.restante.access.Caller;
+import io.restante.access.Capability;
+import io.restante.database.Row;
+import io.restante.gauge.GaugedKind;
+import io.restante.gauge.Measure;
+import io.restante.mailbox.Acknowledgements;
+import io.restante.mailbox.MailboxAddress;
+import io.restante.mailbox.MailboxSettings;
+import io.restante.mailbox.MailboxState;
+import io.restante.mailbox.Retention;
+import io.restante.mailbox.store.MailboxStore;
+import io.restante.overview.AttentionReason;
+import io.restante.overview.Condition;
+import io.restante.overview.OverviewPart;
+import io.restante.overview.Survey;
+import io.restante.overview.Total;
+import io.restante.resource.ListedKind;
+import io.restante.sample.SampledKind;
+import io.restante.sample.Series;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Produces;
+import jakarta.inject.Inject;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** The tables of mailboxes, as their list, samples, gauges and overview read them. */
+@ApplicationScoped
+public class MailboxDescription
+    implements ListedKind<ListedMailbox>, SampledKind<MailboxAddress>, OverviewPart {
+  private static final int SAMPLE_CODE = 3;
+  private static final String PENDING = "r.pending_count";
+  private static final String QUARANTINED = "r.quarantined_count";
+
+  private static final String FULL_PERCENT =
+      "GREATEST(100 * r.pending_count DIV r.max_pending_count,"
+          + " 100 * r.pending_bytes DIV r.max_pending_bytes)";
+
+  private static final String COUNTERS =
+      """
+      SELECT m.id, m.next_sequence - 1 AS sent, 0 AS leased, NULL AS finished, 0 AS parked,
+          m.pending_count AS stored, 0 AS dead, NULL AS oldest_seconds
+        FROM mailbox m FORCE INDEX (PRIMARY)
+      """;
+
+  @Inject private MailboxStore mailboxes;
+
+  @Override
+  public String collection() {
+    return "mailboxes";
+  }
+
+  @Override
+  public List<Capability> readers() {
+    return List.of(Capability.MAILBOX_MANAGE);
+  }
+
+  @Override
+  public String tables() {
+    return "mailbox r FORCE INDEX (mailbox_name)"
+        + " LEFT JOIN mailbox_webhook w ON w.mailbox_id = r.id";
+  }
+
+  @Override
+  public String columns() {
+    return "r.retention, r.default_ttl_seconds, r.max_pending_count, r.max_pending_bytes,"
+        + " r.max_envelope_bytes, r.acknowledgements, r.encrypted, r.pending_count,"
+        + " r.pending_bytes, r.quarantined_count, r.created_at, "
+        + FULL_PERCENT
+        + ", w.mailbox_id, w.failing_since";
+  }
+
+  @Override
+  public String inconsistentSince() {
+    return "r.inconsistent_since";
+  }
+
+  @Override
+  public Map<String, String> numbers() {
+    return Map.of(
+        "pendingCount", PENDING,
+        "fullPercent", FULL_PERCENT,
+        "quarantinedCount", QUARANTINED);
+  }
+
+  @Override
+  public ListedMailbox read(String domain, String name, Row row) throws SQLException {
+    MailboxSettings settings =
+        new MailboxSettings(
+            Retention.valueOf(row.text()),
+            row.numberOrNull(),
+            row.number(),
+            row.number(),
+            row.integer(),
+            Acknowledgements.valueOf(row.text()),
+            row.flag());
+    MailboxState state =
+        new MailboxState(
+            new MailboxAddress(domain, name),
+            settings,
+            row.number(),
+            row.number(),
+            row.number(),
+            row.instant());
+    return new ListedMailbox(state, row.number(), webhook(row.numberOrNull(), row.instant()));
+  }
+
+  private static ListedMailbox.Webhook webhook(Long present, Instant failingSince) {
+    if (present == null) {
+      return null;
+    }
+    return failingSince == null ? ListedMailbox.Webhook.OK : ListedMailbox.Webhook.FAILING;
+  }
+
+  @Override
+  public int sampleCode() {
+    return SAMPLE_CODE;
+  }
+
+  @Override
+  public String resourceTable() {
+    return "mailbox";
+  }
+
+  @Override
+  public String sampledCounters() {
+    return COUNTERS;
+  }
+
+  @Override
+  public Set<Series> series() {
+    return EnumSet.of(Series.SENT, Series.FINISHED, Series.STORED);
+  }
+
+  @Override
+  public long requireId(Caller caller, MailboxAddress address) {
+    return mailboxes.requireId(address);
+  }
+
+  /** The gauges are only totals, because the names of mailboxes can be personal. */
+  @Produces
+  GaugedKind gauges() {
+    return new GaugedKind.Unnamed(
+        "mailboxes",
+        "mailbox r",
+        List.of(
+            Measure.sum("pending_envelopes", "Pending envelopes", PENDING),
+            Measure.sum("pending_bytes", "Bytes of the pending envelopes", "r.pending_bytes"),
+            Measure.sum("quarantined_envelopes", "Envelopes in quarantine", QUARANTINED),
+            Measure.quota("Used share of the fullest quota", FULL_PERCENT)));
+  }
+
+  @Override
+  public void addTo(Survey survey) {
+    survey
+        .rows(this)
+        .sum(Map.of(Total.PENDING_ENVELOPES, PENDING))
+        .check(
+            Condition.since(AttentionReason.INCONSISTENT, inconsistentSince()),
+            Condition.since(AttentionReason.FAILING, "w.failing_since").withCode("w.last_error"),
+            Condition.nearlyFull(FULL_PERCENT));
+  }
+}

@@ -1,0 +1,245 @@
+package io.restante.queue.administration;
+
+import io.restante.access.Caller;
+import io.restante.access.Capability;
+import io.restante.database.Row;
+import io.restante.database.Sql;
+import io.restante.error.NotFoundException;
+import io.restante.gauge.GaugedKind;
+import io.restante.gauge.Measure;
+import io.restante.overview.AttentionReason;
+import io.restante.overview.Condition;
+import io.restante.overview.NewDeadLetters;
+import io.restante.overview.OverviewPart;
+import io.restante.overview.Survey;
+import io.restante.overview.Total;
+import io.restante.queue.QueueAddress;
+import io.restante.queue.QueueState;
+import io.restante.queue.message.QueueCounterRow;
+import io.restante.queue.store.Queue;
+import io.restante.queue.store.QueueStore;
+import io.restante.resource.ListedKind;
+import io.restante.sample.LastSamples;
+import io.restante.sample.SampledKind;
+import io.restante.sample.Series;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Produces;
+import jakarta.inject.Inject;
+import java.sql.SQLException;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** The tables of queues, as their list, samples, gauges and overview read them. */
+@ApplicationScoped
+public class QueueDescription
+    implements ListedKind<ListedQueue>, SampledKind<QueueAddress>, OverviewPart {
+  static final int SAMPLE_CODE = 1;
+  static final List<Capability> READERS =
+      List.of(Capability.QUEUE_MANAGE, Capability.QUEUE_INSPECT);
+
+  /** The queue, its counters, its last sample and its forward. */
+  static final String TABLES =
+      "queue r FORCE INDEX (queue_name) LEFT JOIN queue_counter c ON c.queue_id = r.id"
+          + LastSamples.join(SAMPLE_CODE, "r.id")
+          + " LEFT JOIN queue_forward f ON f.queue_id = r.id";
+
+  static final String DEAD = "c.dead_letter_messages";
+
+  private static final String STORED = "c.stored_messages";
+  private static final String IN_FLIGHT = "c.in_flight_messages";
+  private static final String OLDEST = "IF(" + ReadyAge.HAS_READY + ", s.oldest_seconds, NULL)";
+  private static final String SENT = "COALESCE(s.sent DIV s.minutes, 0)";
+  private static final String FINISHED = "COALESCE(s.finished DIV s.minutes, 0)";
+
+  private static final String WAITING =
+      "(c.stored_messages - c.in_flight_messages - c.dead_letter_messages)";
+
+  private static final String FULL_PERCENT =
+      """
+      GREATEST(100 * c.stored_messages DIV r.max_stored_messages,
+        100 * c.stored_bytes DIV r.max_stored_bytes,
+        COALESCE(100 * c.dead_letter_messages DIV NULLIF(r.max_dead_letter_messages, 0), 0),
+        COALESCE(100 * c.dead_letter_bytes DIV NULLIF(r.max_dead_letter_bytes, 0), 0))""";
+
+  /** The time at which the oldest message became ready, exact to the delay of a round. */
+  private static final String READY_SINCE =
+      "(SELECT o.last_at FROM sample_round o WHERE o.slot = 1) - INTERVAL s.oldest_seconds SECOND";
+
+  private static final Condition NOT_RECEIVED =
+      Condition.of(
+              AttentionReason.NOT_RECEIVED,
+              "(s.oldest_seconds >= 300 AND NOT r.paused AND c.next_fence - 1 = s.total_leased"
+                  + " AND (s.leased_at IS NULL OR s.leased_at <= clock.now - INTERVAL 5 MINUTE) AND "
+                  + ReadyAge.HAS_READY
+                  + ")")
+          .withCount("IF(c.counted_stamp <=> c.stamp, c.ready_messages, " + WAITING + ")")
+          .withSince("GREATEST(%1$s, COALESCE(s.leased_at, %1$s))".formatted(READY_SINCE));
+
+  /** If an earlier build has paused a queue, the time is unknown. */
+  private static final Condition PAUSED =
+      Condition.of(
+              AttentionReason.PAUSED,
+              "(r.paused AND "
+                  + WAITING
+                  + " > 0"
+                  + " AND (r.paused_at IS NULL OR r.paused_at <= clock.now - INTERVAL 1 HOUR))")
+          .withCount(WAITING)
+          .withSince("r.paused_at");
+
+  private static final String COUNTERS =
+      """
+      SELECT c.queue_id AS id, c.sent_messages AS sent, c.next_fence - 1 AS leased,
+          NULL AS finished, c.parked_messages AS parked, c.stored_messages AS stored,
+          c.dead_letter_messages AS dead,
+          %s AS oldest_seconds
+        FROM queue_counter c FORCE INDEX (PRIMARY)
+      """
+          .formatted(ReadyAge.SECONDS);
+
+  @Inject private QueueStore queues;
+  @Inject private NewDeadLetters deadLetters;
+
+  @Override
+  public String collection() {
+    return "queues";
+  }
+
+  @Override
+  public List<Capability> readers() {
+    return READERS;
+  }
+
+  @Override
+  public String tables() {
+    return TABLES;
+  }
+
+  @Override
+  public String columns() {
+    return String.join(
+        ", ",
+        Sql.columns("r", Queue.COLUMNS),
+        Sql.columns("c", QueueCounterRow.COLUMNS),
+        OLDEST,
+        SENT,
+        FINISHED,
+        "f.failures");
+  }
+
+  @Override
+  public String paused() {
+    return "r.paused";
+  }
+
+  @Override
+  public String inconsistentSince() {
+    return "c.inconsistent_since";
+  }
+
+  @Override
+  public Map<String, String> numbers() {
+    return Map.of(
+        "storedMessages",
+        STORED,
+        "inFlightMessages",
+        IN_FLIGHT,
+        "deadLetterMessages",
+        DEAD,
+        "oldestSeconds",
+        "COALESCE(" + OLDEST + ", -1)",
+        "sentPerMinute",
+        SENT,
+        "finishedPerMinute",
+        FINISHED);
+  }
+
+  @Override
+  public ListedQueue read(String domain, String name, Row row) throws SQLException {
+    Queue queue = new Queue(row);
+    QueueState state = queue.state(new QueueAddress(domain, name), new QueueCounterRow(row));
+    return new ListedQueue(
+        state.withOldestSeconds(row.numberOrNull()),
+        row.number(),
+        row.number(),
+        forward(row.numberOrNull()));
+  }
+
+  private static ListedQueue.ForwardHealth forward(Long failures) {
+    if (failures == null) {
+      return null;
+    }
+    return failures == 0 ? ListedQueue.ForwardHealth.OK : ListedQueue.ForwardHealth.FAILING;
+  }
+
+  @Override
+  public int sampleCode() {
+    return SAMPLE_CODE;
+  }
+
+  @Override
+  public String resourceTable() {
+    return "queue";
+  }
+
+  @Override
+  public String sampledCounters() {
+    return COUNTERS;
+  }
+
+  @Override
+  public Set<Series> series() {
+    return EnumSet.allOf(Series.class);
+  }
+
+  @Override
+  public long requireId(Caller caller, QueueAddress address) {
+    return queues.find(address).orElseThrow(NotFoundException::new).id();
+  }
+
+  @Produces
+  GaugedKind gauges() {
+    return new GaugedKind.Named(
+        "queue",
+        "queues",
+        "queue_counter c FORCE INDEX (PRIMARY) STRAIGHT_JOIN queue r ON r.id = c.queue_id LEFT JOIN queue_forward f ON f.queue_id = c.queue_id",
+        "c.queue_id",
+        Map.of("name", "r.name"),
+        List.of(
+            Measure.sum(
+                "stored_messages",
+                "Unfinished messages, with those in flight and dead letters",
+                STORED),
+            Measure.sum("in_flight_messages", "Leased messages", IN_FLIGHT),
+            Measure.sum("dead_letter_messages", "Dead letters", DEAD),
+            Measure.largest(
+                "oldest_ready_seconds",
+                "Time for which the oldest ready message has waited, or 0",
+                "COALESCE(" + ReadyAge.SECONDS + ", 0)"),
+            Measure.quota("Used share of the fullest quota", FULL_PERCENT),
+            Measure.sum("paused", "1 if the queue is paused", paused()),
+            Measure.sum(
+                "forward_failing",
+                "1 if the forward of the queue backs off",
+                "IF(f.queue_id IS NULL, NULL, f.failing_since IS NOT NULL)")));
+  }
+
+  @Override
+  public void addTo(Survey survey) {
+    deadLetters.check(
+        survey,
+        survey
+            .rows(this)
+            .sum(
+                Map.of(
+                    Total.STORED_MESSAGES, STORED,
+                    Total.IN_FLIGHT_MESSAGES, IN_FLIGHT,
+                    Total.DEAD_LETTER_MESSAGES, DEAD)),
+        new NewDeadLetters.Counters(SAMPLE_CODE, "c.parked_messages", DEAD),
+        NOT_RECEIVED,
+        Condition.since(AttentionReason.INCONSISTENT, inconsistentSince()),
+        Condition.nearlyFull(FULL_PERCENT),
+        PAUSED);
+  }
+}

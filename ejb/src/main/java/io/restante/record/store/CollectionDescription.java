@@ -1,0 +1,83 @@
+package io.restante.record.store;
+
+import io.restante.access.Capability;
+import io.restante.database.Row;
+import io.restante.gauge.GaugedKind;
+import io.restante.gauge.Measure;
+import io.restante.overview.AttentionReason;
+import io.restante.overview.Condition;
+import io.restante.overview.OverviewPart;
+import io.restante.overview.Survey;
+import io.restante.resource.ListedKind;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Produces;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+
+/** The table of collections, as their list, gauges and overview read it. */
+@ApplicationScoped
+public class CollectionDescription implements ListedKind<CollectionRow>, OverviewPart {
+  private static final String RECORDS = "r.record_count";
+  private static final String BYTES = "r.record_bytes";
+  private static final String FULL_PERCENT =
+      "GREATEST(100 * r.record_count DIV r.max_records, 100 * r.record_bytes DIV r.max_bytes)";
+
+  @Override
+  public String collection() {
+    return "collections";
+  }
+
+  @Override
+  public List<Capability> readers() {
+    return List.of(Capability.RECORD_MANAGE);
+  }
+
+  @Override
+  public String tables() {
+    return "collection r FORCE INDEX (collection_name)";
+  }
+
+  @Override
+  public String columns() {
+    return CollectionRow.COLUMNS;
+  }
+
+  @Override
+  public String inconsistentSince() {
+    return "r.inconsistent_since";
+  }
+
+  @Override
+  public Map<String, String> numbers() {
+    return Map.of("recordCount", RECORDS, "recordBytes", BYTES, "fullPercent", FULL_PERCENT);
+  }
+
+  @Override
+  public CollectionRow read(String domain, String name, Row row) throws SQLException {
+    return CollectionRow.read(row);
+  }
+
+  @Produces
+  GaugedKind gauges() {
+    return new GaugedKind.Named(
+        "collection",
+        "collections",
+        "collection r FORCE INDEX (PRIMARY)",
+        "r.id",
+        Map.of("name", "r.name"),
+        List.of(
+            Measure.sum("stored_records", "Records", RECORDS),
+            Measure.sum("stored_bytes", "Bytes of the records", BYTES),
+            Measure.quota("Used share of the fullest quota", FULL_PERCENT)));
+  }
+
+  @Override
+  public void addTo(Survey survey) {
+    survey
+        .rows(this)
+        .check(
+            Condition.since(AttentionReason.INCONSISTENT, inconsistentSince()),
+            Condition.nearlyFull(FULL_PERCENT));
+  }
+}
