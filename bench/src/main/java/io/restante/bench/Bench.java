@@ -8,13 +8,13 @@ import io.restante.bench.queue.ElasticMqSystem;
 import io.restante.bench.queue.QueueBench;
 import io.restante.bench.queue.QueuePeers;
 import io.restante.bench.queue.SubqueueBench;
-import io.restante.bench.queue.TurnLayouts;
 import io.restante.bench.schedule.ScheduleBench;
 import io.restante.bench.step.StepBench;
 import io.restante.bench.topic.TopicBench;
 import io.restante.bench.topic.TopicGrowth;
 import io.restante.bench.transfer.PushBench;
 import io.restante.bench.transfer.TransferBench;
+import io.restante.server.WildFlyServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -46,80 +46,61 @@ public final class Bench {
     BenchForm form = BenchForm.current();
     Path directory = Path.of(System.getProperty("bench.directory", "target"));
     Figures figures = new Figures();
-    if (form.isForBuilds()) {
-      new BuildComparison(form, figures)
-          .run(directory, Path.of(System.getProperty("bench.earlier")));
-    } else if (form.isForMetrics()) {
-      new MetricsBench(form, figures).run(directory);
-    } else if (form.isForStart()) {
-      new StartBench(form, figures).run(directory.resolve("servers"));
-    } else if (form.isForAmqp()) {
-      runWithAmqp(form, directory, figures);
-    } else if (form.isForSteps()) {
-      runSteps(form, directory, figures);
-    } else if (form.isForGrowth()) {
-      new QueueGrowth(form, figures).run(directory.resolve("servers"));
-    } else {
-      runOnOneServer(form, directory, figures);
+    Path nodes = directory.resolve("servers");
+    switch (form.name()) {
+      case "builds" ->
+          new BuildComparison(form, figures)
+              .run(directory, Path.of(System.getProperty("bench.earlier")));
+      case "metrics" -> new MetricsBench(form, figures).run(directory);
+      case "start" -> new StartBench(form, figures).run(nodes);
+      case "growth" -> new QueueGrowth(form, figures).run(nodes);
+      default -> {
+        try (Servers servers = new Servers(nodes, node -> configured(node, form))) {
+          runOn(servers, form, directory, figures);
+        }
+      }
     }
     Report report = new Report(form, figures);
     System.out.println(report.table());
     report.write(directory);
   }
 
-  private static void runWithAmqp(BenchForm form, Path directory, Figures figures) {
-    try (Servers servers = new Servers(directory.resolve("servers"));
-        AmqpSystems systems = new AmqpSystems(servers)) {
-      systems.start(form, directory, figures);
-      new AmqpBench(form, systems, new Costs(servers, figures)).run();
-    }
+  /** Lets the node run message-driven beans, if the form measures them. */
+  private static WildFlyServer.Builder configured(WildFlyServer.Builder node, BenchForm form) {
+    return List.of("step", "comparison").contains(form.name())
+        ? node.alsoConfiguredBy("93-default-jms").alsoConfiguredBy("step-pools")
+        : node;
   }
 
-  private static void runSteps(BenchForm form, Path directory, Figures figures) {
-    try (Servers servers =
-        new Servers(
-            directory.resolve("servers"),
-            node -> node.alsoConfiguredBy("93-default-jms").alsoConfiguredBy("step-pools"))) {
-      new StepBench(form, servers, figures).run(directory, servers.amqpPort());
-    }
-  }
-
-  private static void runOnOneServer(BenchForm form, Path directory, Figures figures)
+  private static void runOn(Servers servers, BenchForm form, Path directory, Figures figures)
       throws IOException {
-    try (Servers servers = new Servers(directory.resolve("servers"))) {
-      if (form.isForTopics()) {
-        new TopicBench(form, servers, directory, figures).run();
-      } else if (form.isForCommands()) {
-        new CommandBench(form, servers, figures).run();
-      } else if (form.isForSchedules()) {
-        new ScheduleBench(form, servers, figures).run();
-      } else if (form.isForTransfers()) {
-        new TransferBench(form, servers, figures).run();
-      } else if (form.isForPush()) {
-        new PushBench(form, servers, figures).run();
-      } else if (form.isForTurns()) {
-        new TurnLayouts(form, servers, figures).run();
-      } else if (form.isForSubqueues()) {
-        new SubqueueBench(form, servers, figures).run();
-      } else if (form.isForConsole()) {
-        new ConsoleBench(form, servers, figures).run();
-      } else if (form.isForClient()) {
-        new ClientBench(form, servers, figures).run();
-      } else if (form.isForTopicGrowth()) {
-        new TopicGrowth(form, servers, figures).run();
-      } else {
-        measure(form, servers, directory, figures);
-      }
+    Costs costs = new Costs(servers, figures);
+    switch (form.name()) {
+      case "comparison" -> PeerComparison.run(form, costs, directory);
+      case "amqp" ->
+          AmqpBench.run(
+              form, costs, directory, form.select(AmqpBench.CASES), form.systems(AmqpSystems.ALL));
+      case "step" ->
+          new StepBench(form, servers, figures).run(directory, form.select(StepBench.names()));
+      case "topics" -> new TopicBench(form, servers, directory, figures).run();
+      case "commands" -> new CommandBench(form, servers, figures).run();
+      case "schedules" -> new ScheduleBench(form, servers, figures).run();
+      case "transfers" -> new TransferBench(form, servers, figures).run();
+      case "push" -> new PushBench(form, servers, figures).run();
+      case "subqueues" -> new SubqueueBench(form, servers, figures).run();
+      case "console" -> new ConsoleBench(form, servers, figures).run();
+      case "client" -> new ClientBench(form, servers, figures).run();
+      case "topic-growth" -> new TopicGrowth(form, servers, figures).run();
+      default -> measure(form, servers, directory, figures);
     }
   }
 
   /** Measures queues or mailboxes. */
   private static void measure(BenchForm form, Servers servers, Path directory, Figures figures) {
     try (ElasticMqSystem elasticMq = ElasticMqSystem.in(directory.resolve("elasticmq"))) {
-      if (form.isForQueues()) {
+      if (form.name().contains("queues") || form.isForOneClient()) {
         try (QueuePeers peers = new QueuePeers(directory, servers, elasticMq, figures)) {
-          new QueueBench(form, servers.queues(), peers, new Costs(servers, figures), figures)
-              .run(directory);
+          new QueueBench(form, servers.queues(), peers, new Costs(servers, figures), figures).run();
         }
       } else {
         new Bench(form, servers, elasticMq, figures).run();
@@ -128,7 +109,7 @@ public final class Bench {
   }
 
   private void run() {
-    if (form.isForWebhooks()) {
+    if (form.name().equals("webhooks")) {
       webhooks();
       return;
     }
@@ -190,7 +171,7 @@ public final class Bench {
 
   private void forProfiler() {
     for (int round = 0; round < form.rounds(); round++) {
-      if (form.isForBatchProfiler()) {
+      if (form.name().equals("profile-batch")) {
         batchSubmits();
       } else {
         singleSubmits(round);

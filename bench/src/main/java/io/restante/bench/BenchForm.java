@@ -37,79 +37,9 @@ public record BenchForm(
     return name.equals("profile-queues-receive");
   }
 
-  /** Returns true if the repeated scenario submits batches of a hundred envelopes. */
-  boolean isForBatchProfiler() {
-    return name.equals("profile-batch");
-  }
-
-  /** Returns true if only the cost of webhooks is measured. */
-  boolean isForWebhooks() {
-    return name.equals("webhooks");
-  }
-
-  /** Returns true if queues are measured instead of mailboxes. */
-  boolean isForQueues() {
-    return name.contains("queues") || isForOneClient();
-  }
-
   /** Returns true if queues are measured with a single client. */
   public boolean isForOneClient() {
     return name.equals("one-client");
-  }
-
-  /** Returns true if queues are measured over AMQP. */
-  boolean isForAmqp() {
-    return name.equals("amqp");
-  }
-
-  /** Returns true if the transactions of a message-driven bean are measured. */
-  boolean isForSteps() {
-    return name.equals("step");
-  }
-
-  /** Returns true if the speed after a start is measured. */
-  boolean isForStart() {
-    return name.equals("start");
-  }
-
-  /** Returns true if topics are measured instead of mailboxes. */
-  boolean isForTopics() {
-    return name.equals("topics");
-  }
-
-  /** Returns true if atomic commands and records are measured. */
-  boolean isForCommands() {
-    return name.equals("commands");
-  }
-
-  /** Returns true if schedules are measured. */
-  boolean isForSchedules() {
-    return name.equals("schedules");
-  }
-
-  /** Returns true if forwards are measured. */
-  boolean isForTransfers() {
-    return name.equals("transfers");
-  }
-
-  /** Returns true if the Restante console is measured. */
-  boolean isForConsole() {
-    return name.equals("console");
-  }
-
-  /** Returns true if the cost of metrics and traces is measured. */
-  boolean isForMetrics() {
-    return name.equals("metrics");
-  }
-
-  /** Returns true if the Java client is measured. */
-  boolean isForClient() {
-    return name.equals("client");
-  }
-
-  /** Returns true if topics in demanding states are compared with plain ones. */
-  boolean isForTopicGrowth() {
-    return name.equals("topic-growth");
   }
 
   /** Returns the number of idle groups of a topic. */
@@ -161,31 +91,6 @@ public record BenchForm(
     }
   }
 
-  /** Returns true if priorities and fairness keys are measured. */
-  boolean isForSubqueues() {
-    return name.equals("subqueues");
-  }
-
-  /** Returns true if two ways to store the turns of subqueues are compared. */
-  boolean isForTurns() {
-    return name.equals("turns");
-  }
-
-  /** Returns true if pushes are measured. */
-  boolean isForPush() {
-    return name.equals("push");
-  }
-
-  /** Returns true if an earlier build is compared with the current one. */
-  boolean isForBuilds() {
-    return name.equals("builds");
-  }
-
-  /** Returns true if the cost of queues is measured as the work grows. */
-  boolean isForGrowth() {
-    return name.equals("growth");
-  }
-
   /**
    * Returns the form that {@code bench.form} selects. Its size is changed by {@code bench.rounds},
    * {@code bench.round} and {@code bench.warm-up} in seconds, and {@code bench.stored}.
@@ -217,115 +122,56 @@ public record BenchForm(
   }
 
   private static BenchForm selected() {
-    return switch (System.getProperty("bench.form", "full")) {
-      case "full" ->
-          new BenchForm(
-              "full",
-              5,
-              Duration.ofSeconds(8),
-              Duration.ofSeconds(180),
-              64,
-              1_000,
-              0,
-              100_000,
-              1_000_000);
-      case "quick" ->
-          new BenchForm("quick", 5, Duration.ofSeconds(5), Duration.ofSeconds(120), 64, 1_000, 0);
-      case "profile", "profile-batch" ->
-          new BenchForm(
-              System.getProperty("bench.form"),
-              5,
-              Duration.ofSeconds(8),
-              Duration.ofSeconds(120),
-              64,
-              1_000,
-              0);
-      case "queues" ->
-          new BenchForm(
-              "queues",
-              5,
-              Duration.ofSeconds(5),
-              Duration.ofSeconds(120),
-              64,
-              0,
-              0,
-              100_000,
-              1_000_000);
-      case "topics" ->
-          new BenchForm(
-              "topics", 10, Duration.ofSeconds(5), Duration.ofSeconds(180), 64, 0, 100_000);
-      case "one-client" ->
-          new BenchForm("one-client", 7, Duration.ofSeconds(3), Duration.ofSeconds(120), 1, 0, 0);
-      case "amqp" ->
-          new BenchForm("amqp", 3, Duration.ofSeconds(2), Duration.ofSeconds(60), 64, 0, 0);
-      case "step" ->
-          new BenchForm("step", 5, Duration.ofSeconds(2), Duration.ofSeconds(60), 16, 0, 0);
-      case "start" ->
-          new BenchForm("start", 3, Duration.ofSeconds(10), Duration.ofSeconds(150), 64, 0, 0);
-      case "commands" ->
-          new BenchForm(
-              "commands", 10, Duration.ofSeconds(2), Duration.ofSeconds(140), 64, 0, 1_000_000);
-      case "schedules" ->
-          new BenchForm(
-              "schedules", 2, Duration.ofSeconds(4), Duration.ofSeconds(30), 64, 0, 100_000);
-      case "transfers" ->
-          new BenchForm(
-              "transfers", 10, Duration.ofSeconds(2), Duration.ofSeconds(80), 4, 0, 10_000);
-      case "topic-growth" ->
-          new BenchForm(
-              "topic-growth",
-              10,
-              Duration.ofSeconds(5),
-              Duration.ofSeconds(180),
-              64,
-              0,
-              1_000_000,
-              10_000_000);
+    String name = System.getProperty("bench.form", "full");
+    return switch (name) {
+      case "comparison" -> of(name, 7, 2, 60, 64, 0);
+      case "full" -> of(name, 5, 8, 180, 64, 1_000, 0, 100_000, 1_000_000);
+      case "quick" -> of(name, 5, 5, 120, 64, 1_000, 0);
+      case "profile", "profile-batch" -> of(name, 5, 8, 120, 64, 1_000, 0);
+      case "queues" -> of(name, 5, 5, 120, 64, 0, 0, 100_000, 1_000_000);
+      case "topics" -> of(name, 10, 5, 180, 64, 0, 100_000);
+      case "one-client" -> of(name, 7, 3, 120, 1, 0, 0);
+      case "amqp" -> of(name, 3, 2, 60, 64, 0, 0);
+      case "step" -> of(name, 5, 2, 60, 16, 0, 0);
+      case "start" -> of(name, 3, 10, 150, 64, 0, 0);
+      case "commands" -> of(name, 10, 2, 140, 64, 0, 1_000_000);
+      case "schedules" -> of(name, 2, 4, 30, 64, 0, 100_000);
+      case "transfers" -> of(name, 10, 2, 80, 4, 0, 10_000);
+      case "topic-growth" -> of(name, 10, 5, 180, 64, 0, 1_000_000, 10_000_000);
       case "profile-queues-enqueue", "profile-queues-receive" ->
-          new BenchForm(
-              System.getProperty("bench.form"),
-              5,
-              Duration.ofSeconds(12),
-              Duration.ofSeconds(100),
-              64,
-              0,
-              250_000);
-      case "webhooks" ->
-          new BenchForm(
-              "webhooks", 1, Duration.ofSeconds(20), Duration.ofSeconds(60), 64, 1_000, 0);
-      case "client" ->
-          new BenchForm("client", 10, Duration.ofSeconds(1), Duration.ofSeconds(300), 64, 0, 5_000);
-      case "console" ->
-          new BenchForm(
-              "console", 10, Duration.ofSeconds(5), Duration.ofSeconds(150), 64, 0, 1_000_000);
-      case "metrics" ->
-          new BenchForm(
-              "metrics", 50, Duration.ofSeconds(2), Duration.ofSeconds(60), 64, 0, 50_000);
-      case "subqueues" ->
-          new BenchForm("subqueues", 10, Duration.ofSeconds(3), Duration.ofSeconds(90), 64, 0);
-      case "turns" ->
-          new BenchForm("turns", 10, Duration.ofSeconds(1), Duration.ofSeconds(10), 1, 0);
-      case "push" ->
-          new BenchForm("push", 6, Duration.ofSeconds(2), Duration.ofSeconds(60), 32, 0, 5_000);
-      case "builds" ->
-          new BenchForm("builds", 10, Duration.ofSeconds(5), Duration.ofSeconds(90), 64, 64);
-      case "growth" ->
-          new BenchForm(
-              "growth",
-              3,
-              Duration.ofSeconds(10),
-              Duration.ofSeconds(120),
-              64,
-              0,
-              0,
-              1_000_000,
-              10_000_000);
+          of(name, 5, 12, 100, 64, 0, 250_000);
+      case "webhooks" -> of(name, 1, 20, 60, 64, 1_000, 0);
+      case "client" -> of(name, 10, 1, 300, 64, 0, 5_000);
+      case "console" -> of(name, 10, 5, 150, 64, 0, 1_000_000);
+      case "metrics" -> of(name, 50, 2, 60, 64, 0, 50_000);
+      case "subqueues" -> of(name, 10, 3, 90, 64, 0);
+      case "push" -> of(name, 6, 2, 60, 32, 0, 5_000);
+      case "builds" -> of(name, 10, 5, 90, 64, 64);
+      case "growth" -> of(name, 3, 10, 120, 64, 0, 0, 1_000_000, 10_000_000);
       default ->
           throw new IllegalArgumentException(
-              "bench.form is quick, full, builds, growth, webhooks, queues, one-client, start,"
-                  + " amqp, step, subqueues, turns, push, topics, topic-growth,"
+              "bench.form is comparison, quick, full, builds, growth, webhooks, queues, one-client, start,"
+                  + " amqp, step, subqueues, push, topics, topic-growth,"
                   + " commands, schedules, transfers, client, console, metrics, profile,"
                   + " profile-batch, profile-queues-enqueue or profile-queues-receive");
     };
+  }
+
+  private static BenchForm of(
+      String name,
+      int rounds,
+      int roundSeconds,
+      int warmUpSeconds,
+      int connections,
+      int mailboxes,
+      int... stored) {
+    return new BenchForm(
+        name,
+        rounds,
+        Duration.ofSeconds(roundSeconds),
+        Duration.ofSeconds(warmUpSeconds),
+        connections,
+        mailboxes,
+        stored);
   }
 }

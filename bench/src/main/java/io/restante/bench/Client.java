@@ -1,5 +1,6 @@
 package io.restante.bench;
 
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 
@@ -37,5 +38,10 @@ public interface Client extends AutoCloseable {
   /** Returns the same client, which stops when the condition is false. */
   static Client whileTrue(BooleanSupplier condition, Client client) {
     return of(() -> condition.getAsBoolean() ? client.work() : NOTHING_LEFT, client::close);
+  }
+
+  /** Returns the same client, which stops when a count is used up. Clients may share the count. */
+  static Client times(AtomicInteger left, Client client) {
+    return whileTrue(() -> left.getAndDecrement() > 0, client);
   }
 }

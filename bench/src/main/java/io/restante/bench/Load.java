@@ -35,8 +35,7 @@ public record Load(double perSecond, long messages, Histogram micros) {
   /** Runs a load until all clients together have done a number of units of work. */
   public static Load times(int clients, int units, IntFunction<? extends Client> factory) {
     AtomicInteger left = new AtomicInteger(units);
-    return untilDone(
-        clients, i -> Client.whileTrue(() -> left.getAndDecrement() > 0, factory.apply(i)));
+    return untilDone(clients, i -> Client.times(left, factory.apply(i)));
   }
 
   /**

@@ -10,18 +10,26 @@ import io.restante.bench.Figures;
 import io.restante.bench.Load;
 import io.restante.bench.WarmUp;
 import io.restante.bench.queue.AmqpSystems.Broker;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
  * The scenarios of queues over AMQP. In {@code step}, each client sends, receives and acknowledges
- * one message after the other. In {@code stream}, a {@link MessageStream} keeps several messages
- * under way. The last one has {@link ManyQueues}.
+ * one message after the other. In {@code stream}, a {@link MessageStream} keeps several messages in
+ * flight. In {@code batches}, each client sends and receives a hundred messages at once. The last
+ * case has {@link ManyQueues}.
  */
 public final class AmqpBench {
+  public static final List<String> CASES =
+      List.of("step", "stream", "long-stream", "batches", "many-queues");
+
+  private static final int BATCH_CLIENTS = 8;
   private static final Map<String, Double> STEP_GOALS = Map.of(ARTEMIS, 0.75, ELASTICMQ, 1.5);
   private static final Map<String, Double> STREAM_GOALS = Map.of(ARTEMIS, 2.0, RABBITMQ, 1.0);
 
@@ -45,15 +53,23 @@ public final class AmqpBench {
     }
   }
 
-  public AmqpBench(BenchForm form, AmqpSystems systems, Costs costs) {
+  private AmqpBench(BenchForm form, AmqpSystems systems, Costs costs) {
     this.form = form;
     this.systems = systems;
     this.costs = costs;
     this.figures = costs.figures();
   }
 
-  public void run() {
-    List<String> cases = form.select(List.of("step", "stream", "long-stream", "many-queues"));
+  /** Starts the named systems, and measures the named cases on them. */
+  public static void run(
+      BenchForm form, Costs costs, Path directory, List<String> cases, List<String> systems) {
+    try (AmqpSystems started = new AmqpSystems(costs.servers())) {
+      started.start(systems, directory, costs.figures());
+      new AmqpBench(form, started, costs).runCases(cases);
+    }
+  }
+
+  private void runCases(List<String> cases) {
     run(inOneQueue(cases));
     // The queues would cost the other cases their background work.
     if (cases.contains("many-queues")) {
@@ -90,43 +106,58 @@ public final class AmqpBench {
     if (cases.contains("long-stream")) {
       scenarios.add(stream("amqp.longStream", MessageStream.LONG, Map.of()));
     }
+    if (cases.contains("batches")) {
+      scenarios.add(batches());
+    }
     return scenarios;
   }
 
   private Scenario step(int clients) {
-    String figure = "amqp.step.clients" + clients;
-    List<Side> sides = new ArrayList<>();
-    for (Broker broker : systems.all()) {
-      Supplier<Load> load =
-          () -> Load.closed(clients, form.round(), i -> QueueClient.life(broker.steps().get()));
-      sides.add(new Side(figure, broker, load));
-    }
-    return new Scenario(figure, STEP_GOALS, sides);
+    return scenario(
+        "amqp.step.clients" + clients,
+        STEP_GOALS,
+        broker ->
+            Optional.of(
+                () ->
+                    Load.closed(
+                        clients, form.round(), i -> QueueClient.life(broker.steps().get()))));
   }
 
   private Scenario stream(String figure, int window, Map<String, Double> goals) {
-    List<Side> sides = new ArrayList<>();
-    for (Broker broker : systems.all()) {
-      broker
-          .streams()
-          .map(
-              streams ->
-                  new Side(figure, broker, () -> MessageStream.run(form.round(), window, streams)))
-          .ifPresent(sides::add);
-    }
-    return new Scenario(figure, goals, sides);
+    return scenario(
+        figure,
+        goals,
+        broker ->
+            broker.streams().map(open -> () -> MessageStream.run(form.round(), window, open)));
+  }
+
+  private Scenario batches() {
+    return scenario(
+        "amqp.batches",
+        Map.of(),
+        broker ->
+            broker
+                .batches()
+                .map(open -> () -> Load.closed(BATCH_CLIENTS, form.round(), i -> open.get())));
   }
 
   private Scenario manyQueues() {
-    String figure = "amqp.manyQueues";
+    return scenario(
+        "amqp.manyQueues",
+        Map.of(),
+        broker -> broker.many().map(Supplier::get).map(rounds -> () -> rounds.run(form.round())));
+  }
+
+  /**
+   * @param round returns one round of a system, or nothing if the scenario leaves the system out
+   */
+  private Scenario scenario(
+      String figure, Map<String, Double> goals, Function<Broker, Optional<Supplier<Load>>> round) {
     List<Side> sides = new ArrayList<>();
     for (Broker broker : systems.all()) {
-      broker
-          .many()
-          .map(Supplier::get)
-          .ifPresent(rounds -> sides.add(new Side(figure, broker, () -> rounds.run(form.round()))));
+      round.apply(broker).ifPresent(load -> sides.add(new Side(figure, broker, load)));
     }
-    return new Scenario(figure, Map.of(), sides);
+    return new Scenario(figure, goals, sides);
   }
 
   /** Runs all scenarios of a system in turn, so that the JIT compilers see all their code. */

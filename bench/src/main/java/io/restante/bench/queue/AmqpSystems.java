@@ -1,7 +1,7 @@
 package io.restante.bench.queue;
 
 import io.restante.bench.ArtemisServer;
-import io.restante.bench.BenchForm;
+import io.restante.bench.Client;
 import io.restante.bench.Figures;
 import io.restante.bench.Servers;
 import io.restante.server.Directories;
@@ -23,7 +23,13 @@ public final class AmqpSystems implements AutoCloseable {
   static final String RABBITMQ = "rabbitmq";
   static final String ELASTICMQ = "elasticmq";
 
+  public static final List<String> ALL =
+      List.of(RESTANTE, ARTEMIS, ARTEMIS_JDBC, RABBITMQ, ELASTICMQ);
+
   private static final String QUEUE = "life";
+
+  /** The prefetch of Artemis's own client: a batch with its headers. */
+  private static final int BATCH_BYTES = 200 << 10;
 
   private final Servers servers;
   private final List<Broker> started = new ArrayList<>();
@@ -35,6 +41,7 @@ public final class AmqpSystems implements AutoCloseable {
    * @param name its name in the figures
    * @param steps opens a connection that waits for each step
    * @param streams opens a connection with a prefetch, if the system has such connections
+   * @param batches opens a client of batches, if the system is measured with them
    * @param many creates many queues, if the system is measured with them
    * @param cpu the processor time that its server has used
    */
@@ -42,6 +49,7 @@ public final class AmqpSystems implements AutoCloseable {
       String name,
       Supplier<QueueSession> steps,
       Optional<IntFunction<StreamSession>> streams,
+      Optional<Supplier<Client>> batches,
       Optional<Supplier<ManyQueues.Rounds>> many,
       Supplier<Duration> cpu) {
 
@@ -50,14 +58,13 @@ public final class AmqpSystems implements AutoCloseable {
     }
   }
 
-  public AmqpSystems(Servers servers) {
+  AmqpSystems(Servers servers) {
     this.servers = servers;
   }
 
-  /** Starts the systems that the form selects, and waits until they are ready. */
-  public void start(BenchForm form, Path directory, Figures figures) {
-    for (String name :
-        form.systems(List.of(RESTANTE, ARTEMIS, ARTEMIS_JDBC, RABBITMQ, ELASTICMQ))) {
+  /** Starts the systems, and waits until they are ready. */
+  void start(List<String> names, Path directory, Figures figures) {
+    for (String name : names) {
       switch (name) {
         case RESTANTE -> addRestante();
         case ARTEMIS -> addArtemis(name, new ArtemisServer(directory.resolve(name)), figures);
@@ -75,6 +82,7 @@ public final class AmqpSystems implements AutoCloseable {
     addJms(
         RESTANTE,
         prefetch -> JmsQueues.of(servers, prefetch),
+        () -> servers.queues().pageLife(QUEUE),
         () -> ManyQueues.of(servers),
         () -> servers.cpu().server());
   }
@@ -93,6 +101,7 @@ public final class AmqpSystems implements AutoCloseable {
     addJms(
         name,
         queues,
+        () -> new JmsQueues(artemis.connections(BATCH_BYTES, false), "bench.").batchLife(QUEUE),
         () -> ManyQueues.of(queues.apply(1)::open),
         hasJournal ? artemis::cpu : () -> artemis.cpu().plus(servers.cpu().database()));
   }
@@ -100,6 +109,7 @@ public final class AmqpSystems implements AutoCloseable {
   private void addJms(
       String name,
       IntFunction<JmsQueues> withPrefetch,
+      Supplier<Client> batches,
       Supplier<ManyQueues.Rounds> many,
       Supplier<Duration> cpu) {
     JmsQueues steps = withPrefetch.apply(1);
@@ -108,6 +118,7 @@ public final class AmqpSystems implements AutoCloseable {
             name,
             () -> steps.open(QUEUE),
             Optional.of(prefetch -> withPrefetch.apply(prefetch).open(QUEUE)),
+            Optional.of(batches),
             Optional.of(many),
             cpu));
   }
@@ -128,6 +139,7 @@ public final class AmqpSystems implements AutoCloseable {
             RABBITMQ,
             () -> rabbitMq.open(QUEUE),
             Optional.of(prefetch -> rabbitMq.open(List.of(QUEUE), prefetch)),
+            Optional.of(() -> rabbitMq.batchLife(QUEUE)),
             Optional.of(
                 () -> {
                   rabbitMq.make(ManyQueues.names(), "classic");
@@ -145,6 +157,7 @@ public final class AmqpSystems implements AutoCloseable {
         new Broker(
             ELASTICMQ,
             () -> elasticMq.open(QUEUE),
+            Optional.empty(),
             Optional.empty(),
             Optional.empty(),
             elasticMq::cpu));

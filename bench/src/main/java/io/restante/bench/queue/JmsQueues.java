@@ -1,5 +1,6 @@
 package io.restante.bench.queue;
 
+import io.restante.bench.Client;
 import io.restante.bench.Servers;
 import io.restante.bench.Texts;
 import jakarta.jms.BytesMessage;
@@ -7,10 +8,14 @@ import jakarta.jms.CompletionListener;
 import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.DeliveryMode;
+import jakarta.jms.JMSConsumer;
+import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
+import jakarta.jms.JMSProducer;
 import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.MessageProducer;
+import jakarta.jms.Queue;
 import jakarta.jms.Session;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,6 +70,27 @@ final class JmsQueues implements QueueSystem {
     } catch (JMSException e) {
       throw new IllegalStateException(e);
     }
+  }
+
+  /** Returns a client that commits a batch of sends, and then a batch of receives. */
+  Client batchLife(String queue) {
+    JMSContext jms = factory.createContext(JMSContext.SESSION_TRANSACTED);
+    Queue address = jms.createQueue(prefix + queue);
+    JMSProducer producer = jms.createProducer();
+    JMSConsumer consumer = jms.createConsumer(address);
+    byte[] body = Texts.ascii(TEXT);
+    return Client.of(
+        () -> {
+          for (int i = 0; i < BATCH; i++) {
+            producer.send(address, body);
+          }
+          jms.commit();
+          QueueClient.receiveAll(
+              BATCH, left -> consumer.receiveBody(byte[].class, RECEIVE_MILLIS) == null ? 0 : 1);
+          jms.commit();
+          return BATCH;
+        },
+        jms::close);
   }
 
   private static final class JmsSession implements StreamSession {

@@ -41,8 +41,11 @@ public final class ManyQueues {
         IntStream.range(0, CLIENTS)
             .mapToObj(i -> QueueClient.life(open.apply(names(i, CLIENTS))))
             .toList();
-    Load.closed(CLIENTS, Duration.ofHours(1), i -> visitAll(clients.get(i)));
-    return time -> Load.closed(CLIENTS, time, i -> Client.of(clients.get(i)::work, () -> {}));
+    // A client opens the consumer of a queue with its first message there.
+    Load.untilDone(
+        CLIENTS,
+        i -> Client.times(new AtomicInteger(QUEUES / CLIENTS + 1), keptOpen(clients.get(i))));
+    return time -> Load.closed(CLIENTS, time, i -> keptOpen(clients.get(i)));
   }
 
   static List<String> names() {
@@ -55,8 +58,7 @@ public final class ManyQueues {
         .toList();
   }
 
-  private static Client visitAll(Client client) {
-    AtomicInteger left = new AtomicInteger(QUEUES / CLIENTS + 1);
-    return Client.whileTrue(() -> left.getAndDecrement() > 0, Client.of(client::work, () -> {}));
+  private static Client keptOpen(Client client) {
+    return Client.of(client::work, () -> {});
   }
 }

@@ -48,7 +48,7 @@ public final class MessageStream {
   }
 
   /**
-   * Runs a round. The messages that are still under way after the time do not count.
+   * Runs a round. The messages that are still in flight after the time do not count.
    *
    * @param window the greatest number of unconfirmed sends, and the prefetch of the consumer
    * @param sessions opens a connection with a prefetch

@@ -6,7 +6,6 @@ import io.restante.bench.Costs;
 import io.restante.bench.Figures;
 import io.restante.bench.Load;
 import io.restante.bench.WarmUp;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -53,10 +52,7 @@ public final class QueueBench {
     this.figures = figures;
   }
 
-  /**
-   * @param directory gets the chart
-   */
-  public void run(Path directory) {
+  public void run() {
     peers.awaitReady(List.of(STOCK, LIFE));
     makeQueues();
     if (form.isForProfiler()) {
@@ -67,7 +63,6 @@ public final class QueueBench {
     warmUp();
     if (cases.contains("life")) {
       compareLives();
-      Chart.write(directory.resolve("queues.svg"), figures, peers.byName().keySet());
     }
     if (cases.contains("steps")) {
       compareSteps();
@@ -199,7 +194,7 @@ public final class QueueBench {
   }
 
   /** Returns the end of the name of a ratio, such as {@code vsElasticmq}. */
-  static String versus(String peer) {
+  public static String versus(String peer) {
     return "vs" + Character.toUpperCase(peer.charAt(0)) + peer.substring(1);
   }
 

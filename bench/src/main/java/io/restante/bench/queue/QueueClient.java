@@ -2,6 +2,7 @@ package io.restante.bench.queue;
 
 import io.restante.bench.Client;
 import java.time.Duration;
+import java.util.function.IntUnaryOperator;
 import java.util.function.ToIntFunction;
 
 /** A client that repeats the same operations on a queue. */
@@ -46,14 +47,23 @@ public final class QueueClient implements Client {
         session,
         queue -> {
           queue.enqueue();
-          long start = System.nanoTime();
-          while (System.nanoTime() - start < PATIENCE.toNanos()) {
-            if (queue.receiveAndAck(1) == 1) {
-              return 1;
-            }
-          }
-          throw new IllegalStateException("A message was stored, but no message can be received.");
+          return receiveAll(1, queue::receiveAndAck);
         });
+  }
+
+  /**
+   * Receives a number of messages, and returns this number.
+   *
+   * @param receive takes up to the given number of messages, and returns how many it has got
+   */
+  static int receiveAll(int messages, IntUnaryOperator receive) {
+    long start = System.nanoTime();
+    for (int left = messages; left > 0; left -= receive.applyAsInt(left)) {
+      if (System.nanoTime() - start > PATIENCE.toNanos()) {
+        throw new IllegalStateException("A message was stored, but no message can be received.");
+      }
+    }
+    return messages;
   }
 
   @Override

@@ -7,6 +7,9 @@ interface QueueSystem {
   /** The content of each message: 1,024 characters, which need no escapes in JSON and in forms. */
   String TEXT = Texts.random(1_024);
 
+  /** The number of messages in a batch. */
+  int BATCH = 100;
+
   /** Opens a connection to a queue. */
   QueueSession open(String queue);
 }

@@ -5,6 +5,7 @@ import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ConnectionFactory;
 import com.rabbitmq.client.Delivery;
 import com.rabbitmq.client.MessageProperties;
+import io.restante.bench.Client;
 import io.restante.bench.Texts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -24,6 +25,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * The message broker RabbitMQ in the comparison, with durable quorum queues, used over AMQP 0-9-1.
@@ -92,6 +94,25 @@ final class RabbitMqQueues implements QueueSystem, AutoCloseable {
     } catch (TimeoutException e) {
       throw new IllegalStateException(e);
     }
+  }
+
+  /**
+   * Returns a client that waits for the confirms of a batch of sends, and then receives a batch.
+   */
+  Client batchLife(String queue) {
+    StreamSession session = open(List.of(queue), BATCH);
+    byte[] body = Texts.ascii(TEXT);
+    return Client.of(
+        () -> {
+          CompletableFuture.allOf(
+                  Stream.generate(() -> session.send(body))
+                      .limit(BATCH)
+                      .toArray(CompletableFuture<?>[]::new))
+              .orTimeout(CONFIRM_MILLIS, TimeUnit.MILLISECONDS)
+              .join();
+          return QueueClient.receiveAll(BATCH, left -> session.receiveAndAck(1));
+        },
+        session::close);
   }
 
   @Override

@@ -129,7 +129,7 @@ public final class RestQueues implements QueueSystem {
 
   /** Sends messages to a queue. Their number is a multiple of a hundred. */
   public void fill(String queue, int messages) {
-    Load.times(4, messages / Session.BATCH, i -> batchEnqueuer(queue));
+    Load.times(4, messages / BATCH, i -> batchEnqueuer(queue));
   }
 
   /** Waits until all acknowledgements of a queue are committed. Fails if messages remain. */
@@ -251,14 +251,17 @@ public final class RestQueues implements QueueSystem {
   /** Returns the same kind of client, whose messages have more fields, each after a comma. */
   Client batchEnqueuer(String queue, String more) {
     Session session = new Session(queue, () -> more);
-    return Client.of(() -> session.enqueueBatch(Session.BATCH, i -> queue), session::close);
+    return Client.of(() -> session.enqueueBatch(BATCH, i -> queue), session::close);
   }
 
   /** Returns a client that sends a hundred messages, and then receives and acknowledges as many. */
   public Client pageLife(String queue) {
     Session session = new Session(queue, () -> "");
     return Client.of(
-        () -> session.receiveAndAck(session.enqueueBatch(Session.BATCH, i -> queue)),
+        () -> {
+          session.enqueueBatch(BATCH, i -> queue);
+          return QueueClient.receiveAll(BATCH, session::receiveAndAck);
+        },
         session::close);
   }
 
@@ -286,8 +289,6 @@ public final class RestQueues implements QueueSystem {
 
   /** The requests to one queue on one connection. */
   public final class Session implements QueueSession {
-    static final int BATCH = 100;
-
     private final HttpConnection connection;
     private final String path;
     private final String messages;

@@ -22,7 +22,7 @@ public final class SubqueueBench {
   private static final String KEYED = "keyed";
   private static final String SHARED = "shared";
   private static final int BACKLOG = 100_000;
-  private static final int BATCH = RestQueues.Session.BATCH;
+  private static final int BATCH = QueueSystem.BATCH;
   private static final int SMALL_MESSAGES = 1_000;
   private static final int KEYS = 100;
   private static final int PRIORITIES = 3;

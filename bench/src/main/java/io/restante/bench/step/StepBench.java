@@ -42,17 +42,18 @@ public final class StepBench {
     this.figures = figures;
   }
 
-  /**
-   * @param port the AMQP port of Restante
-   */
-  public void run(Path directory, int port) {
-    List<String> names = form.select(CASES.stream().map(Case::name).toList());
+  /** Returns the names of all cases. */
+  public static List<String> names() {
+    return CASES.stream().map(Case::name).toList();
+  }
+
+  public void run(Path directory, List<String> names) {
     List<Case> cases = CASES.stream().filter(load -> names.contains(load.name())).toList();
     if (!form.systems(List.of("restante", "artemis")).contains("artemis")) {
-      measure(cases, List.of(restante(port)));
+      measure(cases, List.of(restante()));
       return;
     }
-    try (ArtemisServer artemis = ArtemisServer.withXa(directory.resolve("artemis"), servers)) {
+    try (ArtemisServer artemis = ArtemisServer.withXa(directory.resolve("artemis-xa"), servers)) {
       artemis.awaitReady();
       cpuOfArtemis = () -> artemis.cpu().plus(servers.cpu().database());
       StepSystem peer =
@@ -60,17 +61,18 @@ public final class StepBench {
       figures.note(
           "journal of Artemis",
           artemis.hasAio() ? "AIO" : "NIO, which is slower. Install libaio1.");
-      measure(cases, List.of(restante(port), peer));
+      measure(cases, List.of(restante(), peer));
     }
     cases.forEach(this::compare);
   }
 
-  private StepSystem restante(int port) {
+  private StepSystem restante() {
     JmsConnectionFactory clients =
         new JmsConnectionFactory(
             "bench",
             servers.token(),
-            "amqp://127.0.0.1:%d?jms.prefetchPolicy.all=%d".formatted(port, PREFETCH));
+            "amqp://127.0.0.1:%d?jms.prefetchPolicy.all=%d"
+                .formatted(servers.amqpPort(), PREFETCH));
     return new StepSystem(servers.wildFly(), clients, false);
   }
 
