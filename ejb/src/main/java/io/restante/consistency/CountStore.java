@@ -25,42 +25,26 @@ public abstract class CountStore<F extends ResourceTotals<F>> implements Sequenc
         ORDER BY %2$s LIMIT ?5
       """;
 
-  private final ResourceKind kind;
-  private final Sql comparison;
-  private final Sql ids;
-  private final Sql mark;
-  private final Sql countMarked;
+  private static final String MARK = "UPDATE %s SET inconsistent_since = ? WHERE %s = ?";
+  private static final String MARKED =
+      "SELECT COUNT(*) FROM %s c WHERE c.inconsistent_since IS NOT NULL";
 
   @PersistenceContext protected EntityManager entities;
 
   /**
-   * The tables of a kind.
+   * The SQL of a kind.
    *
    * @param named the tables of the resources. The one with name and domain has the alias {@code r}
    * @param id the id of a resource in these tables
    * @param counters the table of the counters
    * @param key the id of a resource in this table
-   */
-  public record Tables(String named, String id, String counters, String key) {}
-
-  /**
    * @param comparison selects the components of a {@link Comparison} in their order, for the
    *     resource with the id {@code ?1}
    */
-  protected CountStore(ResourceKind kind, Tables tables, Sql comparison) {
-    this.kind = kind;
-    this.comparison = comparison;
-    ids = Sql.numbered(IDS.formatted(tables.named(), tables.id()));
-    mark =
-        new Sql(
-            "UPDATE %s SET inconsistent_since = ? WHERE %s = ?"
-                .formatted(tables.counters(), tables.key()));
-    countMarked =
-        new Sql(
-            "SELECT COUNT(*) FROM "
-                + tables.counters()
-                + " c WHERE c.inconsistent_since IS NOT NULL");
-  }
+  public record Tables(
+      ResourceKind kind, String named, String id, String counters, String key, Sql comparison) {}
+
+  protected abstract Tables tables();
 
   public abstract Optional<Long> find(String domain, String name);
 
@@ -75,7 +59,7 @@ public abstract class CountStore<F extends ResourceTotals<F>> implements Sequenc
 
   @Override
   public ResourceKind kind() {
-    return kind;
+    return tables().kind();
   }
 
   /**
@@ -85,22 +69,23 @@ public abstract class CountStore<F extends ResourceTotals<F>> implements Sequenc
    * @param after the last id of the previous page, or 0
    */
   public List<Long> ids(String domain, NameRange names, long after, int limit) {
-    return ids.list(entities, Row::number, after, names.lowest(), names.end(), domain, limit);
+    return Sql.numbered(IDS.formatted(tables().named(), tables().id()))
+        .list(entities, Row::number, after, names.lowest(), names.end(), domain, limit);
   }
 
   /** Compares a resource without a lock. */
   public Optional<Comparison<F>> compare(long id) {
-    return comparison.list(entities, this::read, id).stream().findFirst();
+    return tables().comparison().list(entities, this::read, id).stream().findFirst();
   }
 
   /** Marks a locked resource as inconsistent, so that it accepts no writes. */
   public void mark(long id, Instant now) {
-    mark.execute(entities, now, id);
+    new Sql(MARK.formatted(tables().counters(), tables().key())).execute(entities, now, id);
   }
 
   /** Returns how many resources are marked as inconsistent. */
   public long countMarked() {
-    return countMarked.list(entities, Row::number).get(0);
+    return new Sql(MARKED.formatted(tables().counters())).list(entities, Row::number).get(0);
   }
 
   private Comparison<F> read(Row row) throws SQLException {

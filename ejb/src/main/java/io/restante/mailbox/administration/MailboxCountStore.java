@@ -51,8 +51,9 @@ class MailboxCountStore extends CountStore<MailboxTotals> {
 
   @Inject private MailboxStore store;
 
-  MailboxCountStore() {
-    super(ResourceKind.MAILBOX, new Tables("mailbox r", "r.id", "mailbox", "id"), COUNT);
+  @Override
+  protected Tables tables() {
+    return new Tables(ResourceKind.MAILBOX, "mailbox r", "r.id", "mailbox", "id", COUNT);
   }
 
   @Override

@@ -187,8 +187,9 @@ class QueueCountStore extends CountStore<QueueTotals> {
   @Inject private BacklogStore backlogs;
   @Inject private GateStore gates;
 
-  QueueCountStore() {
-    super(ResourceKind.QUEUE, new Tables("queue r", "r.id", "queue_counter", "queue_id"), COUNT);
+  @Override
+  protected Tables tables() {
+    return new Tables(ResourceKind.QUEUE, "queue r", "r.id", "queue_counter", "queue_id", COUNT);
   }
 
   @Override

@@ -41,8 +41,9 @@ class CollectionCountStore extends CountStore<CollectionTotals> {
 
   @Inject private CollectionStore store;
 
-  CollectionCountStore() {
-    super(ResourceKind.COLLECTION, new Tables("collection r", "r.id", "collection", "id"), COUNT);
+  @Override
+  protected Tables tables() {
+    return new Tables(ResourceKind.COLLECTION, "collection r", "r.id", "collection", "id", COUNT);
   }
 
   @Override

@@ -78,8 +78,9 @@ class TopicCountStore extends CountStore<TopicTotals> {
 
   @Inject private TopicStore store;
 
-  TopicCountStore() {
-    super(ResourceKind.TOPIC, new Tables("topic r", "r.id", "topic_counter", "topic_id"), COUNT);
+  @Override
+  protected Tables tables() {
+    return new Tables(ResourceKind.TOPIC, "topic r", "r.id", "topic_counter", "topic_id", COUNT);
   }
 
   @Override

@@ -79,14 +79,14 @@ class GroupCountStore extends CountStore<GroupTotals> {
   @Inject private GroupStore store;
   @Inject private GroupRestart restart;
 
-  GroupCountStore() {
-    super(
+  @Override
+  protected Tables tables() {
+    return new Tables(
         ResourceKind.GROUP,
-        new Tables(
-            "topic_group g JOIN topic r ON r.id = g.topic_id",
-            "g.id",
-            "topic_progress",
-            "group_id"),
+        "topic_group g JOIN topic r ON r.id = g.topic_id",
+        "g.id",
+        "topic_progress",
+        "group_id",
         COUNT);
   }
 
