@@ -143,7 +143,8 @@
                 <configuration>
                   <executable>${java.home}/bin/java</executable>
                   <arguments>
-                    <argument>-Xmx512m</argument>
+                    <!-- Qpid JMS needs this heap for the producers and consumers of 10,000 queues. -->
+                    <argument>-Xmx3g</argument>
                     <argument>-Dlogback.configurationFile=logback-driver.xml</argument>
                     <argument>-Drestante.distribution=${restante.distribution}</argument>
                     <argument>-Drestante.ear=${maven.multiModuleProjectDirectory}/ear/target/restante.ear</argument>
