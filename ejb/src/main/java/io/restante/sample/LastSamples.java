@@ -106,8 +106,8 @@ public class LastSamples {
   }
 
   /** Returns resources that need a sample, by ascending id. Locks nothing. */
-  List<Changed> changed(SampledKind<?> kind, Instant now, long after, int limit) {
-    return Sql.numbered(CHANGED.formatted(kind.sampledCounters(), join(kind.sampleCode(), "n.id")))
+  List<Changed> changed(SampledKind.Source kind, Instant now, long after, int limit) {
+    return Sql.numbered(CHANGED.formatted(kind.counters(), join(kind.code(), "n.id")))
         .list(
             entities,
             row ->
@@ -132,14 +132,10 @@ public class LastSamples {
   }
 
   /** Deletes up to {@code limit} rows of deleted resources. Returns how many. */
-  int deleteOrphans(SampledKind<?> kind, int limit) {
+  int deleteOrphans(SampledKind.Source kind, int limit) {
     List<Map.Entry<Integer, Long>> orphans =
-        new Sql(OF_DELETED.formatted(kind.resourceTable()))
-            .list(
-                entities,
-                row -> Map.entry(kind.sampleCode(), row.number()),
-                kind.sampleCode(),
-                limit);
+        new Sql(OF_DELETED.formatted(kind.table()))
+            .list(entities, row -> Map.entry(kind.code(), row.number()), kind.code(), limit);
     DELETE.run(entities, orphans);
     return orphans.size();
   }

@@ -57,13 +57,13 @@ public class SampleReader {
             : span.steps(
                 Collections.max(List.of(begin, round.firstAt())),
                 Collections.min(List.of(now, round.lastAt())));
-    List<Sample> steps = steps(span, ends, kind.sampleCode(), subject);
+    List<Sample> steps = steps(span, ends, kind.source().code(), subject);
     int shown =
         to == null || to.isAfter(now)
             ? ends.size()
             : (int) ends.stream().filter(end -> !end.isAfter(span.endOf(to))).count();
     Map<Series, List<Long>> values = new EnumMap<>(Series.class);
-    for (Series series : kind.series()) {
+    for (Series series : kind.source().series()) {
       values.put(series, steps.stream().limit(shown).map(step -> step.value(series)).toList());
     }
     return new History(span.length(), ends.subList(0, shown), values);

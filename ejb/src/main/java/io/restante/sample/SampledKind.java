@@ -12,15 +12,11 @@ import java.util.Set;
  * @param <A> the address of a resource
  */
 public interface SampledKind<A extends Address> {
-  /** Returns the stored number of the kind. A round stores the kinds in this order. */
-  int sampleCode();
-
-  /** Returns the table that has a row with the column {@code id} for each resource. */
-  String resourceTable();
-
   /**
-   * Returns a statement that selects the counters of all resources, and locks nothing. {@code ?1}
-   * is the current time. The columns are:
+   * Where the samples of a kind come from.
+   *
+   * <p>The statement {@code counters} selects these columns for all resources, and locks nothing.
+   * Its parameter {@code ?1} is the current time.
    *
    * <ul>
    *   <li>{@code id}
@@ -28,11 +24,14 @@ public interface SampledKind<A extends Address> {
    *       {@code finished} is NULL, it follows from {@code sent} and {@code stored}
    *   <li>{@code stored}, {@code dead} and {@code oldest_seconds}, which may be NULL
    * </ul>
+   *
+   * @param code the stored number of the kind. A round stores the kinds in this order
+   * @param table has a row with the column {@code id} for each resource
+   * @param series the values that have a meaning for this kind
    */
-  String sampledCounters();
+  record Source(int code, String table, String counters, Set<Series> series) {}
 
-  /** Returns the values that have a meaning for this kind. */
-  Set<Series> series();
+  Source source();
 
   /** Returns the capabilities that allow to read a resource. Each of them is enough. */
   List<Capability> readers();

@@ -39,13 +39,12 @@ public class Sampler {
     if (round == null) {
       return;
     }
-    for (SampledKind<?> kind :
-        kinds.stream().sorted(Comparator.comparingInt(SampledKind::sampleCode)).toList()) {
+    for (SampledKind.Source kind : sources()) {
       List<LastSamples.Changed> page = List.of();
       do {
         long after = page.isEmpty() ? 0 : page.get(page.size() - 1).subject();
         page = last.changed(kind, clock.instant(), after, PAGE);
-        store(kind.sampleCode(), page, round, minute);
+        store(kind.code(), page, round, minute);
       } while (page.size() == PAGE);
     }
     rounds.save(round.next(minute));
@@ -93,9 +92,16 @@ public class Sampler {
   /** Deletes up to {@code limit} last samples of deleted resources. Returns how many. */
   public int deleteOrphans(int limit) {
     int deleted = 0;
-    for (SampledKind<?> kind : kinds) {
+    for (SampledKind.Source kind : sources()) {
       deleted += deleted < limit ? last.deleteOrphans(kind, limit - deleted) : 0;
     }
     return deleted;
+  }
+
+  private List<SampledKind.Source> sources() {
+    return kinds.stream()
+        .map(SampledKind::source)
+        .sorted(Comparator.comparingInt(SampledKind.Source::code))
+        .toList();
   }
 }

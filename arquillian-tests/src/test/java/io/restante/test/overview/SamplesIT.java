@@ -151,7 +151,7 @@ record SamplesIT(TestDomain domain) {
       queue.enqueue("later-" + i, Map.of("notBefore", later)).expect(201);
     }
     String age =
-        new QueueDescription().sampledCounters().replace("?1", "TIMESTAMP '2100-01-01 00:00:00'")
+        new QueueDescription().source().counters().replace("?1", "TIMESTAMP '2100-01-01 00:00:00'")
             + " WHERE c.queue_id = "
             + Rows.count("SELECT id FROM queue WHERE name = ?", queue.name());
 

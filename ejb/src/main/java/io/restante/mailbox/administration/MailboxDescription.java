@@ -27,7 +27,6 @@ import java.time.Instant;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /** The tables of mailboxes, as their list, samples, gauges and overview read them. */
 @ApplicationScoped
@@ -118,23 +117,9 @@ public class MailboxDescription
   }
 
   @Override
-  public int sampleCode() {
-    return SAMPLE_CODE;
-  }
-
-  @Override
-  public String resourceTable() {
-    return "mailbox";
-  }
-
-  @Override
-  public String sampledCounters() {
-    return COUNTERS;
-  }
-
-  @Override
-  public Set<Series> series() {
-    return EnumSet.of(Series.SENT, Series.FINISHED, Series.STORED);
+  public Source source() {
+    return new Source(
+        SAMPLE_CODE, "mailbox", COUNTERS, EnumSet.of(Series.SENT, Series.FINISHED, Series.STORED));
   }
 
   @Override

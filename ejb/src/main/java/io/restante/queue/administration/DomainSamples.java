@@ -13,7 +13,6 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 
 /** The samples of domains: the sums of their queues. */
 @ApplicationScoped
@@ -60,23 +59,8 @@ public class DomainSamples implements SampledKind<DomainSamples.AllQueues> {
   }
 
   @Override
-  public int sampleCode() {
-    return CODE;
-  }
-
-  @Override
-  public String resourceTable() {
-    return "domain";
-  }
-
-  @Override
-  public String sampledCounters() {
-    return COUNTERS;
-  }
-
-  @Override
-  public Set<Series> series() {
-    return EnumSet.allOf(Series.class);
+  public Source source() {
+    return new Source(CODE, "domain", COUNTERS, EnumSet.allOf(Series.class));
   }
 
   @Override

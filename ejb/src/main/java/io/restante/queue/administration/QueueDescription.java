@@ -29,7 +29,6 @@ import java.sql.SQLException;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /** The tables of queues, as their list, samples, gauges and overview read them. */
 @ApplicationScoped
@@ -174,23 +173,8 @@ public class QueueDescription
   }
 
   @Override
-  public int sampleCode() {
-    return SAMPLE_CODE;
-  }
-
-  @Override
-  public String resourceTable() {
-    return "queue";
-  }
-
-  @Override
-  public String sampledCounters() {
-    return COUNTERS;
-  }
-
-  @Override
-  public Set<Series> series() {
-    return EnumSet.allOf(Series.class);
+  public Source source() {
+    return new Source(SAMPLE_CODE, "queue", COUNTERS, EnumSet.allOf(Series.class));
   }
 
   @Override

@@ -26,7 +26,6 @@ import java.sql.SQLException;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /** The tables of topics, as their list, samples, gauges and overview read them. */
 @ApplicationScoped
@@ -109,23 +108,9 @@ public class TopicDescription
   }
 
   @Override
-  public int sampleCode() {
-    return SAMPLE_CODE;
-  }
-
-  @Override
-  public String resourceTable() {
-    return "topic";
-  }
-
-  @Override
-  public String sampledCounters() {
-    return COUNTERS;
-  }
-
-  @Override
-  public Set<Series> series() {
-    return EnumSet.of(Series.SENT, Series.FINISHED, Series.STORED);
+  public Source source() {
+    return new Source(
+        SAMPLE_CODE, "topic", COUNTERS, EnumSet.of(Series.SENT, Series.FINISHED, Series.STORED));
   }
 
   @Override

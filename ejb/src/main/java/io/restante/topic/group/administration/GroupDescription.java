@@ -23,7 +23,6 @@ import jakarta.inject.Inject;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * The tables of groups, as their samples, gauges and overview read them. {@link GroupList} has the
@@ -65,23 +64,12 @@ public class GroupDescription implements SampledKind<GroupAddress>, OverviewPart
   }
 
   @Override
-  public int sampleCode() {
-    return SAMPLE_CODE;
-  }
-
-  @Override
-  public String resourceTable() {
-    return "topic_group";
-  }
-
-  @Override
-  public String sampledCounters() {
-    return COUNTERS;
-  }
-
-  @Override
-  public Set<Series> series() {
-    return EnumSet.of(Series.LEASED, Series.FINISHED, Series.PARKED, Series.STORED, Series.DEAD);
+  public Source source() {
+    return new Source(
+        SAMPLE_CODE,
+        "topic_group",
+        COUNTERS,
+        EnumSet.of(Series.LEASED, Series.FINISHED, Series.PARKED, Series.STORED, Series.DEAD));
   }
 
   @Override
