@@ -102,7 +102,7 @@ public final class AmqpSystems implements AutoCloseable {
         name,
         queues,
         () -> new JmsQueues(artemis.connections(BATCH_BYTES, false), "bench.").batchLife(QUEUE),
-        () -> ManyQueues.of(queues.apply(1)::open),
+        () -> ManyQueues.of(queues.apply(1)::open, stops::push),
         hasJournal ? artemis::cpu : () -> artemis.cpu().plus(servers.cpu().database()));
   }
 
@@ -143,7 +143,7 @@ public final class AmqpSystems implements AutoCloseable {
             Optional.of(
                 () -> {
                   rabbitMq.make(ManyQueues.names(), "classic");
-                  return ManyQueues.of(queues -> rabbitMq.open(queues, 1));
+                  return ManyQueues.of(queues -> rabbitMq.open(queues, 1), stops::push);
                 }),
             rabbitMq::cpu));
   }

@@ -6,6 +6,7 @@ import io.restante.bench.Servers;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
@@ -34,13 +35,16 @@ public final class ManyQueues {
 
   /**
    * Gives each client of a broker its own share of the queues. Its connection and its consumers
-   * stay open until the broker stops, because brokers are slow to open them.
+   * stay open for all rounds, because brokers are slow to open them.
+   *
+   * @param atEnd gets the task that closes the connections
    */
-  static Rounds of(Function<List<String>, QueueSession> open) {
+  static Rounds of(Function<List<String>, QueueSession> open, Consumer<Runnable> atEnd) {
     List<Client> clients =
         IntStream.range(0, CLIENTS)
             .mapToObj(i -> QueueClient.life(open.apply(names(i, CLIENTS))))
             .toList();
+    atEnd.accept(() -> clients.forEach(Client::close));
     // A client opens the consumer of a queue with its first message there.
     Load.untilDone(
         CLIENTS,
