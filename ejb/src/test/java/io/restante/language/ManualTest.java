@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 /** Checks the links and the sizes of all pages. */
 class ManualTest {
   private static final int MAX_BYTES = 35_000;
+  private static final int MAX_PERFORMANCE_BYTES = 15_000;
   private static final Pattern CODE = Pattern.compile("(?ms)^ *```.*?^ *```");
   private static final Pattern LINK = Pattern.compile("]\\(([^)#\\s]*)(?:#([^)\\s]*))?\\)");
   private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)");
@@ -56,6 +57,17 @@ class ManualTest {
   @Test
   void pagesAreShort() {
     assertThat(pages).filteredOn(page -> page.toFile().length() > MAX_BYTES).isEmpty();
+  }
+
+  @Test
+  void readmeRepeatsTheWholeTableOfThePerformancePage() throws IOException {
+    String page = Files.readString(Sources.ROOT.resolve("docs/performance.md"));
+    int start = page.indexOf("| messages/s |");
+
+    assertThat(page.length()).isLessThanOrEqualTo(MAX_PERFORMANCE_BYTES);
+    assertThat(Sources.ROOT.resolve("README.md"))
+        .content()
+        .contains(page.substring(start, page.indexOf("\n\n", start)) + "\n\n");
   }
 
   private static boolean exists(Path page, String file, String anchor) throws IOException {

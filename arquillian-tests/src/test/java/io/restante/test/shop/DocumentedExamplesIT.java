@@ -28,6 +28,7 @@ class DocumentedExamplesIT {
     List<String> classes = read(SHOP, 1, ".java");
     classes.addAll(read(SHOP.resolveSibling("amqp/examples"), 1, ".java"));
     classes.addAll(read(SHOP.resolveSibling("jms/portable"), 1, ".java"));
+    classes.addAll(read(SHOP.resolveSibling("jms/readme"), 1, ".java"));
     List<String> pages = read(ROOT, 1, ".md");
     pages.addAll(read(ROOT.resolve("docs"), 2, ".md"));
 
