@@ -1,6 +1,7 @@
 package io.restante.test.pipeline;
 
 import io.restante.test.pipeline.TransactionSteps.Beginning;
+import io.restante.test.pipeline.TransactionSteps.Skipped;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.queue.RestQueue.Given;
 import java.util.List;
@@ -55,13 +56,15 @@ enum QueueTransaction {
 
   /**
    * The first batch of a redrive in the background. The job is stored before, so that the client
-   * need not repeat its request.
+   * need not repeat its request. Only the timer runs the job here. Of two runs at the same time,
+   * the recorded one could find the job finished, and commit nothing.
    */
   RUN_JOB(
       new Beginning(
           "io.restante.queue.redrive.RedriveTransaction",
           "step(io.restante.queue.redrive.RedriveStore$Due)",
-          "TRUE"),
+          "TRUE",
+          List.of(new Skipped("io.restante.queue.redrive.RedriveRunner", "startSoon()"))),
       stock -> List.of(job()),
       Map.of("parked", "READY")),
 

@@ -43,6 +43,18 @@ final class TransactionSteps {
       ENDRULE
       """;
 
+  private static final String SKIP =
+      """
+
+      RULE skip %1$d of %2$s %3$s
+      CLASS %2$s
+      METHOD %3$s
+      AT ENTRY
+      IF TRUE
+      DO return
+      ENDRULE
+      """;
+
   private static final String STEP =
       """
 
@@ -88,8 +100,16 @@ final class TransactionSteps {
    * The first transaction that a method begins.
    *
    * @param condition selects a call of the method, in the language of Byteman
+   * @param skipped methods of the server that do nothing during the recording
    */
-  record Beginning(String type, String method, String condition) {}
+  record Beginning(String type, String method, String condition, List<Skipped> skipped) {
+    Beginning(String type, String method, String condition) {
+      this(type, method, condition, List.of());
+    }
+  }
+
+  /** A method without a result, whose thread could do the work before the recorded thread does. */
+  record Skipped(String type, String method) {}
 
   /** Records the steps of the next such transaction. */
   void watch(Beginning beginning) {
@@ -126,6 +146,9 @@ final class TransactionSteps {
         new StringBuilder(
             FIRST.formatted(
                 number, beginning.type(), beginning.method(), beginning.condition(), file()));
+    for (Skipped skipped : beginning.skipped()) {
+      text.append(SKIP.formatted(number, skipped.type(), skipped.method()));
+    }
     for (String method : List.of("executeQuery()", "executeUpdate()", "executeBatch()")) {
       text.append(
           STEP.formatted(
