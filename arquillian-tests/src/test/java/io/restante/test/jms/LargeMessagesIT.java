@@ -42,12 +42,17 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Messages of 15 MiB on a node with a heap of 1 GiB, and with the {@code max_allowed_packet} of
  * Debian. AMQP clients may create queues and topics on this node.
+ *
+ * <p>The class runs alone. Twenty clients need all of two slow cores to keep the wait of a send
+ * below 30 seconds. Beside other servers, the repeated sends would count the load of those.
  */
 @OnOwnServer
+@Isolated
 class LargeMessagesIT {
   private static final int LARGEST = 15 << 20;
   private static final int CLIENTS = 20;
