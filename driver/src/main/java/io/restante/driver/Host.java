@@ -94,6 +94,9 @@ final class Host {
       }
       Session session = new Session(row.getLong(1), row.getString(2), row.getString(5));
       WatchedSockets.last().ifPresent(socket -> watchdog.watch(socket, session));
+      if (connection instanceof PooledConnection pooled) {
+        pooled.readSettings();
+      }
       connection.setNetworkTimeout(Runnable::run, configuration.socketTimeout());
       return new Login(connection, row.getBoolean(3), row.getString(4));
     }

@@ -1,69 +1,96 @@
 package io.restante.driver;
 
+import java.sql.CallableStatement;
+import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
-import java.util.Optional;
+import java.util.Collections;
+import java.util.Set;
+import java.util.WeakHashMap;
+import org.mariadb.jdbc.BasePreparedStatement;
 import org.mariadb.jdbc.Configuration;
-import org.mariadb.jdbc.Connection;
 import org.mariadb.jdbc.Driver;
 import org.mariadb.jdbc.client.Context;
 import org.mariadb.jdbc.client.util.ClosableLock;
 import org.mariadb.jdbc.util.constants.ServerStatus;
 
 /**
- * A connection that saves two round trips of each transaction. The server's pool switches
- * auto-commit on after each commit, and off again for the next transaction. This connection tells
- * the database only if a statement comes between the two. Its users see no difference.
+ * A connection for the server's pool.
+ *
+ * <ul>
+ *   <li>It commits no transaction that the server has rolled back: see {@link TransactionWatch}.
+ *   <li>Its next user finds nothing that the last one has left in the session.
+ *   <li>It saves two round trips of each transaction. The pool switches auto-commit on after each
+ *       commit, and off again for the next transaction. This connection tells the database only if
+ *       a statement comes between the two. Its users see no difference.
+ * </ul>
  */
 final class PooledConnection extends CommitCheckingConnection {
+  private final Configuration host;
   private final SparingClient client;
-  private final BulkStatements bulk;
+  private final PreparedStatements statements;
+
+  /** The pool keeps statements open, and a reset of the session ends their preparations. */
+  private final Set<BasePreparedStatement> open = Collections.newSetFromMap(new WeakHashMap<>());
+
+  /** What the pool has set. It assumes that a connection keeps both. */
+  private boolean wantsAutoCommit = true;
+
+  private Integer isolation;
 
   private PooledConnection(Configuration host, ClosableLock lock, SparingClient client) {
     super(host, lock, client);
+    this.host = host;
     this.client = client;
-    this.bulk = new BulkStatements(this, lock, client.getContext());
+    this.statements = new PreparedStatements(this, lock, client);
   }
 
-  /**
-   * The option {@code disablePipeline} asks for a connection that saves nothing. A node refuses
-   * {@code transactionReplay}.
-   */
+  /** A node refuses {@code transactionReplay}. */
   static Connection open(Configuration host) throws SQLException {
     if (host.transactionReplay()) {
       return Driver.connect(host);
     }
     ClosableLock lock = new ClosableLock();
-    return host.disablePipeline()
-        ? new CommitCheckingConnection(host, lock, new BatchClient(host, lock))
-        : new PooledConnection(host, lock, new SparingClient(host, lock));
+    return new PooledConnection(host, lock, new SparingClient(host, lock));
+  }
+
+  void readSettings() throws SQLException {
+    client.readSettings();
   }
 
   @Override
   public Context getContext() {
-    return bulk.context();
+    return statements.context();
   }
 
   @Override
   public PreparedStatement prepareInternal(
       String sql, int generatedKeys, int type, int concurrency, boolean onServer)
       throws SQLException {
-    Optional<PreparedStatement> special =
-        onServer && !isClosed()
-            ? bulk.prepare(sql, generatedKeys, type, concurrency)
-            : Optional.empty();
-    return special.isPresent()
-        ? special.get()
+    return onServer && !isClosed() && !sql.startsWith("/*client prepare*/")
+        ? noted(statements.prepare(sql, generatedKeys, type, concurrency))
         : super.prepareInternal(sql, generatedKeys, type, concurrency, onServer);
   }
 
   @Override
+  public CallableStatement prepareCall(String sql, int type, int concurrency) throws SQLException {
+    return noted(super.prepareCall(sql, type, concurrency));
+  }
+
+  @Override
   public void commit() throws SQLException {
-    boolean open = (getContext().getServerStatus() & ServerStatus.IN_TRANSACTION) != 0;
+    endIntactTransaction();
+    boolean isOpen = client.hasStatus(ServerStatus.IN_TRANSACTION);
     super.commit();
-    if (open) {
+    if (isOpen) {
       client.committed();
     }
+  }
+
+  @Override
+  public void rollback() throws SQLException {
+    client.transaction().end();
+    super.rollback();
   }
 
   @Override
@@ -71,13 +98,110 @@ final class PooledConnection extends CommitCheckingConnection {
     return super.getAutoCommit() || client.owesAutoCommit();
   }
 
-  /** Right after a commit, the session holds nothing that auto-commit would release. */
+  /**
+   * Right after a commit, the session holds nothing that auto-commit would release. The option
+   * {@code disablePipeline} asks for a connection that saves nothing.
+   */
   @Override
   public void setAutoCommit(boolean on) throws SQLException {
-    if (client.hasJustCommitted() && !super.getAutoCommit()) {
+    if (client.hasJustCommitted() && !host.disablePipeline() && !super.getAutoCommit()) {
       client.oweAutoCommit(on);
     } else {
-      super.setAutoCommit(on);
+      if (on) {
+        endIntactTransaction();
+      }
+      client.quietly(() -> super.setAutoCommit(on));
     }
+    wantsAutoCommit = on;
+  }
+
+  @Override
+  public void setTransactionIsolation(int level) throws SQLException {
+    client.quietly(() -> super.setTransactionIsolation(level));
+    isolation = level;
+  }
+
+  @Override
+  public void setReadOnly(boolean readOnly) throws SQLException {
+    client.quietly(() -> super.setReadOnly(readOnly));
+  }
+
+  /** Completes a cleaning that an open transaction has delayed. */
+  @Override
+  public void beginRequest() throws SQLException {
+    client.state().begin();
+    if (client.state().isChanged()) {
+      orClose(this::resetSession);
+    }
+  }
+
+  /** Cleans the session, because the pool takes the connection back. */
+  @Override
+  public void endRequest() throws SQLException {
+    orClose(this::clean);
+  }
+
+  /** The pool ignores a failure of these calls. So a session that cannot be cleaned is closed. */
+  private void orClose(SharedClient.Steps cleaning) throws SQLException {
+    getLock().lock();
+    try {
+      if (!isClosed()) {
+        cleaning.run();
+      }
+    } catch (SQLException | RuntimeException failure) {
+      close();
+      throw failure;
+    } finally {
+      getLock().unlock();
+    }
+  }
+
+  private void clean() throws SQLException {
+    if (client.getSocketTimeout() != host.socketTimeout()) {
+      client.setSocketTimeout(host.socketTimeout());
+    }
+    client.resolveDoubt();
+    // With auto-commit, only SQL begins a transaction. An error also leaves this status.
+    if (client.transaction().isLost()
+        || (super.getAutoCommit() && client.hasStatus(ServerStatus.IN_TRANSACTION))) {
+      rollback();
+    }
+    // The pool decides whether an open transaction of JDBC commits.
+    if (client.state().isChanged() && !client.transaction().isOpen()) {
+      resetSession();
+    }
+    client.goHome();
+  }
+
+  private void resetSession() throws SQLException {
+    client.oweAutoCommit(false);
+    client.resetSession();
+    synchronized (open) {
+      open.forEach(BasePreparedStatement::reset);
+    }
+    setAutoCommit(wantsAutoCommit);
+    if (isolation != null) {
+      setTransactionIsolation(isolation);
+    }
+    client.quietly(() -> client.setReadOnly(isReadOnly()));
+  }
+
+  /** Requires that a commit would store the whole transaction. */
+  private void endIntactTransaction() throws SQLException {
+    getLock().lock();
+    try {
+      client.resolveDoubt();
+      client.transaction().requireNotLost();
+      client.transaction().end();
+    } finally {
+      getLock().unlock();
+    }
+  }
+
+  private <S extends PreparedStatement> S noted(S statement) {
+    synchronized (open) {
+      open.add((BasePreparedStatement) statement);
+    }
+    return statement;
   }
 }

@@ -8,11 +8,12 @@ import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.sql.SQLNonTransientConnectionException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.logging.Logger;
 import org.mariadb.jdbc.Configuration;
 import org.mariadb.jdbc.export.HaMode;
@@ -24,6 +25,10 @@ import org.mariadb.jdbc.export.HaMode;
  * <p>A connection keeps its one session. Connector/J's failover modes would replace a broken
  * session in place. The new one would lack the transaction and the locks, and the pool would not
  * notice.
+ *
+ * <p>The URL {@code jdbc:mariadb:same-as:NAME} stands for the URL, the login and the options of the
+ * last connection with the option {@code poolName=NAME}. So a second pool cannot reach another
+ * database than the first one, however an administrator has configured that.
  */
 public final class PrimaryDriver implements Driver {
 
@@ -32,18 +37,27 @@ public final class PrimaryDriver implements Driver {
   /** MariaDB's number for a write to a read-only server. */
   private static final int READ_ONLY = 1290;
 
+  private static final String SAME_AS = "jdbc:mariadb:same-as:";
+
+  /** The hosts by the option {@code poolName}. Each pool has its own object of this class. */
+  private static final Map<String, List<Host>> POOLS = new ConcurrentHashMap<>();
+
+  /** The server of the last connection to some hosts. */
+  private static final Map<List<Host>, String> SERVERS =
+      Collections.synchronizedMap(new WeakHashMap<>());
+
   private final Driver mariaDb = new org.mariadb.jdbc.Driver();
 
   private final Map<Target, List<Host>> hosts = new ConcurrentHashMap<>();
-
-  /** The server of the last connection. */
-  private final AtomicReference<String> server = new AtomicReference<>();
 
   /** A pool has one target, unless its password changes. */
   private record Target(String url, Map<Object, Object> properties) {}
 
   @Override
   public Connection connect(String url, Properties properties) throws SQLException {
+    if (url != null && url.startsWith(SAME_AS)) {
+      return connect(ofPool(url.substring(SAME_AS.length())));
+    }
     Configuration configuration = Configuration.parse(url, properties);
     if (configuration == null) {
       return null;
@@ -52,9 +66,27 @@ public final class PrimaryDriver implements Driver {
         hosts.computeIfAbsent(
             new Target(url, properties == null ? Map.of() : Map.copyOf(properties)),
             target -> hostsOf(configuration));
+    if (configuration.poolName() != null) {
+      POOLS.put(configuration.poolName(), all);
+    }
+    return connect(all);
+  }
+
+  private static List<Host> ofPool(String name) throws SQLException {
+    List<Host> all = POOLS.get(name);
+    if (all == null) {
+      throw new SQLNonTransientConnectionException(
+          "No datasource with the driver restante and the property poolName=%s has connected yet."
+              .formatted(name),
+          "08000");
+    }
+    return all;
+  }
+
+  private static Connection connect(List<Host> all) throws SQLException {
     // A single host also serves while it is read-only, because it is no replica of another.
     Host.Login login = all.size() == 1 ? all.get(0).open() : primary(inOrderOfTrial(all));
-    if (!login.server().equals(server.getAndSet(login.server()))) {
+    if (!login.server().equals(SERVERS.put(all, login.server()))) {
       LOG.log(Level.INFO, "New connections go to the database server " + login.server() + ".");
     }
     return login.connection();

@@ -4,13 +4,12 @@ import java.sql.SQLException;
 import org.mariadb.jdbc.Configuration;
 import org.mariadb.jdbc.client.util.ClosableLock;
 import org.mariadb.jdbc.message.ClientMessage;
-import org.mariadb.jdbc.message.client.QueryPacket;
 
 /**
  * The protocol of a {@link PooledConnection}, through which each statement passes. One thread at a
  * time uses it.
  */
-final class SparingClient extends BatchClient {
+final class SparingClient extends SharedClient {
   private boolean justCommitted;
   private boolean owesAutoCommit;
 
@@ -49,7 +48,7 @@ final class SparingClient extends BatchClient {
   private void switchAutoCommitOn() throws SQLException {
     owesAutoCommit = false;
     try {
-      execute(new QueryPacket("set autocommit=1"), false);
+      send("set autocommit=1");
     } catch (SQLException failure) {
       owesAutoCommit = true;
       throw failure;

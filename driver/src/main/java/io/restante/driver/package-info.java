@@ -5,6 +5,10 @@
  * <ul>
  *   <li>{@link io.restante.driver.PrimaryDriver} finds the host that takes writes.
  *   <li>{@link io.restante.driver.Watchdog} ends connections that fell silent, on both sides.
+ *   <li>{@link io.restante.driver.TransactionWatch} notices a transaction that the server has
+ *       rolled back (ADR 60).
+ *   <li>{@link io.restante.driver.SharedClient} keeps applications and Restante apart in one
+ *       session (ADR 61).
  * </ul>
  *
  * <p>The package is a module of WildFly. It uses only the JDK and Connector/J.

@@ -1,0 +1,107 @@
+package io.restante.driver;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * What the current user of a connection has changed in its session, and the statements that undo
+ * this. The server flags each answer to a statement that has changed a variable or a temporary
+ * table. Locks have no flag, so their statements are recognized by their text. Not thread-safe.
+ */
+final class SessionState {
+  /** The results of Restante's statements depend on these variables. */
+  static final List<String> VARIABLES =
+      List.of(
+          "sql_mode",
+          "time_zone",
+          "sql_select_limit",
+          "sql_safe_updates",
+          "sql_big_selects",
+          "sql_auto_is_null",
+          "foreign_key_checks",
+          "unique_checks",
+          "check_constraint_checks",
+          "max_statement_time",
+          "innodb_lock_wait_timeout",
+          "lock_wait_timeout",
+          "character_set_results",
+          "collation_connection");
+
+  /** Gives the application its values again, after {@link #switchToRestante}. */
+  static final String SWITCH_BACK =
+      VARIABLES.stream()
+          .map(name -> "%s = @restante_%<s".formatted(name))
+          .collect(Collectors.joining(", ", "SET ", ""));
+
+  private static final Pattern LOCKS =
+      Pattern.compile("(?i)\\bGET_LOCK\\s*\\(|\\b(?:LOCK|FLUSH)\\s+TABLES?\\b");
+
+  /** Without a pool, a connection never gets its first user. */
+  private static final int LONGEST_SET_UP = 16;
+
+  /** What the pool has run on the new connection, such as its {@code new-connection-sql}. */
+  private final List<String> setUp = new ArrayList<>();
+
+  private String switchToRestante;
+  private boolean hasHadUser;
+  private boolean changed;
+
+  /** Notes the values of {@link #VARIABLES} after the login. */
+  void loggedIn(Map<String, String> values) {
+    switchToRestante =
+        VARIABLES.stream()
+            .map(
+                name -> "@restante_%s = @@%<s, %<s = %s".formatted(name, literal(values.get(name))))
+            .collect(Collectors.joining(", ", "SET ", ""));
+  }
+
+  /** Notes that the pool gives the connection to a user. */
+  void begin() {
+    hasHadUser = true;
+  }
+
+  /** Notes a statement that the server parses. */
+  void parsed(String sql) {
+    if (hasHadUser && !changed && LOCKS.matcher(sql).find()) {
+      changed = true;
+    }
+  }
+
+  /** Notes a statement whose answer has the flag. The limits of a statement end with it. */
+  void flagged(String sql) {
+    if (sql.isEmpty() || sql.startsWith(SqlText.WITH_LIMITS)) {
+      return;
+    }
+    if (hasHadUser) {
+      changed = true;
+    } else if (setUp.size() < LONGEST_SET_UP) {
+      setUp.add(sql);
+    }
+  }
+
+  boolean isChanged() {
+    return changed;
+  }
+
+  /** Returns the statement that keeps the application's values, and sets those of the login. */
+  String switchToRestante() {
+    return switchToRestante;
+  }
+
+  /** Notes a reset of the session. Returns the statements of the pool that must run again. */
+  List<String> reset() {
+    changed = false;
+    return setUp;
+  }
+
+  /** The values are numbers, or names without quotes. */
+  private static String literal(String value) {
+    if (value == null) {
+      return "DEFAULT";
+    }
+    return value.matches("[0-9.]+") ? value : "'" + value + "'";
+  }
+}
