@@ -82,6 +82,12 @@
         <configuration>
           <!-- Otherwise a second build would relocate the jar of the first one again. -->
           <forceCreation>true</forceCreation>
+          <archive>
+            <!-- The User-Agent of the client has this version. -->
+            <manifest>
+              <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
+            </manifest>
+          </archive>
         </configuration>
       </plugin>
       <plugin>

@@ -1,5 +1,6 @@
 package io.restante.access;
 
+import io.restante.error.Ranges;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Identifiers;
 import io.restante.identifier.UnicodeText;
@@ -63,7 +64,7 @@ public record Protection(List<String> fields, List<String> headers) {
       return List.of();
     }
     if (parts.size() > MAX_PARTS) {
-      throw new ValidationFailedException(field, "must be at most " + MAX_PARTS + " strings");
+      Ranges.exceeded(field, "must be at most " + MAX_PARTS + " strings");
     }
     for (int i = 0; i < parts.size(); i++) {
       String place = field + "[" + i + "]";

@@ -1,6 +1,6 @@
 package io.restante.mailbox;
 
-import io.restante.error.ValidationFailedException;
+import io.restante.error.Ranges;
 
 /**
  * The settings of a mailbox.
@@ -38,15 +38,14 @@ public record MailboxSettings(
   private static final long TIB = 1L << 40;
 
   /**
-   * @throws ValidationFailedException if a setting is out of bounds
+   * @throws io.restante.error.ValidationFailedException if a setting is out of bounds
    */
   public MailboxSettings {
     if (retention == Retention.TIMED && defaultTtlSeconds == null) {
       defaultTtlSeconds = DEFAULT_TTL_SECONDS;
     }
     if (retention == Retention.UNTIL_FINALIZED && defaultTtlSeconds != null) {
-      throw new ValidationFailedException(
-          "defaultTtlSeconds", "must be absent with retention UNTIL_FINALIZED");
+      Ranges.exceeded("defaultTtlSeconds", "must be absent with retention UNTIL_FINALIZED");
     }
     require("maxPendingCount", maxPendingCount, 1, 10_000_000);
     require("maxPendingBytes", maxPendingBytes, KIB, TIB);
@@ -77,7 +76,7 @@ public record MailboxSettings(
 
   private static void require(String field, long value, long min, long max) {
     if (value < min || value > max) {
-      throw new ValidationFailedException(field, "must be " + min + " to " + max);
+      Ranges.exceeded(field, "must be " + min + " to " + max);
     }
   }
 }

@@ -1,6 +1,7 @@
 package io.restante.queue;
 
 import io.restante.error.ErrorCode;
+import io.restante.error.Ranges;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
 import java.time.Duration;
@@ -96,7 +97,7 @@ public record QueuePolicy(
     requireShare("maxDeadLetterMessages", maxDeadLetterMessages, maxStoredMessages);
     requireShare("maxDeadLetterBytes", maxDeadLetterBytes, maxStoredBytes);
     if (parkedHead == ParkedHead.BLOCK && ordering == QueueOrdering.COMPETING) {
-      throw new ValidationFailedException("parkedHead", "BLOCK needs ordering STRICT_PER_KEY");
+      Ranges.exceeded("parkedHead", "BLOCK needs ordering STRICT_PER_KEY");
     }
     if (maxInFlightPerKey != null) {
       requireWithin("maxInFlightPerKey", maxInFlightPerKey, 0, Long.MAX_VALUE);
@@ -104,8 +105,7 @@ public record QueuePolicy(
     if (maxLeasesPerSecond != null
         && maxLeasesPerSecond != 0
         && !(maxLeasesPerSecond >= LOWEST_RATE && maxLeasesPerSecond <= HIGHEST_RATE)) {
-      throw new ValidationFailedException(
-          "maxLeasesPerSecond", "must be 0.001 to 10000, or 0 for no limit");
+      Ranges.exceeded("maxLeasesPerSecond", "must be 0.001 to 10000, or 0 for no limit");
     }
   }
 
@@ -224,7 +224,9 @@ public record QueuePolicy(
 
   /** Returns the delays after failed attempts. */
   public RetryPolicy retry() {
-    return new RetryPolicy(retryBaseMillis, retryMaxMillis, retryFactor, retryJitter);
+    // The constructor has checked the values, unless they are those of a later server.
+    return Ranges.unchecked(
+        () -> new RetryPolicy(retryBaseMillis, retryMaxMillis, retryFactor, retryJitter));
   }
 
   /**
@@ -367,7 +369,7 @@ public record QueuePolicy(
 
   private static void requireWithin(String field, long value, long min, long max) {
     if (value < min || value > max) {
-      throw new ValidationFailedException(
+      Ranges.exceeded(
           field,
           max == Long.MAX_VALUE ? "must be at least " + min : "must be " + min + " to " + max);
     }
@@ -375,7 +377,7 @@ public record QueuePolicy(
 
   private static void requirePayloadWithin(String field, long limit, int payloadLimit) {
     if (payloadLimit > limit) {
-      throw new ValidationFailedException(
+      Ranges.exceeded(
           "payloadLimitBytes",
           "is " + payloadLimit + " and must be at most " + field + ", which is " + limit);
     }

@@ -1,6 +1,6 @@
 package io.restante.queue;
 
-import io.restante.error.ValidationFailedException;
+import io.restante.error.Ranges;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
 
@@ -22,18 +22,17 @@ public record RetryPolicy(long baseMillis, long maxMillis, double factor, RetryJ
   public static final long LONGEST_MILLIS = 366L * 86_400_000;
 
   /**
-   * @throws ValidationFailedException if a field is out of bounds
+   * @throws io.restante.error.ValidationFailedException if a field is out of bounds
    */
   public RetryPolicy {
     if (baseMillis < 0 || baseMillis > LONGEST_MILLIS) {
-      throw new ValidationFailedException("retryBaseMillis", "must be 0 to " + LONGEST_MILLIS);
+      Ranges.exceeded("retryBaseMillis", "must be 0 to " + LONGEST_MILLIS);
     }
     if (maxMillis < baseMillis || maxMillis > LONGEST_MILLIS) {
-      throw new ValidationFailedException(
-          "retryMaxMillis", "must be " + baseMillis + " to " + LONGEST_MILLIS);
+      Ranges.exceeded("retryMaxMillis", "must be " + baseMillis + " to " + LONGEST_MILLIS);
     }
     if (!(factor > 0) || Double.isInfinite(factor)) {
-      throw new ValidationFailedException("retryFactor", "must be above 0");
+      Ranges.exceeded("retryFactor", "must be above 0");
     }
   }
 

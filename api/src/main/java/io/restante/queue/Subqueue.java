@@ -1,6 +1,6 @@
 package io.restante.queue;
 
-import io.restante.error.ValidationFailedException;
+import io.restante.error.Ranges;
 import io.restante.identifier.Ids;
 import java.util.Objects;
 
@@ -22,11 +22,11 @@ public record Subqueue(int priority, String fairnessKey) {
   public static final Subqueue PLAIN = new Subqueue(DEFAULT_PRIORITY, null);
 
   /**
-   * @throws ValidationFailedException if a field is out of bounds
+   * @throws io.restante.error.ValidationFailedException if a field is out of bounds
    */
   public Subqueue {
     if (priority < 0 || priority > HIGHEST_PRIORITY) {
-      throw new ValidationFailedException("priority", "must be 0 to " + HIGHEST_PRIORITY);
+      Ranges.exceeded("priority", "must be 0 to " + HIGHEST_PRIORITY);
     }
     if (fairnessKey != null) {
       Ids.require("fairnessKey", fairnessKey);

@@ -1,6 +1,6 @@
 package io.restante.schedule;
 
-import io.restante.error.ValidationFailedException;
+import io.restante.error.Ranges;
 import java.util.Objects;
 
 /**
@@ -34,7 +34,8 @@ public record SchedulePolicy(
   }
 
   /**
-   * @throws ValidationFailedException if a field is out of bounds, or contradicts another one
+   * @throws io.restante.error.ValidationFailedException if a field is out of bounds, or contradicts
+   *     another one
    */
   public SchedulePolicy {
     require("catchUp", catchUp, 0, 1_000);
@@ -45,7 +46,7 @@ public record SchedulePolicy(
         && spreadSeconds != null
         && ttlSeconds > 0
         && ttlSeconds <= spreadSeconds) {
-      throw new ValidationFailedException("ttlSeconds", "must be 0, or above spreadSeconds");
+      Ranges.exceeded("ttlSeconds", "must be 0, or above spreadSeconds");
     }
   }
 
@@ -61,7 +62,7 @@ public record SchedulePolicy(
 
   private static void require(String field, Integer value, int lowest, int highest) {
     if (value != null && (value < lowest || value > highest)) {
-      throw new ValidationFailedException(field, "must be " + lowest + " to " + highest);
+      Ranges.exceeded(field, "must be " + lowest + " to " + highest);
     }
   }
 }

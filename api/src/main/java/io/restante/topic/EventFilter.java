@@ -1,5 +1,6 @@
 package io.restante.topic;
 
+import io.restante.error.Ranges;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Ids;
 import io.restante.identifier.UnicodeText;
@@ -94,7 +95,7 @@ public record EventFilter(
       return List.of();
     }
     if (patterns.size() > MAX_PATTERNS) {
-      throw new ValidationFailedException(field, "must have at most " + MAX_PATTERNS + " patterns");
+      Ranges.exceeded(field, "must have at most " + MAX_PATTERNS + " patterns");
     }
     for (String pattern : patterns) {
       String stem =

@@ -1,5 +1,6 @@
 package io.restante.topic;
 
+import io.restante.error.Ranges;
 import io.restante.error.ValidationFailedException;
 import io.restante.queue.QueueOrdering;
 import io.restante.queue.RetryPolicy;
@@ -50,8 +51,7 @@ public record GroupSettings(
     Objects.requireNonNull(filter);
     Objects.requireNonNull(retry);
     if (parkedHead == ParkedEvent.BLOCK && ordering == QueueOrdering.COMPETING) {
-      throw new ValidationFailedException(
-          "parkedHead", "can be BLOCK only with ordering STRICT_PER_KEY");
+      Ranges.exceeded("parkedHead", "can be BLOCK only with ordering STRICT_PER_KEY");
     }
     requireWithin("maxWindow", maxWindow, 100_000);
     requireWithin("maxDeadLetters", maxDeadLetters, 100_000);
@@ -93,7 +93,7 @@ public record GroupSettings(
 
   private static void requireWithin(String field, int value, int limit) {
     if (value < 1 || value > limit) {
-      throw new ValidationFailedException(field, "must be 1 to " + limit);
+      Ranges.exceeded(field, "must be 1 to " + limit);
     }
   }
 }

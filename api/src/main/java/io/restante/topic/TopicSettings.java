@@ -1,6 +1,6 @@
 package io.restante.topic;
 
-import io.restante.error.ValidationFailedException;
+import io.restante.error.Ranges;
 import io.restante.identifier.Identifiers;
 import io.restante.queue.QueuePolicy;
 import java.util.Collection;
@@ -49,7 +49,8 @@ public record TopicSettings(
   private static final long LONGEST = 3_153_600_000L;
 
   /**
-   * @throws ValidationFailedException if a setting is out of bounds, or contradicts another one
+   * @throws io.restante.error.ValidationFailedException if a setting is out of bounds, or
+   *     contradicts another one
    */
   public TopicSettings {
     require(maxEvents >= 1, "maxEvents", "must be at least 1");
@@ -87,7 +88,7 @@ public record TopicSettings(
 
   private static void require(boolean valid, String field, String rule) {
     if (!valid) {
-      throw new ValidationFailedException(field, rule);
+      Ranges.exceeded(field, rule);
     }
   }
 }

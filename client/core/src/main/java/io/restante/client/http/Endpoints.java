@@ -26,6 +26,13 @@ import javax.net.ssl.SSLHandshakeException;
  * that node has failed.
  */
 public final class Endpoints {
+  /**
+   * By this name, a server tells this client from earlier ones. Unpacked classes have no version.
+   */
+  private static final String USER_AGENT =
+      "restante-client/"
+          + Objects.toString(Endpoints.class.getPackage().getImplementationVersion(), "unknown");
+
   static final String TIMEOUT = "TIMEOUT";
 
   private static final String USUAL_PATH = "/restante/v1";
@@ -66,6 +73,7 @@ public final class Endpoints {
         request
             .toHttp(urls.get(used), key)
             .header("Authorization", authorization())
+            .setHeader("User-Agent", USER_AGENT)
             .timeout(until(deadline))
             .build();
     try {

@@ -4,6 +4,7 @@ import io.restante.client.json.JsonObject;
 import io.restante.due.SendItem;
 import io.restante.due.SendRefusal;
 import io.restante.error.ErrorCode;
+import io.restante.error.Ranges;
 import io.restante.saga.SagaChange;
 import io.restante.saga.SagaDetails;
 import io.restante.saga.SagaState;
@@ -167,12 +168,14 @@ final class DueJson {
   }
 
   private static SchedulePolicy policy(JsonObject json) {
-    return new SchedulePolicy(
-        json.integer("catchUp"),
-        json.integer("graceSeconds"),
-        json.integer("ttlSeconds"),
-        json.integer("spreadSeconds"),
-        json.constant("overlap", SchedulePolicy.Overlap.class));
+    return Ranges.unchecked(
+        () ->
+            new SchedulePolicy(
+                json.integer("catchUp"),
+                json.integer("graceSeconds"),
+                json.integer("ttlSeconds"),
+                json.integer("spreadSeconds"),
+                json.constant("overlap", SchedulePolicy.Overlap.class)));
   }
 
   private static ScheduleDetails.Pause pause(JsonObject json) {

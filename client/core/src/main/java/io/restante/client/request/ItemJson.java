@@ -2,6 +2,7 @@ package io.restante.client.request;
 
 import io.restante.access.Protection;
 import io.restante.client.json.JsonObject;
+import io.restante.error.Ranges;
 import io.restante.mailbox.EnvelopeKind;
 import io.restante.mailbox.PendingEnvelope;
 import io.restante.mailbox.Submission;
@@ -132,7 +133,7 @@ public final class ItemJson {
         json.object("redacted", ItemJson::protection),
         json.text("contentType"),
         null,
-        Subqueue.of(json.integer("priority"), json.text("fairnessKey")));
+        Ranges.unchecked(() -> Subqueue.of(json.integer("priority"), json.text("fairnessKey"))));
   }
 
   public static EventDelivery eventDelivery(JsonObject json) {
@@ -175,7 +176,7 @@ public final class ItemJson {
   }
 
   static Protection protection(JsonObject json) {
-    return new Protection(json.texts("fields"), json.texts("headers"));
+    return Ranges.unchecked(() -> new Protection(json.texts("fields"), json.texts("headers")));
   }
 
   /** Returns the settings that set only the protection of a resource. */

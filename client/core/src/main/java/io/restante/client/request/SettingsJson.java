@@ -1,6 +1,7 @@
 package io.restante.client.request;
 
 import io.restante.client.json.JsonObject;
+import io.restante.error.Ranges;
 import io.restante.mailbox.Acknowledgements;
 import io.restante.mailbox.MailboxSettings;
 import io.restante.mailbox.Retention;
@@ -102,24 +103,26 @@ final class SettingsJson {
   }
 
   static QueuePolicy queue(JsonObject json) {
-    return new QueuePolicy(
-        json.integer("maxAttempts"),
-        json.number("maxStoredMessages"),
-        json.number("maxStoredBytes"),
-        json.number("maxInFlightMessages"),
-        json.number("maxInFlightBytes"),
-        json.integer("maxLeaseSeconds"),
-        json.number("retryBaseMillis"),
-        json.number("retryMaxMillis"),
-        json.decimal("retryFactor"),
-        json.constant("retryJitter", RetryJitter.class),
-        json.number("maxDeadLetterMessages"),
-        json.number("maxDeadLetterBytes"),
-        json.constant("ordering", QueueOrdering.class),
-        json.constant("parkedHead", ParkedHead.class),
-        json.integer("payloadLimitBytes"),
-        unlessZero(json.integer("maxInFlightPerKey")),
-        unlessZero(json.decimal("maxLeasesPerSecond")));
+    return Ranges.unchecked(
+        () ->
+            new QueuePolicy(
+                json.integer("maxAttempts"),
+                json.number("maxStoredMessages"),
+                json.number("maxStoredBytes"),
+                json.number("maxInFlightMessages"),
+                json.number("maxInFlightBytes"),
+                json.integer("maxLeaseSeconds"),
+                json.number("retryBaseMillis"),
+                json.number("retryMaxMillis"),
+                json.decimal("retryFactor"),
+                json.constant("retryJitter", RetryJitter.class),
+                json.number("maxDeadLetterMessages"),
+                json.number("maxDeadLetterBytes"),
+                json.constant("ordering", QueueOrdering.class),
+                json.constant("parkedHead", ParkedHead.class),
+                json.integer("payloadLimitBytes"),
+                unlessZero(json.integer("maxInFlightPerKey")),
+                unlessZero(json.decimal("maxLeasesPerSecond"))));
   }
 
   private static <T extends Number> T unlessZero(T limit) {
@@ -127,43 +130,49 @@ final class SettingsJson {
   }
 
   static TopicSettings topic(JsonObject json) {
-    return new TopicSettings(
-        json.number("maxEvents"),
-        json.number("maxBytes"),
-        json.integer("payloadLimitBytes"),
-        json.constant("whenFull", WhenFull.class),
-        json.number("retainSeconds"),
-        json.number("pinSeconds"),
-        json.integer("maxGroups"),
-        json.flag("latestPerKey"),
-        json.texts("filterHeaders"));
+    return Ranges.unchecked(
+        () ->
+            new TopicSettings(
+                json.number("maxEvents"),
+                json.number("maxBytes"),
+                json.integer("payloadLimitBytes"),
+                json.constant("whenFull", WhenFull.class),
+                json.number("retainSeconds"),
+                json.number("pinSeconds"),
+                json.integer("maxGroups"),
+                json.flag("latestPerKey"),
+                json.texts("filterHeaders")));
   }
 
   static MailboxSettings mailbox(JsonObject json) {
-    return new MailboxSettings(
-        json.constant("retention", Retention.class),
-        json.number("defaultTtlSeconds"),
-        json.number("maxPendingCount"),
-        json.number("maxPendingBytes"),
-        json.integer("maxEnvelopeBytes"),
-        json.constant("acknowledgements", Acknowledgements.class),
-        json.flag("encrypted"));
+    return Ranges.unchecked(
+        () ->
+            new MailboxSettings(
+                json.constant("retention", Retention.class),
+                json.number("defaultTtlSeconds"),
+                json.number("maxPendingCount"),
+                json.number("maxPendingBytes"),
+                json.integer("maxEnvelopeBytes"),
+                json.constant("acknowledgements", Acknowledgements.class),
+                json.flag("encrypted")));
   }
 
   static GroupSettings group(JsonObject json) {
-    return new GroupSettings(
-        json.object("filter", SettingsJson::filter),
-        json.constant("ordering", QueueOrdering.class),
-        json.constant("parkedHead", ParkedEvent.class),
-        json.integer("maxWindow"),
-        json.integer("maxDeadLetters"),
-        json.integer("maxAttempts"),
-        json.integer("maxLeaseSeconds"),
-        new RetryPolicy(
-            json.number("retryBaseMillis"),
-            json.number("retryMaxMillis"),
-            json.decimal("retryFactor"),
-            json.constant("retryJitter", RetryJitter.class)));
+    return Ranges.unchecked(
+        () ->
+            new GroupSettings(
+                json.object("filter", SettingsJson::filter),
+                json.constant("ordering", QueueOrdering.class),
+                json.constant("parkedHead", ParkedEvent.class),
+                json.integer("maxWindow"),
+                json.integer("maxDeadLetters"),
+                json.integer("maxAttempts"),
+                json.integer("maxLeaseSeconds"),
+                new RetryPolicy(
+                    json.number("retryBaseMillis"),
+                    json.number("retryMaxMillis"),
+                    json.decimal("retryFactor"),
+                    json.constant("retryJitter", RetryJitter.class))));
   }
 
   private static EventFilter filter(JsonObject json) {
