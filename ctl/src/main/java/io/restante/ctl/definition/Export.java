@@ -27,17 +27,20 @@ public final class Export {
             .collect(Collectors.groupingBy(Export::section));
   }
 
+  /** The parts that an export may lack: the items of schedules, and the pushes. */
+  public record Parts(boolean items, boolean pushes) {}
+
   /**
    * Returns the document as plain values.
    *
    * @param domain null for all domains and the principals
    */
   public static Map<String, Object> document(
-      Api api, Terminal terminal, String domain, boolean withItems) {
+      Api api, Terminal terminal, String domain, Parts parts) {
     Installation server = new Installation(api, terminal);
     Collection<Present> things = server.whole(domain);
     for (Present thing : List.copyOf(things)) {
-      if (withItems && thing.address().kind() == Kind.SCHEDULE && !thing.isUnmanaged()) {
+      if (parts.items() && thing.address().kind() == Kind.SCHEDULE && !thing.isUnmanaged()) {
         server
             .addItem(thing)
             .ifPresent(
@@ -46,16 +49,22 @@ public final class Export {
                         "The item of %s is left out. %s".formatted(thing.address(), why)));
       }
     }
-    Export export = new Export(things);
+    Export export =
+        new Export(
+            things.stream()
+                .filter(thing -> parts.pushes() || thing.address().kind() != Kind.PUSH)
+                .toList());
     boolean seesPushes = domain == null || Visibility.showsPushes(api, domain);
-    if (!seesPushes) {
+    if (parts.pushes() && !seesPushes) {
       terminal.note("Pushes may be left out, because you lack queue:manage on queues/*.");
     }
     boolean hasPushes = things.stream().anyMatch(thing -> thing.address().kind() == Kind.PUSH);
     Map<String, Object> document = new LinkedHashMap<>();
     document.put(
         "version",
-        seesPushes && hasPushes ? DefinitionReader.WITH_PUSHES : DefinitionReader.VERSION);
+        parts.pushes() && seesPushes && hasPushes
+            ? DefinitionReader.WITH_PUSHES
+            : DefinitionReader.VERSION);
     document.put("domains", export.members(new Section(Kind.DOMAIN, List.of())));
     if (domain == null) {
       document.put("principals", export.members(Section.PRINCIPALS));
