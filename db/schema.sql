@@ -185,6 +185,18 @@ CREATE TABLE `installation` (
   CONSTRAINT `installation_dispatch` CHECK (`dispatch` in ('RUNNING','RESTORED','PAUSED'))
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
 
+CREATE TABLE `lease_holder` (
+  `id` uuid NOT NULL,
+  `principal_id` uuid NOT NULL,
+  `server` binary(32) NOT NULL,
+  `node_name` varchar(128) NOT NULL,
+  `node_instance` varchar(36) CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,
+  `queue_id` bigint(20) DEFAULT NULL,
+  `group_id` bigint(20) DEFAULT NULL,
+  PRIMARY KEY (`id`),
+  KEY `lease_holder_server` (`server`)
+) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
+
 CREATE TABLE `mailbox` (
   `id` bigint(20) NOT NULL AUTO_INCREMENT,
   `domain_id` bigint(20) NOT NULL,

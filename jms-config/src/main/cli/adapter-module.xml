@@ -13,6 +13,7 @@
     <module name="jakarta.jms.api"/>
     <module name="jakarta.resource.api"/>
     <module name="jakarta.transaction.api"/>
+    <module name="java.management"/>
     <module name="java.naming"/>
     <module name="java.transaction.xa"/>
     <module name="org.apache.qpid.proton"/>

@@ -6,6 +6,8 @@
     <shared-cache-mode>NONE</shared-cache-mode>
     <validation-mode>NONE</validation-mode>
     <properties>
+      <!-- Only the transactions of applications use the datasource above. All other work has its own pool. -->
+      <property name="hibernate.connection.provider_class" value="io.restante.database.pool.PoolsProvider"/>
       <!-- The schema is Flyway's alone. -->
       <property name="jakarta.persistence.schema-generation.database.action" value="none"/>
       <!-- WildFly registers the unit before CDI looks for it, not in a race with it, in which the deployment

@@ -718,6 +718,7 @@ export const T = {
   rowsEncryptedAgain: "Rows encrypted again",
   schema: "Schema",
   slotsInUse: "Slots in use",
+  stuckDeliveries: "Stuck",
   source: "Source",
   started: "Started",
   timeOfError: "Time of the error",

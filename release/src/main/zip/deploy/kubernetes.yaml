@@ -6,6 +6,8 @@ metadata:
   name: restante
 spec:
   replicas: 2
+  # With the default, no pod is deleted or replaced while one is not ready, as all are without their database.
+  podManagementPolicy: Parallel
   serviceName: restante-nodes
   selector:
     matchLabels:

@@ -63,6 +63,7 @@ const BEAN_COLUMNS = [
   { label: T.bean, cell: (bean) => html`<span title=${bean.bean}>${bean.bean.split(".").pop()}</span>` },
   { label: T.source, cell: (bean) => bean.source?.replace("/domains/", "") ?? NONE },
   { label: T.slotsInUse, cell: (bean) => `${bean.slotsInUse} / ${bean.slots}` },
+  { label: T.stuckDeliveries, cell: (bean) => String(bean.stuckDeliveries ?? 0) },
   { ...textColumn(T.lastError, "lastError"), style: "wide" },
   timeColumn(T.timeOfError, "lastErrorAt"),
 ];

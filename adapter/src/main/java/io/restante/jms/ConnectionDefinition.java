@@ -20,6 +20,9 @@ public final class ConnectionDefinition implements ManagedConnectionFactory {
 
   private static final long serialVersionUID = 1L;
 
+  /** The service of WildFly that starts a factory which an application has defined. */
+  private static final String ACTIVATOR = ".ResourceAdapterActivatorService";
+
   private String user;
   private String clientId;
   private transient PrintWriter logWriter;
@@ -49,12 +52,27 @@ public final class ConnectionDefinition implements ManagedConnectionFactory {
 
   @Override
   public Object createConnectionFactory() {
-    return new ServerConnectionFactory(user, clientId);
+    return new ServerConnectionFactory(user, clientId, true);
   }
 
   @Override
-  public Object createConnectionFactory(ConnectionManager unused) {
-    return createConnectionFactory();
+  public Object createConnectionFactory(ConnectionManager manager) {
+    return new ServerConnectionFactory(
+        user, clientId, !isOfAnApplication() || isTransactional(manager));
+  }
+
+  /**
+   * The factories in the server's configuration have {@code NoTransaction}, because the adapter
+   * enlists nothing. They still follow the transaction.
+   */
+  private static boolean isOfAnApplication() {
+    return StackWalker.getInstance()
+        .walk(frames -> frames.anyMatch(frame -> frame.getClassName().contains(ACTIVATOR)));
+  }
+
+  /** WildFly passes {@code transactional} of a definition only as the kind of its manager. */
+  private static boolean isTransactional(ConnectionManager manager) {
+    return !manager.getClass().getSimpleName().startsWith("NoTx");
   }
 
   @Override

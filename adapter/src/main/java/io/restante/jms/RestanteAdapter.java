@@ -4,13 +4,18 @@ import io.restante.jms.bean.Activation;
 import io.restante.jms.bean.Receiver;
 import io.restante.jms.bean.Workers;
 import io.restante.jms.connection.SharedConnection;
+import io.restante.jms.server.ServerState;
 import jakarta.resource.NotSupportedException;
 import jakarta.resource.ResourceException;
 import jakarta.resource.spi.ActivationSpec;
 import jakarta.resource.spi.BootstrapContext;
 import jakarta.resource.spi.ResourceAdapter;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.Map;
+import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -19,7 +24,21 @@ import javax.transaction.xa.XAResource;
 /** The resource adapter. It has one {@link Receiver} for each active message-driven bean. */
 public final class RestanteAdapter implements ResourceAdapter {
 
+  /** How long a deactivation waits for the deliveries that run. */
+  private static final Duration LAST_DELIVERIES = Duration.ofSeconds(60);
+
+  /** The same wait if the server drains afterwards, which also waits for the deliveries. */
+  private static final Duration BEFORE_A_DRAIN = Duration.ofSeconds(10);
+
+  private static final String DRAIN_SECONDS = "org.wildfly.sigterm.suspend.timeout";
+
   private final Map<ActivationSpec, Receiver> receivers = new ConcurrentHashMap<>();
+
+  /** The deactivated beans whose deliveries have outlasted the wait. Their threads keep them. */
+  private final Set<Receiver> late =
+      Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+
+  private volatile Runnable endOfListening = () -> {};
   private volatile Workers workers;
 
   @Override
@@ -30,10 +49,14 @@ public final class RestanteAdapter implements ResourceAdapter {
     // so that must not be the EAR.
     new CompletableFuture<Void>().orTimeout(1, TimeUnit.SECONDS).complete(null);
     workers = new Workers(server.getWorkManager());
+    ServerState.adapterStarts();
+    endOfListening = ServerState.onStop(() -> late.forEach(Receiver::interrupt));
   }
 
   @Override
   public void stop() {
+    endOfListening.run();
+    receivers.values().forEach(receiver -> receiver.halt(LAST_DELIVERIES));
     receivers.keySet().forEach(this::deactivate);
   }
 
@@ -72,10 +95,24 @@ public final class RestanteAdapter implements ResourceAdapter {
     return System.identityHashCode(this);
   }
 
+  /**
+   * WildFly deactivates its beans one after another. So the first deactivation of a suspension or a
+   * stop halts all of them, and they share one deadline.
+   */
   private void deactivate(ActivationSpec spec) {
     Receiver receiver = receivers.remove(spec);
-    if (receiver != null) {
-      receiver.stop();
+    if (receiver == null) {
+      return;
+    }
+    if (ServerState.isLeaving()) {
+      Duration patience =
+          Integer.getInteger(DRAIN_SECONDS, 0) > 0 ? BEFORE_A_DRAIN : LAST_DELIVERIES;
+      receiver.halt(patience);
+      receivers.values().forEach(other -> other.halt(patience));
+    }
+    receiver.halt(LAST_DELIVERIES);
+    if (!receiver.awaitEnd()) {
+      late.add(receiver);
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.restante.amqp;
 
+import io.restante.config.HeapShare;
 import io.restante.config.Settings;
 import java.time.Duration;
 
@@ -48,7 +49,8 @@ public record AmqpConfig(
         (int) settings.number("restante.amqp.sessions", 256, 2, 32_768),
         (int) settings.number("restante.amqp.links", 1_000, 1, 32_768),
         (int) settings.number("restante.amqp.transactions", 256, 2, 32_768),
-        settings.number("restante.amqp.memory-bytes", 64 * MIB, 16 * MIB, 4_096 * MIB),
+        settings.number(
+            "restante.amqp.memory-bytes", HeapShare.AMQP.bytes(), 16 * MIB, 4_096 * MIB),
         settings.number("restante.amqp.transaction-bytes", 64 * MIB, 8 * MIB, 4_096 * MIB),
         settings.duration(
             "restante.amqp.idle",

@@ -1,5 +1,6 @@
 package io.restante.amqp;
 
+import io.restante.config.Budget;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

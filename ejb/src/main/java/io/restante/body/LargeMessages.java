@@ -1,5 +1,6 @@
 package io.restante.body;
 
+import io.restante.config.HeapShare;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Duration;
 
@@ -16,23 +17,17 @@ public class LargeMessages {
   /** The longest wait for memory. */
   public static final Duration LONGEST_WAIT = Duration.ofSeconds(30);
 
-  /** Each direction has this part of the heap: two of the largest messages in 1 GiB. */
-  private static final int SHARE = 32;
-
-  /** A sender that waits may hold the first MiB of its message. Together they hold this part. */
-  private static final int SHARE_OF_WAITING = 8;
-
-  private final Allowance incoming = newAllowance();
-  private final Allowance outgoing = newAllowance();
+  private final Allowance incoming = newAllowance(HeapShare.LARGE_INCOMING);
+  private final Allowance outgoing = newAllowance(HeapShare.LARGE_OUTGOING);
 
   public static boolean isLarge(long bytes) {
     return bytes > USUAL_BYTES;
   }
 
   /** Returns an allowance with the limits of one direction. */
-  public static Allowance newAllowance() {
-    long heap = Runtime.getRuntime().maxMemory();
-    return new Allowance(heap / SHARE, (int) (heap / SHARE_OF_WAITING / USUAL_BYTES), LONGEST_WAIT);
+  public static Allowance newAllowance(HeapShare share) {
+    // A sender that waits may hold the first MiB of its message.
+    return new Allowance(share.bytes(), (int) (HeapShare.HTTP.bytes() / USUAL_BYTES), LONGEST_WAIT);
   }
 
   /** Returns the memory for messages that arrive, until they are stored. */

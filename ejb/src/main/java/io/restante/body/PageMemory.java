@@ -1,5 +1,6 @@
 package io.restante.body;
 
+import io.restante.config.HeapShare;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -19,16 +20,13 @@ public class PageMemory {
   /** A page may read this many bytes of bodies at any time. */
   public static final int FREE = 1 << 20;
 
-  private static final int SHARE = 32;
   private static final int WAIT_SECONDS = 5;
 
   /** Limits the requests that wait for memory, because each of them holds a request thread. */
   private final Semaphore queue = new Semaphore(2);
 
   /** One permit for each MiB. There are enough for the largest page. */
-  private final Semaphore permits =
-      new Semaphore(
-          Math.max(permits(LARGEST_PAGE), permits(Runtime.getRuntime().maxMemory() / SHARE)), true);
+  private final Semaphore permits = new Semaphore(permits(HeapShare.PAGES.bytes()), true);
 
   /**
    * Runs {@code work}, which reads bodies of a page, when there is enough memory.

@@ -2,12 +2,13 @@ package io.restante.command;
 
 import io.restante.database.DatabaseErrors;
 import io.restante.database.TransactionRetry;
+import io.restante.database.pool.CallersConnection;
+import io.restante.database.pool.Pools;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.util.ArrayList;
@@ -53,7 +54,7 @@ public class DeferredCommands {
     Batch batch = (Batch) registry.getResource(Batch.class);
     // A synchronization of the caller may add a command after the batch has run.
     if (batch == null || batch.begun) {
-      batch = new Batch();
+      batch = new Batch(Pools.joinCaller());
       registry.registerInterposedSynchronization(batch);
       registry.putResource(Batch.class, batch);
     }
@@ -75,10 +76,15 @@ public class DeferredCommands {
 
   private final class Batch implements Synchronization {
     private final List<Command<?>> commands = new ArrayList<>();
+    private final CallersConnection connection;
     private volatile Bypass bypass;
     private boolean isLast;
     private boolean begun;
     private boolean ended;
+
+    private Batch(CallersConnection connection) {
+      this.connection = connection;
+    }
 
     /**
      * Registers itself again at first. So the commands run after the flush of each entity manager,
@@ -100,7 +106,7 @@ public class DeferredCommands {
     public void afterCompletion(int status) {
       if (bypass != null && !ended) {
         ended = true;
-        bypass.afterCompletion(status == Status.STATUS_COMMITTED);
+        bypass.afterCompletion(connection.isCommitted(status));
       }
     }
   }

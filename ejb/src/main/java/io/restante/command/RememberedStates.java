@@ -1,5 +1,6 @@
 package io.restante.command;
 
+import io.restante.config.HeapShare;
 import io.restante.resource.ResourceId;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.Iterator;
@@ -21,7 +22,7 @@ import java.util.Optional;
  */
 @ApplicationScoped
 public class RememberedStates {
-  private static final long LIMIT = Runtime.getRuntime().maxMemory() / 20;
+  private static final long LIMIT = HeapShare.REMEMBERED.bytes();
 
   private final Map<ResourceId, State> states = new LinkedHashMap<>();
   private long bytes;

@@ -19,6 +19,10 @@ public final class DatabaseErrors {
   private static final int LOCK_WAIT_TIMEOUT = 1205;
   private static final int DEADLOCK = 1213;
   private static final int ERROR_DURING_COMMIT = 1180;
+  private static final int NEEDS_PREPARATION = 1615;
+
+  /** The driver's state for a statement or a commit after the end of its transaction. */
+  private static final String ROLLED_BACK = "40000";
 
   /**
    * Errors after which the transaction is repeated. Two of them are errors of the data, but another
@@ -72,10 +76,12 @@ public final class DatabaseErrors {
   /**
    * Returns true if a prepared bulk insert failed because its table was altered or rebuilt after
    * the preparation. MariaDB 11.4.5 then fails each time, with an error without a number. MariaDB
-   * 10.11.19 does not fail.
+   * 10.11.19 fails a bulk update with 1615. The driver refuses the next statement if the error has
+   * ended the transaction.
    */
   static boolean isOfChangedTable(SQLException failure) {
-    return failure.getErrorCode() == 0 && "HY000".equals(failure.getSQLState());
+    return failure.getErrorCode() == NEEDS_PREPARATION
+        || (failure.getErrorCode() == 0 && "HY000".equals(failure.getSQLState()));
   }
 
   public static boolean isLockWaitTimeout(Throwable failure) {
@@ -173,7 +179,13 @@ public final class DatabaseErrors {
 
   /** Returns true if a commit that has failed with this error has stored nothing. */
   public static boolean provesRollback(Throwable failure) {
-    return isRepeatable(failure) || isReadOnly(failure);
+    return isRepeatable(failure) || isReadOnly(failure) || isAfterRollback(failure);
+  }
+
+  /** Returns true if the work has continued after an error that had rolled its transaction back. */
+  public static boolean isAfterRollback(Throwable failure) {
+    return !isReadOnly(failure)
+        && sqlErrors(failure).anyMatch(e -> ROLLED_BACK.equals(e.getSQLState()));
   }
 
   /**
@@ -195,7 +207,7 @@ public final class DatabaseErrors {
    * Returns the innermost SQL error. The others may be wrappers of the server's pool, without a
    * number. Its message may contain data, so only its number and state may be logged.
    */
-  static Optional<SQLException> rootCause(Throwable failure) {
+  public static Optional<SQLException> rootCause(Throwable failure) {
     return sqlErrors(failure).reduce((above, below) -> below.getSQLState() == null ? above : below);
   }
 

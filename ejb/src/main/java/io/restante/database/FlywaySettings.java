@@ -1,5 +1,6 @@
 package io.restante.database;
 
+import io.restante.database.migration.PausingDataSource;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -26,7 +27,9 @@ final class FlywaySettings {
             // While a statement waits for a dump or a long transaction, all requests for its table
             // wait behind it. So the deployment fails after a minute and can be repeated.
             .initSql("SET lock_wait_timeout = 60");
-    return isGalera(dataSource) ? withUncachedSequence(flyway) : flyway;
+    return isGalera(dataSource)
+        ? withUncachedSequence(flyway).dataSource(PausingDataSource.of(dataSource))
+        : flyway;
   }
 
   /**

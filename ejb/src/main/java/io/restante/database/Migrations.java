@@ -1,5 +1,6 @@
 package io.restante.database;
 
+import io.restante.database.migration.MigrationHistory;
 import io.restante.format1.Format1Upgrade;
 import io.restante.keys.Keys;
 import java.sql.Connection;
@@ -52,6 +53,19 @@ public final class Migrations {
     return version();
   }
 
+  /** Undoes what the Flyway of an application has done to the history of the migrations. */
+  public void repairHistory() throws SQLException {
+    try (Connection connection = dataSource.getConnection()) {
+      Format1Upgrade.refuseFormat1(connection);
+      MigrationLock lock = MigrationLock.take(connection);
+      try {
+        new MigrationHistory(flyway).repair(connection);
+      } finally {
+        lock.release();
+      }
+    }
+  }
+
   /** Fails if a migration is missing, differs or was not completed. Changes nothing. */
   public String check() throws SQLException {
     try (Connection connection = dataSource.getConnection()) {
@@ -88,6 +102,7 @@ public final class Migrations {
   }
 
   private void refuseOtherSchemas() {
+    new MigrationHistory(flyway).requireOwn();
     for (MigrationInfo migration : flyway.info().all()) {
       if (migration.isApplied() && !migration.isChecksumMatching()) {
         throw new IllegalStateException(

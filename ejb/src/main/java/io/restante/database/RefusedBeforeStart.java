@@ -10,6 +10,7 @@ public class RefusedBeforeStart {
 
   @AroundInvoke
   Object call(InvocationContext call) throws Exception {
+    start.awaitWithServer();
     start.require();
     return call.proceed();
   }

@@ -1,13 +1,11 @@
 package io.restante.database;
 
 import io.restante.config.Settings;
+import io.restante.database.pool.Pools;
 import io.restante.keys.Keys;
-import jakarta.annotation.Resource;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.sql.Connection;
 import java.sql.SQLException;
-import javax.sql.DataSource;
 import org.jboss.logging.Logger;
 
 /**
@@ -19,19 +17,18 @@ import org.jboss.logging.Logger;
 public class SchemaMigration {
   private static final Logger LOG = Logger.getLogger(SchemaMigration.class);
 
-  @Resource(lookup = "java:jboss/datasources/RestanteDS")
-  private DataSource dataSource;
-
   @Inject private Settings settings;
   @Inject private Keys keys;
 
   private boolean applies;
+  private boolean repairsHistory;
   private volatile String version;
   private volatile int lastMigration;
 
   /** Reads the settings. Does not need the database. */
   public void configure() {
     applies = settings.flag("restante.db.migrate", true);
+    repairsHistory = settings.flag("restante.db.repair-history", false);
   }
 
   /**
@@ -40,10 +37,10 @@ public class SchemaMigration {
    */
   public void migrate() {
     try {
-      try (Connection connection = dataSource.getConnection()) {
-        DriverOptions.requireSafe(connection);
+      Migrations migrations = new Migrations(Pools.open());
+      if (repairsHistory) {
+        migrations.repairHistory();
       }
-      Migrations migrations = new Migrations(dataSource);
       version = applies ? migrations.apply(keys) : migrations.check();
       lastMigration = migrations.last();
     } catch (SQLException e) {

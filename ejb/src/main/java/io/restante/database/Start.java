@@ -1,9 +1,11 @@
 package io.restante.database;
 
+import io.restante.config.ProcessState;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import jakarta.enterprise.inject.spi.Extension;
 import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * Knows whether the application has started. This may be long after the deployment.
@@ -13,6 +15,11 @@ import java.time.Duration;
  */
 public class Start implements Extension {
   private static final Duration RETRY_AFTER = Duration.ofSeconds(2);
+
+  /** Well below the five minutes after which WildFly gives up a deployment. */
+  private static final Duration LONGEST_WAIT = Duration.ofMinutes(2);
+
+  private static final Duration NEXT_LOOK = Duration.ofMillis(100);
 
   private final long began = System.nanoTime();
   private volatile Duration duration;
@@ -28,6 +35,16 @@ public class Start implements Extension {
   /** Returns how long the start took. */
   public Duration duration() {
     return duration;
+  }
+
+  /** Waits for the start while the server itself starts, for a caller that is being deployed. */
+  void awaitWithServer() {
+    while (!isComplete()
+        && System.nanoTime() - began < LONGEST_WAIT.toNanos()
+        && !Thread.currentThread().isInterrupted()
+        && ProcessState.isStarting()) {
+      LockSupport.parkNanos(NEXT_LOOK.toNanos());
+    }
   }
 
   /** Fails with {@code UNAVAILABLE} until the application has started. */

@@ -4,13 +4,13 @@ import io.restante.database.DatabaseErrors;
 import io.restante.database.MixedVersions;
 import io.restante.database.SchemaMigration;
 import io.restante.database.Start;
+import io.restante.database.pool.Pools;
 import io.restante.dispatch.DispatchGate;
 import io.restante.node.NodeReporter;
 import io.restante.outbox.Broker;
 import io.restante.pipeline.RunningBatches;
 import io.restante.time.CachedValue;
 import io.restante.time.Ticker;
-import jakarta.annotation.Resource;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.sql.Connection;
@@ -21,7 +21,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import javax.sql.DataSource;
 
 /**
  * Checks the database, whether it takes writes, the schema, the clock, the other nodes and the
@@ -44,9 +43,6 @@ public class Readiness {
              @@global.log_bin AND @@global.binlog_format = 'STATEMENT'
       """;
 
-  @Resource(lookup = "java:jboss/datasources/RestanteDS")
-  private DataSource dataSource;
-
   @Inject private SchemaMigration schema;
   @Inject private Start start;
   @Inject private NodeReporter reporter;
@@ -66,7 +62,7 @@ public class Readiness {
   }
 
   private List<Check> check() {
-    try (Connection connection = dataSource.getConnection();
+    try (Connection connection = Pools.connection();
         Statement statement = connection.createStatement()) {
       Instant before = clock.instant();
       try (ResultSet rows = statement.executeQuery(QUERY)) {

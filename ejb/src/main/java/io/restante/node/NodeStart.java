@@ -45,6 +45,7 @@ import org.jboss.logging.Logger;
   "Forwarders",
   "JwtStart",
   "MaintenanceTimers",
+  "PoolsStart",
   "RateLimitStart",
   "WebhookStart"
 })

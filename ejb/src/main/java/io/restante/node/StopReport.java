@@ -1,5 +1,6 @@
 package io.restante.node;
 
+import io.restante.database.pool.Pools;
 import io.restante.time.StopLimit;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.concurrent.ManagedThreadFactory;
@@ -12,7 +13,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import javax.sql.DataSource;
 import org.jboss.logging.Logger;
 
 /**
@@ -27,9 +27,6 @@ class StopReport {
   private static final Logger LOG = Logger.getLogger(StopReport.class);
   private static final String UPDATE =
       "UPDATE node SET status = ?, checks = NULL WHERE name = ? AND instance = ?";
-
-  @Resource(lookup = "java:jboss/datasources/RestanteDS")
-  private DataSource dataSource;
 
   @Resource private ManagedThreadFactory threads;
   @Inject private ThisNode node;
@@ -48,7 +45,7 @@ class StopReport {
   }
 
   private int update() throws SQLException {
-    try (Connection connection = dataSource.getConnection();
+    try (Connection connection = Pools.connection();
         PreparedStatement statement = connection.prepareStatement(UPDATE)) {
       statement.setString(1, NodeStatus.STOPPED.name());
       statement.setString(2, node.name());

@@ -1,6 +1,8 @@
 package io.restante.node;
 
 import io.restante.config.Settings;
+import io.restante.keys.Sha256;
+import io.restante.resource.HolderStore;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.io.IOException;
@@ -41,8 +43,19 @@ public class ThisNode {
   }
 
   /** Returns an id that is new at each start. */
-  String instance() {
+  public String instance() {
     return instance;
+  }
+
+  /** Returns this run. Two servers with one name, by mistake, still differ in host or directory. */
+  HolderStore.Run run() {
+    String server =
+        String.join(
+            " ",
+            name,
+            System.getProperty("jboss.qualified.host.name"),
+            System.getProperty("jboss.server.data.dir"));
+    return new HolderStore.Run(Sha256.of(server), name, instance);
   }
 
   /** Returns the version in the manifest. */

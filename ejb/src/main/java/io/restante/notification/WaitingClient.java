@@ -1,5 +1,6 @@
 package io.restante.notification;
 
+import java.util.Optional;
 import java.util.concurrent.Executor;
 
 /** The client of a receive. It may disconnect at any time. */
@@ -12,6 +13,11 @@ public interface WaitingClient {
 
   /** Fails if the client's token became invalid while the request waited. */
   default void authenticate() {}
+
+  /** Returns the holder of the next leases, if it is not the principal: see {@code HolderStore}. */
+  default Optional<String> holder() {
+    return Optional.empty();
+  }
 
   /** Returns the executor on which the receive continues after a wait. */
   default Executor executor(Executor usual) {

@@ -1,18 +1,21 @@
 package io.restante.pipeline;
 
+import io.restante.config.Budget;
 import io.restante.resource.ResourceId;
 import java.util.HashMap;
 import java.util.Map;
 
 /**
  * Limits the requests that wait in a pipeline. Requests for one resource may use only a quarter of
- * the limits, so that other resources are not affected.
+ * the limits, so that other resources are not affected. Their bytes also count in the budget of the
+ * node. The first request of a pipeline needs no room there, so open transactions can still commit.
  */
 final class Admission {
   static final int SHARES = 4;
 
   private final Waiting limit;
   private final Waiting limitOfLane;
+  private final Budget ofNode;
   private final Map<ResourceId, Waiting> lanes = new HashMap<>();
   private Waiting all = Waiting.NOTHING;
 
@@ -29,7 +32,8 @@ final class Admission {
     }
   }
 
-  Admission(int maxRequests, long maxBytes) {
+  Admission(int maxRequests, long maxBytes, Budget ofNode) {
+    this.ofNode = ofNode;
     limit = new Waiting(maxRequests, maxBytes);
     limitOfLane = new Waiting(Math.max(1, maxRequests / SHARES), maxBytes / SHARES);
   }
@@ -38,7 +42,8 @@ final class Admission {
   synchronized boolean admit(ResourceId lane, long bytes) {
     boolean admitted =
         all.hasRoom(bytes, limit)
-            && lanes.getOrDefault(lane, Waiting.NOTHING).hasRoom(bytes, limitOfLane);
+            && lanes.getOrDefault(lane, Waiting.NOTHING).hasRoom(bytes, limitOfLane)
+            && hasRoomOnNode(bytes);
     if (admitted) {
       enter(lane, bytes);
     }
@@ -60,7 +65,12 @@ final class Admission {
     return all.requests();
   }
 
+  private boolean hasRoomOnNode(long bytes) {
+    return ofNode.used() + bytes <= ofNode.limit() || all.requests() == 0;
+  }
+
   private void add(ResourceId lane, int requests, long bytes) {
+    ofNode.add(bytes);
     all = all.plus(requests, bytes);
     lanes.merge(
         lane,

@@ -1,5 +1,6 @@
 package io.restante.pipeline;
 
+import io.restante.config.HeapShare;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.resource.ResourceId;
@@ -53,7 +54,8 @@ public final class WritePipeline<Q, R> {
       Function<Q, RequestSize> size,
       BatchTransaction<Q, R> transaction,
       PipelineResources resources) {
-    this.admission = new Admission(config.waitingRequests(), config.waitingBytes());
+    this.admission =
+        new Admission(config.waitingRequests(), config.waitingBytes(), HeapShare.waitingWrites());
     this.lanes = lanes;
     this.backlog = new Backlog<>(config, resources.lanes());
     this.size = size;

@@ -239,7 +239,10 @@ final class Pusher {
       String id = node.ids().of(confirmed.source(), message);
       answer = node.client().call(new PushCall(confirmed, target, message, id), deadline);
     }
-    OutageRules.Verdict verdict = rules.judge(call, answer, node.clock().instant());
+    OutageRules.Verdict verdict =
+        node.client().countsGatewayErrors()
+            ? rules.judgeCountingGateways(call, answer, node.clock().instant())
+            : rules.judge(call, answer, node.clock().instant());
     node.client().count(verdict.result());
     try {
       report(confirmed, verdict.report());

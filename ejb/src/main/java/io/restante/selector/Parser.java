@@ -80,10 +80,13 @@ final class Parser {
       return between(require(Term.Type.NUMBER, left, first), isNegated);
     }
     if (next().is("IN") || next().is("LIKE")) {
-      Predicate<String> accepts = tokens.remove().is("IN") ? texts()::contains : pattern()::matches;
+      boolean isIn = tokens.remove().is("IN");
+      Predicate<String> accepts = isIn ? texts()::contains : pattern()::matches;
       Term test =
           require(Term.Type.TEXT, left, first)
-              .map(Term.Type.CONDITION, value -> Values.testText(value, accepts));
+              .map(
+                  Term.Type.CONDITION,
+                  value -> isIn ? Values.in(value, accepts) : Values.like(value, accepts));
       return isNegated ? test.not() : test;
     }
     if (isNegated) {

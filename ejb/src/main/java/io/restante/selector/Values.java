@@ -28,8 +28,13 @@ final class Values {
     return not(or(not(left), not(right)));
   }
 
-  static Object testText(Object value, Predicate<String> accepts) {
+  static Object like(Object value, Predicate<String> accepts) {
     return value == null ? null : (Object) (value instanceof String text && accepts.test(text));
+  }
+
+  /** Unlike {@code LIKE}, {@code IN} is unknown for a value that is no text. */
+  static Object in(Object value, Predicate<String> accepts) {
+    return value instanceof String text ? (Object) accepts.test(text) : null;
   }
 
   static Object between(Object value, Object low, Object high, boolean isNegated) {

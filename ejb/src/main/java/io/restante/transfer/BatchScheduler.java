@@ -1,5 +1,6 @@
 package io.restante.transfer;
 
+import io.restante.config.HeapShare;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -18,9 +19,9 @@ import java.util.function.Consumer;
  */
 final class BatchScheduler {
   static final int THREADS = 64;
-  private static final long BYTES = 64L << 20;
+  private static final long BYTES = HeapShare.FORWARDS.bytes();
   private static final int THREADS_OF_INSTALLATION = 16;
-  private static final long BYTES_OF_INSTALLATION = 32L << 20;
+  private static final long BYTES_OF_INSTALLATION = BYTES / 2;
 
   private final Executor threads;
   private final List<Slot> running = new ArrayList<>();

@@ -130,7 +130,8 @@ class ForwardBatches {
       settled.add(new SettleBatchCommand.Item(sendable.get(i).message(), answer.get(i)));
     }
     count(commands.settle(new SettleBatchCommand(before.entry(), settled), before.lease()));
-    return SendResult.report(answer);
+    SendReport report = SendResult.report(answer);
+    return peers.config().waitsLong() ? report.keeping(SendReport.ALL) : report;
   }
 
   /**

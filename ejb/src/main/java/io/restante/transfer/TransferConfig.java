@@ -14,8 +14,10 @@ import java.util.TreeMap;
  * @param peers the other installations by their names; {@code restante.peers}
  * @param doubtAfter the age from which a message is not sent a second time; {@code
  *     restante.transfer.doubt-after}
+ * @param waitsLong whether the waits after refused batches grow to five minutes, as in {@code
+ *     448516b9}
  */
-record TransferConfig(Map<String, Peer> peers, Duration doubtAfter) {
+record TransferConfig(Map<String, Peer> peers, Duration doubtAfter, boolean waitsLong) {
   private static final String PEERS = "restante.peers";
 
   static TransferConfig read(Settings settings) {
@@ -33,6 +35,7 @@ record TransferConfig(Map<String, Peer> peers, Duration doubtAfter) {
             "restante.transfer.doubt-after",
             Duration.ofDays(25),
             Duration.ofSeconds(30),
-            Duration.ofDays(3650)));
+            Duration.ofDays(3650)),
+        settings.flag("restante.transfer.long-waits-after-refusals", false));
   }
 }

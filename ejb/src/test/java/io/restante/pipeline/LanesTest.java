@@ -3,6 +3,7 @@ package io.restante.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.restante.config.Budget;
 import io.restante.metrics.Meters;
 import io.restante.resource.ResourceId;
 import io.restante.resource.ResourceKind;
@@ -68,7 +69,7 @@ class LanesTest {
 
   @Test
   void requestsForOneResourceMayUseAQuarterOfTheLimit() {
-    Admission admission = new Admission(100, 1_000);
+    Admission admission = new Admission(100, 1_000, new Budget(1_000));
     ResourceId busy = ResourceKind.QUEUE.resource(1);
 
     assertThat(IntStream.range(0, 100).filter(i -> admission.admit(busy, 1)).count()).isEqualTo(25);

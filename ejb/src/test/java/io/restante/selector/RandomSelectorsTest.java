@@ -105,7 +105,8 @@ class RandomSelectorsTest {
         List<String> texts = List.of(any(TEXTS), any(TEXTS));
         yield new Condition(
             name + not + " IN ('" + String.join("', '", texts) + "')",
-            signed.apply(value == null ? Truth.UNKNOWN : Truth.of(texts.contains(value))));
+            signed.apply(
+                value instanceof String ? Truth.of(texts.contains(value)) : Truth.UNKNOWN));
       }
       case 2 -> {
         List<String> parts =

@@ -43,6 +43,9 @@ class KubernetesIT {
 
     assertThat(validate(text))
         .containsExactly("StatefulSet", "Service", "Service", "PodDisruptionBudget");
+    assertThat(documents(text).get(0).at("/spec/podManagementPolicy").asText())
+        .as("the policy that deletes and replaces pods while none is ready")
+        .isEqualTo("Parallel");
     assertThatIllegalArgumentException()
         .isThrownBy(() -> validate(text.replace("readOnlyRootFilesystem", "readOnlyRoot")))
         .withMessageContaining("readOnlyRoot");
@@ -178,8 +181,7 @@ class KubernetesIT {
     long stored = 1;
     for (Command writer : writers) {
       String statuses = writer.awaitExit(0).replace("\n", " ");
-      // In its last moment, WildFly answers 404 on a connection that is still open.
-      assertThat(statuses).matches("(201 )++(503 )*+(404 ){0,9}000 ");
+      assertThat(statuses).matches("(201 )++(503 )*+000 ");
       stored += statuses.lastIndexOf("201") / 4 + 1;
     }
     assertThat(machine.run("mariadb -Ne 'SELECT COUNT(*) FROM restante.record'").strip())

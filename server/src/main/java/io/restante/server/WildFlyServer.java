@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.wildfly.core.launcher.StandaloneCommandBuilder;
@@ -36,6 +37,7 @@ public final class WildFlyServer implements AutoCloseable {
   private final Path base;
   private final String node;
   private final Path ear;
+  private final Path modules;
   private final String heap;
   private final List<String> jvmOptions;
   private final Map<String, String> environment;
@@ -50,6 +52,7 @@ public final class WildFlyServer implements AutoCloseable {
     this.base = builder.base;
     this.node = builder.node;
     this.ear = builder.ear;
+    this.modules = builder.modules;
     this.heap = builder.heap;
     this.jvmOptions = List.copyOf(builder.jvmOptions);
     this.environment = new TreeMap<>(builder.environment);
@@ -295,11 +298,11 @@ public final class WildFlyServer implements AutoCloseable {
             .addJavaOption("-Dorg.jboss.logmanager.nocolor=true")
             .addJavaOptions(jvmOptions);
     // The link must come first, so that WildFly takes the adapter from there.
-    AdapterLink.moduleDirectory(home.path())
+    Optional.ofNullable(modules)
+        .or(() -> AdapterLink.moduleDirectory(home.path()))
         .ifPresent(
-            modules ->
-                command.setModuleDirs(
-                    modules.toString(), home.path().resolve("modules").toString()));
+            first ->
+                command.setModuleDirs(first.toString(), home.path().resolve("modules").toString()));
     command.addServerArguments(
         "-Djboss.node.name=" + node,
         "-Djboss.tx.node.id=" + node,
@@ -327,6 +330,7 @@ public final class WildFlyServer implements AutoCloseable {
     private String node = "node1";
     private String heap = "768m";
     private Path ear;
+    private Path modules;
     private int httpPort;
     private boolean fresh;
 
@@ -359,6 +363,12 @@ public final class WildFlyServer implements AutoCloseable {
      */
     public Builder configuredBy(String... scripts) {
       this.configuration = List.of(scripts);
+      return this;
+    }
+
+    /** Lets the modules in a directory take the place of those with the same names. */
+    public Builder modules(Path directory) {
+      this.modules = directory.toAbsolutePath();
       return this;
     }
 

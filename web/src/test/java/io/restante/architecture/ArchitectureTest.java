@@ -21,6 +21,8 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
+import io.restante.database.RefusedBeforeStart;
+import io.restante.database.pool.OnCallersConnection;
 import io.restante.job.MaintenanceTimers;
 import io.restante.node.NodeStart;
 import io.restante.outbox.EventConsumer;
@@ -38,6 +40,7 @@ import jakarta.ejb.Stateless;
 import jakarta.ejb.TimerService;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.interceptor.Interceptors;
 import jakarta.persistence.Entity;
 import jakarta.transaction.Transactional;
 import jakarta.transaction.UserTransaction;
@@ -279,6 +282,17 @@ class ArchitectureTest {
                   (JavaAnnotation<?> a) ->
                       a.getRawType().isEquivalentTo(Limited.class)
                           && a.as(Limited.class).value() == RateLimit.ADMINISTRATION));
+
+  /** Without the interceptor, a bean would add a second connection to the caller's transaction. */
+  @ArchTest
+  static void beansOfApplicationsUseTheirConnection(JavaClasses all) {
+    assertThat(all)
+        .filteredOn(bean -> bean.isAnnotatedWith(Interceptors.class))
+        .map(bean -> List.<Class<?>>of(bean.getAnnotationOfType(Interceptors.class).value()))
+        .filteredOn(interceptors -> interceptors.contains(RefusedBeforeStart.class))
+        .isNotEmpty()
+        .allMatch(interceptors -> interceptors.contains(OnCallersConnection.class));
+  }
 
   /** A bean that starts later could refuse its settings after the application has started. */
   @ArchTest

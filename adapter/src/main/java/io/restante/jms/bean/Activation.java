@@ -7,7 +7,9 @@ import io.restante.jms.spi.SourceRequest;
 import jakarta.resource.spi.ActivationSpec;
 import jakarta.resource.spi.InvalidPropertyException;
 import jakarta.resource.spi.ResourceAdapter;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
@@ -87,10 +89,14 @@ public final class Activation implements ActivationSpec {
   public void setPassword(String ignored) {}
 
   /** All nodes share each durable subscription. */
-  public void setShareSubscriptions(String ignored) {}
+  public void setShareSubscriptions(String value) {
+    put("shareSubscriptions", value);
+  }
 
   /** A bean needs no connection. */
-  public void setConnectionFactoryLookup(String ignored) {}
+  public void setConnectionFactoryLookup(String value) {
+    put("connectionFactoryLookup", value);
+  }
 
   @Override
   public void validate() throws InvalidPropertyException {
@@ -133,6 +139,19 @@ public final class Activation implements ActivationSpec {
   @Override
   public void setResourceAdapter(ResourceAdapter adapter) {
     this.adapter = adapter;
+  }
+
+  /** Returns a sentence for each property that asks for something, and has no effect. */
+  List<String> ignoredWishes() {
+    List<String> wishes = new ArrayList<>();
+    if (isDurable() && "false".equalsIgnoreCase(values.get("shareSubscriptions"))) {
+      wishes.add("shareSubscriptions=false has no effect. All nodes share a durable subscription.");
+    }
+    if (values.containsKey("connectionFactoryLookup")) {
+      wishes.add(
+          "connectionFactoryLookup has no effect. If that factory has a user or a clientId, give the bean these properties.");
+    }
+    return wishes;
   }
 
   /** Returns the JNDI name, the name or the address of the source. */

@@ -1,6 +1,7 @@
 package io.restante.jms.bean;
 
 import io.restante.jms.connection.Decoder;
+import io.restante.jms.server.Transactions;
 import io.restante.jms.spi.Delivery;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
@@ -13,7 +14,6 @@ import jakarta.transaction.SystemException;
 import jakarta.transaction.TransactionManager;
 import java.lang.reflect.Method;
 import java.util.Optional;
-import javax.naming.InitialContext;
 import javax.naming.NamingException;
 
 /** Calls a bean with one message, in the transaction of the container. */
@@ -24,20 +24,25 @@ final class Endpoint {
 
   private final MessageEndpointFactory endpoints;
   private final int transactionSeconds;
+  private final boolean keepsOrder;
   private final Method onMessage;
   private final TransactionManager transactions;
 
-  @SuppressWarnings("BanJNDI") // The name is a constant.
-  Endpoint(MessageEndpointFactory endpoints, int transactionSeconds)
+  Endpoint(MessageEndpointFactory endpoints, Activation activation)
       throws NamingException, NoSuchMethodException {
     this.endpoints = endpoints;
-    this.transactionSeconds = transactionSeconds;
+    this.transactionSeconds = activation.transactionSeconds();
+    this.keepsOrder = activation.slots() == 1;
     this.onMessage = MessageListener.class.getMethod("onMessage", Message.class);
-    this.transactions = InitialContext.doLookup("java:jboss/TransactionManager");
+    this.transactions = Transactions.manager();
   }
 
-  /** Delivers and settles a message. Returns why it was not acknowledged. */
-  Optional<Delivery.Failure> call(Delivery delivery, Decoder decoder) {
+  /**
+   * Delivers and settles a message. Returns why it was not acknowledged.
+   *
+   * @param onTimeout see {@link Delivery#join(Runnable)}
+   */
+  Optional<Delivery.Failure> call(Delivery delivery, Decoder decoder, Runnable onTimeout) {
     Message message;
     try {
       message = decoder.decode(delivery.message());
@@ -57,11 +62,14 @@ final class Endpoint {
       }
       return released(delivery, refused);
     }
-    Throwable ofBean = invoke(endpoint, delivery, message);
+    Throwable ofBean = invoke(endpoint, () -> delivery.join(onTimeout), message);
     Throwable ofCommit = end(endpoint);
-    return ofBean != null && ofBean.getClass().getSimpleName().equals(REFUSED)
-        ? released(delivery, ofBean)
-        : delivery.finish(ofBean, ofCommit);
+    if (ofBean != null && ofBean.getClass().getSimpleName().equals(REFUSED)) {
+      return released(delivery, ofBean);
+    }
+    return keepsOrder
+        ? delivery.finish(ofBean, ofCommit)
+        : delivery.finishInAnyOrder(ofBean, ofCommit);
   }
 
   private void begin(MessageEndpoint endpoint)
@@ -75,9 +83,9 @@ final class Endpoint {
   }
 
   /** As in Artemis, each exception rolls back, also one that the container leaves to the caller. */
-  private Throwable invoke(MessageEndpoint endpoint, Delivery delivery, Message message) {
+  private Throwable invoke(MessageEndpoint endpoint, Runnable join, Message message) {
     try {
-      delivery.join();
+      join.run();
       ((MessageListener) endpoint).onMessage(message);
       return null;
     } catch (Throwable failure) {

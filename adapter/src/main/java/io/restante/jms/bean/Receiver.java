@@ -11,6 +11,8 @@ import jakarta.resource.ResourceException;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import javax.naming.NamingException;
@@ -41,8 +43,6 @@ public final class Receiver implements Registry.Bean {
   /** A receive that fails costs little, and the bean should continue soon after an outage. */
   private static final Duration BACK_OFF_IN_AN_OUTAGE = Duration.ofSeconds(4);
 
-  private static final Duration LAST_DELIVERIES = Duration.ofSeconds(60);
-
   private final Activation activation;
   private final Workers workers;
   private final String application = Lookup.application();
@@ -53,7 +53,11 @@ public final class Receiver implements Registry.Bean {
   private final LastError error;
   private final CountDownLatch firstAttempt = new CountDownLatch(1);
   private final long begun = System.nanoTime();
+  private final Set<Call> running = ConcurrentHashMap.newKeySet();
   private volatile Found found;
+
+  /** When the wait for the last deliveries ends, by {@code nanoTime}. Null until the halt. */
+  private volatile Long deadline;
 
   private record Found(Place place, Reader reader, Decoder decoder) {}
 
@@ -67,7 +71,7 @@ public final class Receiver implements Registry.Bean {
     this.error = new LastError(bean + " of " + application);
     try {
       this.lookup = new Lookup(activation);
-      this.endpoint = new Endpoint(endpoints, activation.transactionSeconds());
+      this.endpoint = new Endpoint(endpoints, activation);
     } catch (NamingException | NoSuchMethodException failure) {
       throw new ResourceException("The bean " + bean + " cannot be activated.", failure);
     }
@@ -75,6 +79,9 @@ public final class Receiver implements Registry.Bean {
 
   /** Starts the thread. The server's work manager has too few threads for one of each bean. */
   public void start() {
+    for (String wish : activation.ignoredWishes()) {
+      LOG.warnf("The message-driven bean %s of %s: %s", bean, application, wish);
+    }
     Registry.add(this);
     Thread thread = new Thread(null, this::run, "Restante receiver of " + bean, 0, false);
     thread.setContextClassLoader(Receiver.class.getClassLoader());
@@ -87,13 +94,24 @@ public final class Receiver implements Registry.Bean {
     }
   }
 
-  /** Ends the wait for messages, and waits for the deliveries that run. */
-  public void stop() {
-    slots.stop();
-    closeReader();
-    workers.cancel(this);
+  /**
+   * Ends the wait for messages, and begins no further delivery. Only the first call counts.
+   *
+   * @param patience the time from now for which {@link #awaitEnd} waits
+   */
+  public synchronized void halt(Duration patience) {
+    if (deadline == null) {
+      deadline = System.nanoTime() + patience.toNanos();
+      slots.stop();
+      workers.cancel(this);
+      closeReader();
+    }
+  }
+
+  /** Waits for the deliveries that run, after {@link #halt}. Returns false if one still runs. */
+  public boolean awaitEnd() {
     try {
-      if (!slots.awaitIdle(LAST_DELIVERIES)) {
+      if (!slots.awaitIdle(Duration.ofNanos(deadline - System.nanoTime()))) {
         LOG.warnf(
             "The message-driven bean %s of %s stops while it still has a message.",
             bean, application);
@@ -103,6 +121,12 @@ public final class Receiver implements Registry.Bean {
     } finally {
       Registry.remove(this);
     }
+    return slots.inUse() == 0;
+  }
+
+  /** Interrupts the deliveries that run, because the server would wait for them without a limit. */
+  public void interrupt() {
+    running.forEach(call -> call.thread.interrupt());
   }
 
   @Override
@@ -117,7 +141,8 @@ public final class Receiver implements Registry.Bean {
         activation.slots(),
         slots.inUse(),
         last.text(),
-        last.time());
+        last.time(),
+        (int) running.stream().filter(call -> call.hasTimedOut).count());
   }
 
   @Override
@@ -190,6 +215,8 @@ public final class Receiver implements Registry.Bean {
   /** A delivery that has a slot. */
   private final class Call implements Workers.Task {
     private final Delivery delivery;
+    private volatile Thread thread;
+    private volatile boolean hasTimedOut;
 
     private Call(Delivery delivery) {
       this.delivery = delivery;
@@ -197,9 +224,14 @@ public final class Receiver implements Registry.Bean {
 
     @Override
     public void run() {
+      thread = Thread.currentThread();
+      running.add(this);
       try {
-        endpoint.call(delivery, found.decoder()).ifPresentOrElse(this::failed, slots::succeeded);
+        endpoint
+            .call(delivery, found.decoder(), this::timedOut)
+            .ifPresentOrElse(this::failed, slots::succeeded);
       } finally {
+        running.remove(this);
         // This has an effect only after an unexpected error.
         delivery.release();
         slots.next().map(Call::new).ifPresent(workers::follow);
@@ -218,11 +250,20 @@ public final class Receiver implements Registry.Bean {
       return Receiver.this;
     }
 
+    private void timedOut() {
+      hasTimedOut = true;
+      error.set(
+          "A transaction has timed out, and the bean still works on its message in the thread %s."
+              .formatted(thread.getName()));
+    }
+
     private void failed(Delivery.Failure failure) {
       error.set(failure.text());
       slots.failed();
       if (failure.isReleased()) {
         slots.backOff(LONGEST_BACK_OFF);
+      } else if (failure.isPostponed()) {
+        slots.postponed(BACK_OFF_IN_AN_OUTAGE);
       }
     }
   }

@@ -12,10 +12,14 @@ import java.util.concurrent.TimeUnit;
 final class Slots {
   private static final Duration SHORTEST = Duration.ofSeconds(1);
 
+  /** A bean pauses after this many postponed deliveries for each slot, without a success. */
+  private static final int POSTPONED_IN_A_ROW = 4;
+
   private final int all;
   private final Reserve reserve;
   private int inUse;
   private long failures;
+  private int postponed;
   private boolean stopped;
   private Duration backOff = Duration.ZERO;
   private long pausedUntil = System.nanoTime();
@@ -88,6 +92,14 @@ final class Slots {
     }
   }
 
+  /** Notes a delivery whose target has refused for now. Pauses if no other delivery succeeds. */
+  synchronized void postponed(Duration longestPause) {
+    if (++postponed >= POSTPONED_IN_A_ROW * all) {
+      postponed = 0;
+      backOff(longestPause);
+    }
+  }
+
   synchronized int inUse() {
     return inUse;
   }
@@ -110,6 +122,7 @@ final class Slots {
   /** Lets the next back-off begin with the shortest pause. */
   synchronized void succeeded() {
     backOff = Duration.ZERO;
+    postponed = 0;
   }
 
   synchronized void endPause() {

@@ -1,5 +1,6 @@
 package io.restante.jms.connection;
 
+import io.restante.jms.server.ServerState;
 import io.restante.jms.spi.Refusal;
 import jakarta.jms.InvalidDestinationException;
 import jakarta.jms.InvalidSelectorException;
@@ -35,10 +36,15 @@ final class Errors {
     return failure;
   }
 
-  /** Runs a call of the engine. */
+  /** Runs a call of the engine, which waits for Restante during the start of the server. */
   static void translated(Runnable call) throws JMSException {
     try {
-      call.run();
+      var unused =
+          ServerState.afterStart(
+              () -> {
+                call.run();
+                return null;
+              });
     } catch (Refusal refusal) {
       throw of(refusal);
     }

@@ -2,6 +2,8 @@ package io.restante.jms.connection;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
+import io.restante.jms.server.Transactions;
+import io.restante.jms.spi.Place;
 import io.restante.jms.spi.Refusal;
 import io.restante.jms.spi.Registry;
 import jakarta.jms.JMSException;
@@ -29,10 +31,6 @@ import org.apache.qpid.jms.provider.amqp.AmqpProvider;
 final class LocalProvider extends AmqpProvider {
 
   private String temporaryName;
-
-  private interface Call {
-    void run() throws JMSException;
-  }
 
   LocalProvider() {
     super(URI.create("restante://local"), null, ProviderFutureFactory.create(new HashMap<>()));
@@ -87,11 +85,13 @@ final class LocalProvider extends AmqpProvider {
         request,
         () -> {
           try {
-            Registry.engine()
-                .send(
-                    session(envelope.getProducerId().getParentId()).user(),
-                    Destinations.placeOf(envelope.getDestination()),
-                    ByteBufUtil.getBytes((ByteBuf) envelope.getPayload()));
+            ServerSession session = session(envelope.getProducerId().getParentId());
+            Place target = Destinations.placeOf(envelope.getDestination());
+            byte[] message = ByteBufUtil.getBytes((ByteBuf) envelope.getPayload());
+            session.run(
+                () ->
+                    Errors.translated(
+                        () -> Registry.engine().send(session.user(), target, message)));
           } finally {
             envelope.getMessage().onSendComplete();
           }
@@ -100,12 +100,15 @@ final class LocalProvider extends AmqpProvider {
 
   @Override
   public void pull(JmsConsumerId id, long timeout, AsyncResult request) {
-    answer(request, () -> consumer(id).pull(timeout));
+    answer(request, () -> session(id.getParentId()).run(() -> consumer(id).pull(timeout)));
   }
 
   @Override
   public void acknowledge(JmsInboundMessageDispatch envelope, ACK_TYPE type, AsyncResult request) {
-    answer(request, () -> consumer(envelope.getConsumerId()).settle(type == ACK_TYPE.ACCEPTED));
+    JmsConsumerId id = envelope.getConsumerId();
+    answer(
+        request,
+        () -> session(id.getParentId()).run(() -> consumer(id).settle(type == ACK_TYPE.ACCEPTED)));
   }
 
   /** Each message is acknowledged with its receive, so there is nothing to recover. */
@@ -123,7 +126,7 @@ final class LocalProvider extends AmqpProvider {
   }
 
   /** Qpid JMS throws the cause of a failure if that is an exception of JMS. */
-  private static void answer(AsyncResult request, Call call) {
+  private static void answer(AsyncResult request, Transactions.Call call) {
     try {
       call.run();
       request.onSuccess();

@@ -1,5 +1,6 @@
 package io.restante.jms.connection;
 
+import io.restante.jms.server.ServerState;
 import io.restante.jms.spi.Delivery;
 import io.restante.jms.spi.Refusal;
 import io.restante.jms.spi.Registry;
@@ -50,7 +51,7 @@ final class ServerBrowser implements QueueBrowser {
   public Enumeration<Message> getEnumeration() throws JMSException {
     requireOpen();
     try {
-      return new Messages(Registry.engine().open(request));
+      return new Messages(ServerState.afterStart(() -> Registry.engine().open(request)));
     } catch (Refusal refusal) {
       throw Errors.of(refusal);
     }

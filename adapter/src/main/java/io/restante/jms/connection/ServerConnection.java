@@ -1,5 +1,7 @@
 package io.restante.jms.connection;
 
+import io.restante.jms.server.ServerState;
+import io.restante.jms.server.Transactions;
 import io.restante.jms.spi.OwnResource;
 import io.restante.jms.spi.Refusal;
 import io.restante.jms.spi.Registry;
@@ -19,16 +21,21 @@ import jakarta.jms.TopicConnection;
 import jakarta.jms.TopicSession;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.qpid.jms.JmsConnectionMetaData;
 import org.apache.qpid.jms.JmsDestination;
+import org.jboss.logging.Logger;
 
 /** A connection. It holds only its session and its temporary destinations, so it needs no pool. */
 public final class ServerConnection implements QueueConnection, TopicConnection {
 
+  private static final Logger LOG = Logger.getLogger(ServerConnection.class);
   private static final int MOST_TEMPORARY = 100;
+  private static final AtomicBoolean HAS_WARNED = new AtomicBoolean();
 
   private final String user;
   private final String clientId;
+  private final boolean isTransactional;
 
   /** Each temporary destination has an owner of its own in the registry. */
   private final Map<String, Object> temporary = new HashMap<>();
@@ -37,13 +44,35 @@ public final class ServerConnection implements QueueConnection, TopicConnection 
   private boolean started;
   private volatile boolean closed;
 
-  ServerConnection(String user, String clientId) {
+  ServerConnection(String user, String clientId, boolean isTransactional) {
+    this.isTransactional = isTransactional;
     this.user = user;
     this.clientId = clientId;
   }
 
   String user() {
     return user;
+  }
+
+  boolean isTransactional() {
+    return isTransactional;
+  }
+
+  /** Returns true if the calls of this thread take part in its transaction. */
+  boolean isInTransaction() throws JMSException {
+    return isTransactional && Transactions.isPresent();
+  }
+
+  /** The specification lets the container ignore the mode. Without a transaction, that shows. */
+  private ServerSession open(ServerSession.Type type, boolean isTransacted, int mode)
+      throws JMSException {
+    boolean isManual =
+        isTransacted || mode == Session.SESSION_TRANSACTED || mode == Session.CLIENT_ACKNOWLEDGE;
+    if (isManual && !isInTransaction() && HAS_WARNED.compareAndSet(false, true)) {
+      LOG.warn(
+          "An application asks for a transacted session or for CLIENT_ACKNOWLEDGE, outside a transaction of the container. The session uses AUTO_ACKNOWLEDGE, so each send and receive takes effect at once.");
+    }
+    return open(type);
   }
 
   boolean hasClientId() {
@@ -68,7 +97,8 @@ public final class ServerConnection implements QueueConnection, TopicConnection 
           "RESOURCE_EXHAUSTED");
     }
     try {
-      OwnResource created = Registry.engine().createTemporary(user, isTopic);
+      OwnResource created =
+          ServerState.afterStart(() -> Registry.engine().createTemporary(user, isTopic));
       Registry.keep(temporary.computeIfAbsent(created.name(), same -> new Object()), created);
       return SharedConnection.get().temporary(created.name(), isTopic, this);
     } catch (Refusal refusal) {
@@ -110,25 +140,23 @@ public final class ServerConnection implements QueueConnection, TopicConnection 
   }
 
   @Override
-  public Session createSession(int ignoredMode) throws JMSException {
-    return open(ServerSession.Type.ANY);
+  public Session createSession(int mode) throws JMSException {
+    return open(ServerSession.Type.ANY, false, mode);
   }
 
   @Override
-  public Session createSession(boolean ignoredTransacted, int ignoredMode) throws JMSException {
-    return open(ServerSession.Type.ANY);
+  public Session createSession(boolean isTransacted, int mode) throws JMSException {
+    return open(ServerSession.Type.ANY, isTransacted, mode);
   }
 
   @Override
-  public QueueSession createQueueSession(boolean ignoredTransacted, int ignoredMode)
-      throws JMSException {
-    return open(ServerSession.Type.QUEUE);
+  public QueueSession createQueueSession(boolean isTransacted, int mode) throws JMSException {
+    return open(ServerSession.Type.QUEUE, isTransacted, mode);
   }
 
   @Override
-  public TopicSession createTopicSession(boolean ignoredTransacted, int ignoredMode)
-      throws JMSException {
-    return open(ServerSession.Type.TOPIC);
+  public TopicSession createTopicSession(boolean isTransacted, int mode) throws JMSException {
+    return open(ServerSession.Type.TOPIC, isTransacted, mode);
   }
 
   @Override

@@ -21,10 +21,16 @@ public final class ServerConnectionFactory
 
   private final String usualUser;
   private final String clientId;
+  private final boolean isTransactional;
   private Reference reference;
 
-  /** Each argument may be null. */
-  public ServerConnectionFactory(String usualUser, String clientId) {
+  /**
+   * The user and the client id may be null.
+   *
+   * @param isTransactional false if the connections ignore the transaction of the thread
+   */
+  public ServerConnectionFactory(String usualUser, String clientId, boolean isTransactional) {
+    this.isTransactional = isTransactional;
     this.usualUser = usualUser;
     this.clientId = clientId;
   }
@@ -61,22 +67,22 @@ public final class ServerConnectionFactory
 
   @Override
   public JMSContext createContext() {
-    return ServerContext.on(connect(null));
+    return ServerContext.on(connect(null), JMSContext.AUTO_ACKNOWLEDGE);
   }
 
   @Override
-  public JMSContext createContext(int ignoredMode) {
-    return createContext();
+  public JMSContext createContext(int mode) {
+    return createContext(null, null, mode);
   }
 
   @Override
   public JMSContext createContext(String user, String ignoredPassword) {
-    return ServerContext.on(connect(user));
+    return ServerContext.on(connect(user), JMSContext.AUTO_ACKNOWLEDGE);
   }
 
   @Override
-  public JMSContext createContext(String user, String ignoredPassword, int ignoredMode) {
-    return createContext(user, ignoredPassword);
+  public JMSContext createContext(String user, String ignoredPassword, int mode) {
+    return ServerContext.on(connect(user), mode);
   }
 
   @Override
@@ -91,6 +97,6 @@ public final class ServerConnectionFactory
 
   private ServerConnection connect(String user) {
     return new ServerConnection(
-        user == null || user.isBlank() ? usualUser : user.strip(), clientId);
+        user == null || user.isBlank() ? usualUser : user.strip(), clientId, isTransactional);
   }
 }

@@ -1,5 +1,6 @@
 package io.restante.jms.connection;
 
+import io.restante.jms.server.Transactions;
 import jakarta.jms.ExceptionListener;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
@@ -12,21 +13,17 @@ final class ServerContext extends JmsContext {
   private final ServerConnection connection;
   private boolean isStartedByHand;
 
-  private interface Call {
-    void run() throws JMSException;
-  }
-
   private ServerContext(ServerConnection connection) {
     super(SharedConnection.get(), AUTO_ACKNOWLEDGE);
     this.connection = connection;
   }
 
-  static JMSContext on(ServerConnection connection) {
+  static JMSContext on(ServerConnection connection, int mode) {
     ServerContext context = new ServerContext(connection);
     unchecked(
         () -> {
           connection.start();
-          SharedConnection.get().lend(connection.createSession(), context::createProducer);
+          SharedConnection.get().lend(connection.createSession(mode), context::createProducer);
         });
     return context;
   }
@@ -83,7 +80,7 @@ final class ServerContext extends JmsContext {
     throw Errors.unchecked(Errors.forbidden("createContext of a JMSContext"));
   }
 
-  private static void unchecked(Call call) {
+  private static void unchecked(Transactions.Call call) {
     try {
       call.run();
     } catch (JMSException failure) {

@@ -1,5 +1,7 @@
 package io.restante.jms.connection;
 
+import io.restante.jms.server.ServerState;
+import io.restante.jms.server.Transactions;
 import io.restante.jms.spi.Place;
 import io.restante.jms.spi.Registry;
 import io.restante.jms.spi.SourceRequest;
@@ -14,6 +16,7 @@ import jakarta.jms.QueueBrowser;
 import jakarta.jms.TemporaryQueue;
 import jakarta.jms.TemporaryTopic;
 import jakarta.jms.Topic;
+import jakarta.jms.TransactionInProgressException;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -38,6 +41,7 @@ final class ServerSession extends JmsSession {
 
   private final ServerConnection owner;
   private final Type type;
+  private final boolean hasBegunInTransaction;
   private final Set<JmsMessageProducer> producers = ConcurrentHashMap.newKeySet();
   private final Set<ServerConsumer> consumers = ConcurrentHashMap.newKeySet();
   private final AtomicBoolean ended = new AtomicBoolean();
@@ -46,11 +50,21 @@ final class ServerSession extends JmsSession {
     super(SharedConnection.get(), SharedConnection.get().newSessionId(), AUTO_ACKNOWLEDGE);
     this.owner = owner;
     this.type = type;
+    this.hasBegunInTransaction = owner.isInTransaction();
     getSessionId().setProviderHint(this);
   }
 
   String user() {
     return owner.user();
+  }
+
+  /** Runs a send, a receive or an acknowledgement, in the transaction if the factory follows it. */
+  void run(Transactions.Call call) throws JMSException {
+    if (owner.isTransactional()) {
+      call.run();
+    } else {
+      Transactions.outside(call);
+    }
   }
 
   /** Lets the consumers get messages, or not. */
@@ -78,7 +92,7 @@ final class ServerSession extends JmsSession {
         new Reader(
             SourceRequest.ofConsumer(
                 user(), Destinations.placeOf(info.getDestination()), named, info.getSelector()));
-    reader.open();
+    var unused = ServerState.afterStart(reader::open);
     ServerConsumer consumer = new ServerConsumer(info, reader);
     consumers.add(consumer);
     return consumer;
@@ -147,6 +161,27 @@ final class ServerSession extends JmsSession {
         withoutTime,
         delay,
         null);
+  }
+
+  @Override
+  public void commit() throws JMSException {
+    requireOwnTransaction("commit");
+    super.commit();
+  }
+
+  @Override
+  public void rollback() throws JMSException {
+    requireOwnTransaction("rollback");
+    super.rollback();
+  }
+
+  /** Spring calls {@code commit} after the end of the transaction, and expects this exception. */
+  private void requireOwnTransaction(String method) throws JMSException {
+    checkClosed();
+    if (hasBegunInTransaction || owner.isInTransaction()) {
+      throw new TransactionInProgressException(
+          "The session belongs to a transaction of the container, so " + method + " is refused.");
+    }
   }
 
   @Override

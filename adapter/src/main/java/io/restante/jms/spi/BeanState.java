@@ -8,6 +8,7 @@ import java.time.Instant;
  * @param place null until its JNDI name is bound
  * @param source the address of its queue or group, or null while it has none open
  * @param lastError null if it has had none
+ * @param stuckDeliveries the deliveries that still run although their transaction has timed out
  */
 public record BeanState(
     String application,
@@ -17,4 +18,5 @@ public record BeanState(
     int slots,
     int slotsInUse,
     String lastError,
-    Instant lastErrorAt) {}
+    Instant lastErrorAt,
+    int stuckDeliveries) {}

@@ -13,8 +13,14 @@ public interface Delivery {
    *
    * @param text has no part of a message
    * @param isReleased whether Restante has caused it, so that the attempt does not count
+   * @param isPostponed whether a target has refused for now. The attempt does not count, and the
+   *     message comes again after a delay
    */
-  record Failure(String text, boolean isReleased) {}
+  record Failure(String text, boolean isReleased, boolean isPostponed) {
+    public Failure(String text, boolean isReleased) {
+      this(text, isReleased, false);
+    }
+  }
 
   byte[] message();
 
@@ -30,6 +36,15 @@ public interface Delivery {
   void join();
 
   /**
+   * Does {@link #join()}.
+   *
+   * @param onTimeout runs on another thread if the server rolls back while the bean still works
+   */
+  default void join(Runnable onTimeout) {
+    join();
+  }
+
+  /**
    * Ends the delivery to a bean, after its transaction. Without a transaction and a failure,
    * acknowledges the message.
    *
@@ -37,6 +52,11 @@ public interface Delivery {
    * @param ofCommit what the commit has thrown, or null
    */
   Optional<Failure> finish(Throwable ofBean, Throwable ofCommit);
+
+  /** Does {@link #finish} for a bean that needs no order. So the message may be postponed. */
+  default Optional<Failure> finishInAnyOrder(Throwable ofBean, Throwable ofCommit) {
+    return finish(ofBean, ofCommit);
+  }
 
   /** Returns the message to its place. The attempt does not count. Does not wait. */
   void release();

@@ -3,6 +3,6 @@
  * a message is its AMQP bytes.
  *
  * <p>A new module needs a restart of the server, and a new EAR does not. So each EAR must work with
- * the module of the release before: only add to this package, and give new methods a default.
+ * the module of each release: only add to this package, and give new methods a default.
  */
 package io.restante.jms.spi;

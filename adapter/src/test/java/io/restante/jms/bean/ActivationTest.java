@@ -60,4 +60,19 @@ class ActivationTest {
 
     assertThatThrownBy(activation::validate).hasMessageContaining("activemq-ra");
   }
+
+  @Test
+  void propertiesWithoutAnEffectAreNamed() {
+    activation.setSubscriptionDurability("Durable");
+    activation.setShareSubscriptions("true");
+    assertThat(activation.ignoredWishes()).isEmpty();
+
+    activation.setShareSubscriptions("false");
+    activation.setConnectionFactoryLookup("java:/other");
+
+    assertThat(activation.ignoredWishes())
+        .satisfiesExactly(
+            wish -> assertThat(wish).contains("shareSubscriptions"),
+            wish -> assertThat(wish).contains("connectionFactoryLookup"));
+  }
 }

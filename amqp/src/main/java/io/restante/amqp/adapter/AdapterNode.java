@@ -4,6 +4,7 @@ import io.restante.access.Caller;
 import io.restante.access.service.AccessControl;
 import io.restante.amqp.resource.TemporaryResources;
 import io.restante.body.LargeMessages;
+import io.restante.node.LeaseHolders;
 import io.restante.time.Ticker;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.concurrent.ManagedThreadFactory;
@@ -21,6 +22,7 @@ public class AdapterNode {
   @Inject private Sources sources;
   @Inject private CallersTransaction transaction;
   @Inject private TemporaryResources temporary;
+  @Inject private LeaseHolders holders;
   @Inject private LargeMessages large;
   @Inject private Ticker ticker;
   @Resource private ManagedThreadFactory threads;
@@ -42,7 +44,14 @@ public class AdapterNode {
       running =
           LocalEngine.start(
               new Services(
-                  applications, sends, sources, transaction, temporary, large.incoming(), ticker),
+                  applications,
+                  sends,
+                  sources,
+                  transaction,
+                  temporary,
+                  holders,
+                  large.incoming(),
+                  ticker),
               threads);
     }
   }

@@ -78,10 +78,7 @@ class Applications {
 
   /** Returns a principal. The first use creates the default one. */
   Caller caller(String user) {
-    start.require();
-    if (gate.isRestored()) {
-      throw DispatchGate.restored();
-    }
+    requireStart();
     String name = user == null ? USUAL : user;
     Caller caller = callers.getIfPresent(name);
     if (caller == null) {
@@ -95,6 +92,13 @@ class Applications {
       callers.put(name, caller);
     }
     return caller;
+  }
+
+  void requireStart() {
+    start.require();
+    if (gate.isRestored()) {
+      throw DispatchGate.restored();
+    }
   }
 
   boolean allows(Caller caller, Capability wanted, Address resource) {

@@ -7,6 +7,7 @@ import java.time.Instant;
  *
  * @param source the address of its queue or group, or null while it has none open
  * @param lastError null if it has had none
+ * @param stuckDeliveries the deliveries that still run although their transaction has timed out
  */
 public record BeanReport(
     String application,
@@ -15,4 +16,5 @@ public record BeanReport(
     int slots,
     int slotsInUse,
     String lastError,
-    Instant lastErrorAt) {}
+    Instant lastErrorAt,
+    int stuckDeliveries) {}

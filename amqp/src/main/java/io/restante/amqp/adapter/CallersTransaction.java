@@ -1,9 +1,13 @@
 package io.restante.amqp.adapter;
 
-import io.restante.amqp.Budget;
 import io.restante.command.DeferredCommands;
+import io.restante.config.Budget;
+import io.restante.config.HeapShare;
+import io.restante.database.pool.CallersConnection;
+import io.restante.database.pool.Pools;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
+import io.restante.identifier.Address;
 import io.restante.queue.commit.QueuesAtCommit;
 import io.restante.time.Deadline;
 import jakarta.annotation.Resource;
@@ -14,8 +18,11 @@ import jakarta.transaction.Synchronization;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 
 /**
  * The sends and acknowledgements in the transaction of an application. All of them pass this class.
@@ -43,7 +50,17 @@ class CallersTransaction {
 
   /** What follows the end of a transaction. */
   interface Completion {
-    CompletableFuture<?> after(boolean isCommitted);
+    /**
+     * @param isCommitted false also if the outcome is unknown
+     * @param sent what the transaction has sent to each target
+     */
+    CompletableFuture<?> after(boolean isCommitted, Map<Address, Amount> sent);
+  }
+
+  record Amount(long messages, long bytes) {
+    Amount plus(Amount more) {
+      return new Amount(messages + more.messages, bytes + more.bytes);
+    }
   }
 
   @Inject private DeferredCommands deferred;
@@ -52,8 +69,7 @@ class CallersTransaction {
   @Resource(lookup = "java:comp/TransactionSynchronizationRegistry")
   private TransactionSynchronizationRegistry registry;
 
-  private final Budget memory =
-      new Budget(Math.max(QueuesAtCommit.MOST_BYTES, Runtime.getRuntime().maxMemory() / 4));
+  private final Budget memory = HeapShare.waitingWrites();
 
   /** Creates this bean, and those that it calls. */
   void prepare() {
@@ -70,13 +86,20 @@ class CallersTransaction {
   }
 
   /**
-   * Adds a command to the thread's transaction. Returns false if the transaction can only roll
-   * back.
+   * Adds a send to the thread's transaction. Returns false if the transaction can only roll back.
    *
-   * @param then null if nothing follows
    * @throws RestanteException if the transaction or the node has no room for it
    */
-  boolean add(OneItem command, Completion then) {
+  boolean send(OneItem command, Amount size) {
+    return add(command, work -> work.tally(command.resource(), size));
+  }
+
+  /** Adds an acknowledgement, as {@link #send} adds a send. */
+  boolean acknowledge(OneItem command, Completion then) {
+    return add(command, work -> work.add(then));
+  }
+
+  private boolean add(OneItem command, Predicate<Work> lastStep) {
     try {
       Work work = work();
       work.count(command);
@@ -90,7 +113,7 @@ class CallersTransaction {
         work.freeMemory();
         return false;
       }
-      return then == null || work.add(then);
+      return lastStep.test(work);
     } catch (IllegalStateException ended) {
       return false;
     }
@@ -99,7 +122,7 @@ class CallersTransaction {
   private Work work() {
     Work work = (Work) registry.getResource(Work.class);
     if (work == null) {
-      work = new Work();
+      work = new Work(Pools.joinCaller());
       registry.registerInterposedSynchronization(work);
       registry.putResource(Work.class, work);
     }
@@ -109,8 +132,21 @@ class CallersTransaction {
   /** After a timeout, another thread ends the transaction. */
   private final class Work implements Synchronization {
     private final List<Completion> completions = new ArrayList<>();
+    private final Map<Address, Amount> sent = new HashMap<>();
+    private final CallersConnection connection;
     private long bytes;
     private boolean ended;
+
+    Work(CallersConnection connection) {
+      this.connection = connection;
+    }
+
+    synchronized boolean tally(Address target, Amount more) {
+      if (!ended) {
+        sent.merge(target, more, Amount::plus);
+      }
+      return !ended;
+    }
 
     synchronized void count(OneItem command) {
       long more = command.size().bytes();
@@ -148,7 +184,7 @@ class CallersTransaction {
       }
       CompletableFuture<?>[] settlements =
           completions.stream()
-              .map(completion -> completion.after(status == Status.STATUS_COMMITTED))
+              .map(completion -> completion.after(connection.isCommitted(status), sent))
               .toArray(CompletableFuture<?>[]::new);
       Waits.decision(CompletableFuture.allOf(settlements), Deadline.in(NACKS));
     }

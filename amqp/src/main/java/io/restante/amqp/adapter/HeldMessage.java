@@ -1,14 +1,17 @@
 package io.restante.amqp.adapter;
 
+import io.restante.amqp.adapter.CallersTransaction.Amount;
 import io.restante.amqp.lease.Leases;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
+import io.restante.identifier.Address;
 import io.restante.jms.spi.Delivery;
 import io.restante.pipeline.Decision;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.Settlement;
 import io.restante.time.Deadline;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -19,6 +22,9 @@ final class HeldMessage implements Delivery {
 
   private static final Duration ACKNOWLEDGEMENT = Duration.ofSeconds(30);
 
+  /** How long a message waits after its target has refused for now. */
+  private static final Duration POSTPONEMENT = Duration.ofSeconds(2);
+
   private final OpenSource source;
   private final CallersTransaction transaction;
   private final Leases.Lease lease;
@@ -27,6 +33,7 @@ final class HeldMessage implements Delivery {
   private final CompletableFuture<Void> done = new CompletableFuture<>();
   private volatile boolean joined;
   private volatile boolean committed;
+  private volatile Map<Address, Amount> sent = Map.of();
   private volatile OneItem acknowledgement;
 
   HeldMessage(
@@ -59,22 +66,35 @@ final class HeldMessage implements Delivery {
             transaction.state() == CallersTransaction.State.NONE
                 ? acknowledgeNow().require()
                 : addToTransaction(
-                    isCommitted -> isCommitted ? forget() : nack(FailedDelivery.ROLLBACK, null)));
+                    (isCommitted, sends) ->
+                        isCommitted ? forget() : nack(FailedDelivery.ROLLBACK, null)));
   }
 
   @Override
   public void join() {
+    join(() -> {});
+  }
+
+  /** After a timeout, the message comes again at once, however long the bean still works. */
+  @Override
+  public void join(Runnable onTimeout) {
     if (settled.get()) {
       // The engine has released the message at its stop.
       throw Refusals.of(Applications.stopping());
     }
     if (transaction.state() != CallersTransaction.State.NONE) {
       joined = true;
+      Thread ofBean = Thread.currentThread();
       Refusals.translated(
           () ->
               addToTransaction(
-                  isCommitted -> {
+                  (isCommitted, sends) -> {
                     committed = isCommitted;
+                    sent = sends;
+                    if (!isCommitted && !Thread.currentThread().equals(ofBean)) {
+                      onTimeout.run();
+                      var unused = nack(FailedDelivery.ROLLBACK, FailedDelivery.TIMED_OUT);
+                    }
                     return CompletableFuture.completedFuture(null);
                   }));
     }
@@ -82,6 +102,16 @@ final class HeldMessage implements Delivery {
 
   @Override
   public Optional<Delivery.Failure> finish(Throwable ofBean, Throwable ofCommit) {
+    return finish(ofBean, ofCommit, false);
+  }
+
+  @Override
+  public Optional<Delivery.Failure> finishInAnyOrder(Throwable ofBean, Throwable ofCommit) {
+    return finish(ofBean, ofCommit, true);
+  }
+
+  private Optional<Delivery.Failure> finish(
+      Throwable ofBean, Throwable ofCommit, boolean mayPostpone) {
     if (committed) {
       var unused = forget();
       return Optional.empty();
@@ -93,15 +123,32 @@ final class HeldMessage implements Delivery {
                   new Delivery.Failure(
                       "The acknowledgement has failed. " + refusal.getMessage(), false));
     }
-    FailedDelivery failure = FailedDelivery.of(ofBean, ofCommit);
-    if (failure.isOfRestante()) {
-      release();
-    } else {
+    FailedDelivery failure =
+        FailedDelivery.of(
+            ofBean,
+            ofCommit,
+            target -> !sent.containsKey(target) || source.couldTake(target, sent.get(target)));
+    return Optional.of(settleFailed(failure, mayPostpone));
+  }
+
+  private Delivery.Failure settleFailed(FailedDelivery failure, boolean mayPostpone) {
+    if (failure.fault() == FailedDelivery.Fault.DELIVERY) {
       // If the commit has succeeded after all, the nack is stale and changes nothing.
       Waits.decision(
           nack(failure.reason(), failure.detail()), Deadline.in(CallersTransaction.NACKS));
+      return new Delivery.Failure(failure.shown(), false);
     }
-    return Optional.of(new Delivery.Failure(failure.shown(), failure.isOfRestante()));
+    if (failure.fault() == FailedDelivery.Fault.OUTAGE || !mayPostpone) {
+      release();
+      return new Delivery.Failure(failure.shown(), true);
+    }
+    if (settled.compareAndSet(false, true)) {
+      source.postpone(
+          lease,
+          new DeliverySettlement(lease.token(), null, failure.reason()).withDelay(POSTPONEMENT),
+          done);
+    }
+    return new Delivery.Failure(failure.shown(), false, true);
   }
 
   @Override
@@ -116,7 +163,7 @@ final class HeldMessage implements Delivery {
     try {
       OneItem command =
           acknowledgement == null ? source.acknowledgement(lease.token()) : acknowledgement;
-      if (!transaction.add(command, then)) {
+      if (!transaction.acknowledge(command, then)) {
         throw Refusals.rolledBack();
       }
       return null;

@@ -9,6 +9,7 @@ import io.restante.amqp.resource.TemporaryResources;
 import io.restante.body.Allowance;
 import io.restante.body.LargeMessages;
 import io.restante.database.FailureLog;
+import io.restante.error.RestanteException;
 import io.restante.identifier.Address;
 import io.restante.identifier.Identifiers;
 import io.restante.jms.spi.BeanState;
@@ -42,6 +43,8 @@ final class LocalEngine implements Engine, AdapterNode.Running {
   /** How often the engine looks for messages that were sent to Artemis by mistake. */
   private static final Duration LOOK_AT_ARTEMIS = Duration.ofSeconds(10);
 
+  private static final Duration NEXT_ATTEMPT = Duration.ofSeconds(2);
+
   /** The slots of all beans together, until the size of the pool is known. */
   private static final int FIRST_SLOTS = 8;
 
@@ -63,6 +66,7 @@ final class LocalEngine implements Engine, AdapterNode.Running {
     LocalEngine engine = new LocalEngine(services, factory);
     engine.repeat(Temporary.EXTENSION, engine::extendTemporary);
     engine.repeat(LOOK_AT_ARTEMIS, engine::warnOfArtemis);
+    engine.repeat(NEXT_ATTEMPT, engine::endEarlierLeases);
     Registry.register(engine);
     return engine;
   }
@@ -106,15 +110,15 @@ final class LocalEngine implements Engine, AdapterNode.Running {
     // An application that has asked for a rollback expects no error, and no message.
     if (state != CallersTransaction.State.NONE
         && state != CallersTransaction.State.MARKED
-        && !Refusals.translated(() -> services.transaction().add(command, null))) {
+        && !Refusals.translated(
+            () -> services.transaction().send(command, Sends.amountOf(message)))) {
       throw Refusals.rolledBack();
     }
   }
 
   @Override
   public Source open(SourceRequest request) {
-    return call(
-        request.user(), caller -> new OpenSource(services, threads, opening(caller, request)));
+    return call(request.user(), caller -> open(caller, request));
   }
 
   @Override
@@ -164,9 +168,47 @@ final class LocalEngine implements Engine, AdapterNode.Running {
                     bean.slots(),
                     bean.slotsInUse(),
                     bean.lastError(),
-                    bean.lastErrorAt()))
+                    bean.lastErrorAt(),
+                    stuckDeliveries(bean)))
         .sorted(Comparator.comparing(BeanReport::application).thenComparing(BeanReport::bean))
         .toList();
+  }
+
+  /** The module of {@code 915ec8f3} does not count them. */
+  private static int stuckDeliveries(BeanState bean) {
+    try {
+      return bean.stuckDeliveries();
+    } catch (NoSuchMethodError earlierModule) {
+      return 0;
+    }
+  }
+
+  private OpenSource open(Caller caller, SourceRequest request) {
+    OpenSource.Opening opening = opening(caller, request);
+    try {
+      // A temporary source and its leases end with their consumer.
+      boolean outlivesNode =
+          opening.feed().lease().isPresent()
+              && !TemporaryResources.hasTemporaryName(opening.feed().address());
+      String holder =
+          outlivesNode && !opening.isOwnGroup()
+              ? services.holders().holder(caller, opening.feed().address())
+              : null;
+      return new OpenSource(services, threads, opening, holder);
+    } catch (RuntimeException refused) {
+      opening.onClose().run();
+      throw refused;
+    }
+  }
+
+  /** Each consumer does this too. But the bean that had the leases may not be deployed again. */
+  private void endEarlierLeases() {
+    try {
+      services.applications().requireStart();
+      services.holders().endEarlierLeases();
+    } catch (RestanteException refusal) {
+      LOG.debugf("The leases of the last run are not ended yet. %s", refusal.getMessage());
+    }
   }
 
   private OpenSource.Opening opening(Caller caller, SourceRequest request) {
@@ -205,7 +247,7 @@ final class LocalEngine implements Engine, AdapterNode.Running {
     try {
       Feed feed =
           subscription.isDurable()
-              ? sources.subscribe(caller, subscription, request.isNew())
+              ? sources.subscribe(consumer, caller, subscription, request.isNew())
               : sources.join(
                   caller,
                   subscription.temporaryGroup(),

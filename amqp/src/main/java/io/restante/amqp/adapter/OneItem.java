@@ -1,6 +1,5 @@
 package io.restante.amqp.adapter;
 
-import io.restante.amqp.resource.Addresses;
 import io.restante.amqp.resource.TemporaryResources;
 import io.restante.command.Delegating;
 import io.restante.command.ItemsCommand;
@@ -38,11 +37,7 @@ record OneItem(ItemsCommand<?> command, Address resource, Instant expiresAt, AtC
     RestanteException refusal =
         Decision.from(() -> command.execute(work).get(0).require()).refusal();
     if (refusal != null && !isWithoutEffect(refusal, work.now())) {
-      throw new RestanteException(
-          refusal.code(),
-          Addresses.of(resource)
-              + " has refused the message or its acknowledgement. "
-              + refusal.getMessage());
+      throw new ItemRefusal(resource, refusal);
     }
     return null;
   }

@@ -3,6 +3,7 @@ package io.restante.amqp.adapter;
 import io.restante.access.Caller;
 import io.restante.amqp.Conditions;
 import io.restante.amqp.Strand;
+import io.restante.amqp.adapter.CallersTransaction.Amount;
 import io.restante.amqp.lease.Holder;
 import io.restante.amqp.lease.Leases;
 import io.restante.amqp.resource.Addresses;
@@ -11,6 +12,7 @@ import io.restante.amqp.resource.Outgoing;
 import io.restante.body.LargeMessages;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
+import io.restante.identifier.Address;
 import io.restante.jms.spi.Delivery;
 import io.restante.jms.spi.Source;
 import io.restante.notification.WaitingClient;
@@ -47,6 +49,7 @@ final class OpenSource implements Source, Holder {
   private final Strand strand;
   private final Leases leases;
   private final Feed feed;
+  private final String holder;
   private final Queue<Leases.Lease> acknowledged = new ConcurrentLinkedQueue<>();
   private final AtomicBoolean forgets = new AtomicBoolean();
   private volatile Receive receive;
@@ -60,7 +63,11 @@ final class OpenSource implements Source, Holder {
    */
   record Opening(String user, Caller caller, Feed feed, boolean isOwnGroup, Runnable onClose) {}
 
-  OpenSource(Services services, EngineThreads threads, Opening opening) {
+  /**
+   * @param holder the holder of the leases, or null for the principal
+   */
+  OpenSource(Services services, EngineThreads threads, Opening opening, String holder) {
+    this.holder = holder;
     this.services = services;
     this.threads = threads;
     this.opening = opening;
@@ -76,6 +83,11 @@ final class OpenSource implements Source, Holder {
     @Override
     public boolean isThere() {
       return !result.isDone();
+    }
+
+    @Override
+    public Optional<String> holder() {
+      return services.holders().ifUsable(holder);
     }
 
     @Override
@@ -157,6 +169,39 @@ final class OpenSource implements Source, Holder {
   @Override
   public long now() {
     return services.ticker().nanos();
+  }
+
+  /** The consumer is in this process, and the timeout of its transaction limits its work. */
+  @Override
+  public boolean isStuck(long lastProgress) {
+    return false;
+  }
+
+  /** Returns true if a target would have room for some messages if it were empty. */
+  boolean couldTake(Address target, Amount sent) {
+    Decision<Boolean> fits =
+        Decision.from(
+            () ->
+                services
+                    .applications()
+                    .call(opening.user(), same -> services.sends().couldTake(target, sent)));
+    return fits.refusal() != null || fits.result();
+  }
+
+  /** Lets a message wait without an attempt. If that is refused, the message is released. */
+  void postpone(Leases.Lease lease, DeliverySettlement delivery, CompletableFuture<Void> done) {
+    strand.execute(
+        () ->
+            call(
+                () -> feed.postpone(owner(), delivery),
+                result -> {
+                  if (result.refusal() == null) {
+                    leases.forget(lease);
+                    done.complete(null);
+                  } else {
+                    settle(lease, Settlement.RELEASE, DeliverySettlement.of(lease.token()), done);
+                  }
+                }));
   }
 
   OneItem acknowledgement(String token) {

@@ -1,5 +1,6 @@
 package io.restante.amqp.adapter;
 
+import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
 import io.restante.jms.spi.Refusal;
@@ -27,7 +28,9 @@ final class Refusals {
     return new Refusal(
         isOfSelector ? Refusal.INVALID_SELECTOR : refusal.code().name(),
         refusal.getMessage(),
-        refusal.code().retryable());
+        refusal.code() == ErrorCode.RESOURCE_EXHAUSTED
+            ? refusal.retryAfter().isPresent()
+            : refusal.code().retryable());
   }
 
   static Refusal rolledBack() {

@@ -4,6 +4,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.restante.access.Caller;
 import io.restante.amqp.Conditions;
+import io.restante.amqp.adapter.CallersTransaction.Amount;
 import io.restante.amqp.lease.Holder;
 import io.restante.amqp.resource.Addresses;
 import io.restante.amqp.resource.Item;
@@ -79,6 +80,15 @@ class Sends {
       }
       LockSupport.parkNanos(Holder.PAUSE.toNanos());
     }
+  }
+
+  boolean couldTake(Address target, Amount sent) {
+    return targets.couldTake(target, sent.messages(), sent.bytes());
+  }
+
+  /** Returns about the size with which a message counts in the quota of its target. */
+  static Amount amountOf(byte[] message) {
+    return new Amount(1, message.length + FRAME);
   }
 
   private OneItem command(Caller caller, Address target, AmqpMessage sent) {

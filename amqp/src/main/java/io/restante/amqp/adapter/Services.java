@@ -2,6 +2,7 @@ package io.restante.amqp.adapter;
 
 import io.restante.amqp.resource.TemporaryResources;
 import io.restante.body.Allowance;
+import io.restante.node.LeaseHolders;
 import io.restante.time.Ticker;
 
 /** What the engine uses. */
@@ -11,5 +12,6 @@ record Services(
     Sources sources,
     CallersTransaction transaction,
     TemporaryResources temporary,
+    LeaseHolders holders,
     Allowance largeSends,
     Ticker ticker) {}

@@ -95,9 +95,13 @@ class Sources {
    *
    * @param isNew whether the subscription takes the selector, and loses its groups of other topics
    */
-  Feed subscribe(Caller caller, Subscription subscription, boolean isNew) {
+  Feed subscribe(Object consumer, Caller caller, Subscription subscription, boolean isNew) {
+    if (isNew) {
+      subscribers.requireNoOtherTopic(subscription);
+    }
     GroupAddress group = subscribers.subscribe(caller, subscription, topic -> JmsPolicies.GROUP);
     Feed feed = open(caller, new FeedRequest(group, null, false, false), false);
+    subscribers.announce(consumer, group);
     if (isNew) {
       subscribers.replaceSelector(caller, subscription, group);
       subscribers.deleteEarlier(caller, subscription);

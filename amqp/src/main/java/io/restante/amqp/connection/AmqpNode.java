@@ -5,7 +5,6 @@ import io.restante.access.service.AccessControl;
 import io.restante.access.service.Logins;
 import io.restante.amqp.AmqpConfig;
 import io.restante.amqp.AmqpMetrics;
-import io.restante.amqp.Budget;
 import io.restante.amqp.Memory;
 import io.restante.amqp.link.Shared;
 import io.restante.amqp.resource.Feeds;
@@ -17,6 +16,8 @@ import io.restante.amqp.resource.Unsubscribes;
 import io.restante.audit.AuditEntry;
 import io.restante.audit.AuditTrail;
 import io.restante.body.LargeMessages;
+import io.restante.config.Budget;
+import io.restante.config.HeapShare;
 import io.restante.config.Settings;
 import io.restante.database.Start;
 import io.restante.database.TransactionRetry;
@@ -93,7 +94,7 @@ public class AmqpNode {
   void create() {
     AmqpConfig config = AmqpConfig.read(settings);
     Memory.OfNode memory = new Memory.OfNode(config.memory());
-    Budget transactions = new Budget(config.transactionMemory());
+    Budget transactions = HeapShare.waitingWrites().part(config.transactionMemory());
     AmqpMetrics metrics =
         new AmqpMetrics(meters, connections::size, () -> memory.used() + transactions.used());
     ThreadPoolExecutor.DiscardPolicy afterStop = new ThreadPoolExecutor.DiscardPolicy();

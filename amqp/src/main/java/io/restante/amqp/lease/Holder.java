@@ -34,6 +34,11 @@ public interface Holder {
     return now() - since >= time.toNanos();
   }
 
+  /** Returns true if the consumer has settled nothing for so long that its leases should expire. */
+  default boolean isStuck(long lastProgress) {
+    return isOver(Leases.LONGEST_WORK, lastProgress);
+  }
+
   /** Calls a service. Its result or its refusal arrives on the strand, as another task. */
   default <T> void call(Supplier<CompletionStage<T>> service, Consumer<Decision<T>> then) {
     CompletionStage<T> stage;

@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 
 /** The messages that a consumer holds, until their settlement begins. Renews their leases. */
 public final class Leases {
-  /** If a consumer settles nothing for this time, it is taken for stuck. */
+  /** If a remote consumer settles nothing for this time, it is taken for stuck. */
   public static final Duration LONGEST_WORK = Duration.ofMinutes(30);
 
   private static final Duration WITHOUT_LEASE = Duration.ofSeconds(60);
@@ -113,7 +113,7 @@ public final class Leases {
 
   private void renewDue() {
     watching = false;
-    if (!holder.isOver(LONGEST_WORK, lastProgress)) {
+    if (!holder.isStuck(lastProgress)) {
       for (Lease lease : held) {
         if (!lease.renewing && holder.isOver(lease.length.dividedBy(2), lease.begun)) {
           renew(lease);

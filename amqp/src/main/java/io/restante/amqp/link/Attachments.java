@@ -1,6 +1,7 @@
 package io.restante.amqp.link;
 
 import io.restante.access.Capability;
+import io.restante.amqp.Conditions;
 import io.restante.amqp.resource.Addresses;
 import io.restante.amqp.resource.Feed;
 import io.restante.amqp.resource.FeedRequest;
@@ -115,8 +116,7 @@ final class Attachments {
         answer,
         source -> {
           boolean isTopic = source instanceof TopicAddress;
-          boolean browses =
-              source instanceof QueueAddress && COPY.equals(wanted.getDistributionMode());
+          boolean browses = browses(wanted, source);
           FeedRequest request = new FeedRequest(source, selector, browses, showsTokens);
           peer.createIfMissing(
               source,
@@ -129,6 +129,26 @@ final class Attachments {
               ? subscriptions.subscribe(sender, request, link)
               : link.apply(peer.shared().feeds().open(peer.caller(), request));
         });
+  }
+
+  /**
+   * Returns true if a receiver asks for copies of the messages of a queue. A reader of a topic
+   * always gets copies, and Qpid JMS asks for them in each subscription.
+   */
+  private static boolean browses(Source wanted, Address source) {
+    Symbol mode = wanted.getDistributionMode();
+    if (mode != null && !mode.equals(COPY) && !mode.equals(MOVE)) {
+      throw Conditions.unsupported("The distribution-mode must be move or copy.");
+    }
+    boolean copies = COPY.equals(mode);
+    if (source instanceof QueueAddress) {
+      return copies;
+    }
+    if (copies && !(source instanceof TopicAddress) && !Subscriptions.isNamed(wanted)) {
+      throw Conditions.unsupported(
+          "Only a queue has browsers. A receiver of a group or a mailbox takes its messages.");
+    }
+    return false;
   }
 
   private AmqpLink consumer(Sender sender, Source answer, FeedRequest request, Feed feed) {

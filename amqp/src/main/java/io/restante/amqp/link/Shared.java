@@ -2,7 +2,6 @@ package io.restante.amqp.link;
 
 import io.restante.amqp.AmqpConfig;
 import io.restante.amqp.AmqpMetrics;
-import io.restante.amqp.Budget;
 import io.restante.amqp.resource.Feeds;
 import io.restante.amqp.resource.MissingResources;
 import io.restante.amqp.resource.Subscribers;
@@ -10,6 +9,7 @@ import io.restante.amqp.resource.Targets;
 import io.restante.amqp.resource.TemporaryResources;
 import io.restante.amqp.resource.Unsubscribes;
 import io.restante.body.LargeMessages;
+import io.restante.config.Budget;
 import io.restante.ratelimit.RateLimits;
 import io.restante.time.Ticker;
 import java.time.Clock;

@@ -63,7 +63,7 @@ final class Subscriptions {
         sender, subscription, isStrict ? Subscribers.Sharing.SAME : Subscribers.Sharing.ANY_TOPIC);
     try {
       return subscription.isDurable()
-          ? link.apply(durable(subscription, request))
+          ? link.apply(durable(sender, subscription, request))
           : temporary.join(subscription, group -> link.apply(open(request, (GroupAddress) group)));
     } catch (RuntimeException refused) {
       subscribers.leave(sender);
@@ -89,8 +89,11 @@ final class Subscriptions {
     return new UnsubscribeLink(peer, sender, name, group);
   }
 
-  private Feed durable(Subscription subscription, FeedRequest request) {
+  private Feed durable(Sender sender, Subscription subscription, FeedRequest request) {
     Subscribers subscribers = peer.shared().subscribers();
+    if (peer.shared().config().strictIds()) {
+      subscribers.requireNoOtherTopic(subscription);
+    }
     // The groups of other topics keep the defaults on which released programs rely.
     GroupAddress group =
         subscribers.subscribe(
@@ -102,6 +105,7 @@ final class Subscriptions {
                     : GroupSettings.DEFAULT);
     // A link that is refused must change nothing, so the feed is opened first.
     Feed feed = open(request, group);
+    subscribers.announce(sender, group);
     subscribers.replaceSelector(peer.caller(), subscription, group);
     if (peer.shared().config().strictIds()) {
       subscribers.deleteEarlier(peer.caller(), subscription);

@@ -40,6 +40,11 @@ public interface Feed {
   CompletionStage<List<? extends Decision<?>>> settle(
       Caller caller, Settlement how, List<DeliverySettlement> deliveries);
 
+  /** Ends a lease without an attempt. The message comes again after the delay of the delivery. */
+  default CompletionStage<Void> postpone(Caller caller, DeliverySettlement delivery) {
+    throw new UnsupportedOperationException("The source has no leases.");
+  }
+
   /** Returns the length of leases, or nothing if the source has none. */
   default Optional<Duration> lease() {
     return Optional.empty();

@@ -108,6 +108,11 @@ final class GroupFeed extends LeasedFeed {
         .thenApply(Answer::outcome);
   }
 
+  @Override
+  public CompletionStage<Void> postpone(Caller caller, DeliverySettlement delivery) {
+    return groups.postpone(caller, group, delivery).thenApply(answer -> null);
+  }
+
   private Outgoing outgoing(EventDelivery delivery) {
     return Outgoing.of(delivery.event(), clock.instant())
         .leased(delivery.attempt(), delivery.fence())

@@ -185,15 +185,14 @@ public record Item(
     return time;
   }
 
+  /** A message that is sent again still has its property of Artemis, so the send's delay wins. */
   private static Instant notBefore(AmqpMessage sent, ArtemisProperties artemis, Instant now) {
-    long time =
-        artemis.deliveryTime() != 0
-            ? artemis.deliveryTime()
-            : millis(sent.annotation(DELIVERY_TIME));
-    Instant wanted =
-        time != 0
-            ? Instant.ofEpochMilli(time)
-            : now.plusMillis(millis(sent.annotation(DELIVERY_DELAY)));
+    long time = millis(sent.annotation(DELIVERY_TIME));
+    long delay = millis(sent.annotation(DELIVERY_DELAY));
+    Instant wanted = time != 0 ? Instant.ofEpochMilli(time) : now.plusMillis(delay);
+    if (!wanted.isAfter(now) && artemis.deliveryTime() != 0) {
+      wanted = Instant.ofEpochMilli(artemis.deliveryTime());
+    }
     return wanted.isAfter(now) ? wanted : null;
   }
 

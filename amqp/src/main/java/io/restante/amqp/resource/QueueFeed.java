@@ -84,6 +84,11 @@ final class QueueFeed extends LeasedFeed {
   }
 
   @Override
+  public CompletionStage<Void> postpone(Caller caller, DeliverySettlement delivery) {
+    return services.queues().postpone(caller, queue, delivery).thenApply(answer -> null);
+  }
+
+  @Override
   public void neverLinger() {
     lull = Lull.NONE;
   }

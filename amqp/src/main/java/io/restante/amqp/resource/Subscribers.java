@@ -8,33 +8,49 @@ import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.identifier.Identifiers;
+import io.restante.node.ThisNode;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.GroupSettings;
 import io.restante.topic.TopicSettings;
 import io.restante.topic.group.GroupService;
 import io.restante.topic.group.administration.GroupAdministration;
 import io.restante.topic.group.administration.Subscription;
+import io.restante.topic.group.administration.SubscriptionConsumers;
 import io.restante.topic.group.administration.SubscriptionGroups;
+import jakarta.annotation.Resource;
+import jakarta.enterprise.concurrent.ManagedScheduledExecutorService;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Objects;
 import java.util.WeakHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import org.jboss.logging.Logger;
 
 /**
  * Finds and creates the groups of durable subscriptions, and knows the consumers of all
- * subscriptions with a name on this node.
+ * subscriptions with a name on this node. The database has the consumers of durable subscriptions
+ * too, so that no other node deletes their groups.
  */
 @ApplicationScoped
 public class Subscribers {
+  private static final Logger LOG = Logger.getLogger(Subscribers.class);
+  private static final int RETRY_SECONDS = 5;
 
   @Inject private AccessControl access;
   @Inject private SubscriptionGroups subscriptions;
   @Inject private GroupService groups;
   @Inject private GroupAdministration administration;
+  @Inject private SubscriptionConsumers consumers;
+  @Inject private ThisNode node;
   @Inject private TransactionRetry retry;
+  @Resource private ManagedScheduledExecutorService later;
+
+  private final AtomicLong numbers = new AtomicLong();
+  private final Map<Object, SubscriptionConsumers.Membership> memberships = new WeakHashMap<>();
 
   /** The keys are weak, so a consumer that is never closed does not keep its name for ever. */
   private final Map<Object, Use> active = new WeakHashMap<>();
@@ -83,8 +99,39 @@ public class Subscribers {
     active.put(consumer, wanted);
   }
 
-  public synchronized void leave(Object consumer) {
-    active.remove(consumer);
+  /** Shows the other nodes that a consumer uses a group, until {@link #leave}. */
+  public void announce(Object consumer, GroupAddress group) {
+    long number = numbers.incrementAndGet();
+    SubscriptionConsumers.Membership membership =
+        retry.call(() -> consumers.join(group, node.instance(), number));
+    synchronized (this) {
+      memberships.put(consumer, membership);
+    }
+  }
+
+  public void leave(Object consumer) {
+    SubscriptionConsumers.Membership membership;
+    synchronized (this) {
+      active.remove(consumer);
+      membership = memberships.remove(consumer);
+    }
+    if (membership != null) {
+      withdraw(membership);
+    }
+  }
+
+  /** Tries again after a failure. If the node stops before that, its row no longer counts. */
+  private void withdraw(SubscriptionConsumers.Membership membership) {
+    try {
+      consumers.leave(membership);
+    } catch (RuntimeException failure) {
+      LOG.debug("The end of a subscription's consumer is not stored yet.", failure);
+      try {
+        var unused = later.schedule(() -> withdraw(membership), RETRY_SECONDS, TimeUnit.SECONDS);
+      } catch (RuntimeException stopping) {
+        LOG.debug("The node stops.", stopping);
+      }
+    }
   }
 
   /** Returns a task for {@link #leave} that needs no container. */
@@ -122,12 +169,30 @@ public class Subscribers {
     return active.values().stream().anyMatch(use -> Arrays.equals(use.mark(), mark));
   }
 
+  /**
+   * Requires that no other node has a consumer of a subscription for another topic.
+   *
+   * @throws RestanteException CONFLICT if one has
+   */
+  public void requireNoOtherTopic(Subscription subscription) {
+    subscriptions.ofOtherTopics(subscription).forEach(this::requireUnusedElsewhere);
+  }
+
+  void requireUnusedElsewhere(GroupAddress group) {
+    retry.run(() -> consumers.requireUnused(group, node.instance()));
+  }
+
+  /** Deletes the group of a subscription, unless another node has a consumer of it. */
+  void delete(Caller caller, GroupAddress group) {
+    retry.run(() -> consumers.deleteUnused(caller, group, node.instance()));
+  }
+
   /** Deletes the groups that a subscription had for other topics, as far as the caller may. */
   public void deleteEarlier(Caller caller, Subscription subscription) {
     for (GroupAddress earlier : subscriptions.ofOtherTopics(subscription)) {
       try {
         if (mayManage(caller, earlier)) {
-          retry.run(() -> administration.delete(caller, earlier));
+          delete(caller, earlier);
         }
       } catch (NotFoundException deleted) {
         // Another consumer of the subscription was faster.

@@ -26,6 +26,7 @@ import io.restante.queue.service.QueueDirectory;
 import io.restante.queue.service.QueueService;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.TopicAddress;
+import io.restante.topic.TopicSettings;
 import io.restante.topic.service.TopicReader;
 import io.restante.topic.service.TopicService;
 import io.restante.topic.store.TopicDirectory;
@@ -183,5 +184,15 @@ public class Targets {
       return Capability.QUEUE_ENQUEUE;
     }
     return target instanceof TopicAddress ? Capability.TOPIC_PUBLISH : Capability.MAILBOX_SUBMIT;
+  }
+
+  /** Returns true if a queue or topic would have room for some messages if it were empty. */
+  public boolean couldTake(Address target, long messages, long bytes) {
+    if (target instanceof QueueAddress queue) {
+      QueuePolicy policy = queues.policy(queue);
+      return messages <= policy.maxStoredMessages() && bytes <= policy.maxStoredBytes();
+    }
+    TopicSettings settings = topicReader.settings(topicDirectory.require((TopicAddress) target));
+    return messages <= settings.maxEvents() && bytes <= settings.maxBytes();
   }
 }

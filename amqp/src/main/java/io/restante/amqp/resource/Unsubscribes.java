@@ -3,12 +3,10 @@ package io.restante.amqp.resource;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
 import io.restante.access.service.AccessControl;
-import io.restante.database.TransactionRetry;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.identifier.Identifiers;
 import io.restante.topic.GroupAddress;
-import io.restante.topic.group.administration.GroupAdministration;
 import io.restante.topic.group.administration.Subscription;
 import io.restante.topic.group.administration.SubscriptionGroups;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -20,9 +18,7 @@ import java.util.List;
 public class Unsubscribes {
   @Inject private AccessControl access;
   @Inject private SubscriptionGroups subscriptions;
-  @Inject private GroupAdministration administration;
   @Inject private Subscribers subscribers;
-  @Inject private TransactionRetry retry;
 
   /**
    * The name of a subscription.
@@ -36,7 +32,7 @@ public class Unsubscribes {
    * Returns the groups of a subscription that the caller may delete now. Without strict ids, it has
    * one for each topic that it was used for.
    *
-   * @throws RestanteException NOT_FOUND, FORBIDDEN, or CONFLICT if it has a consumer on this node,
+   * @throws RestanteException NOT_FOUND, FORBIDDEN, or CONFLICT if it has a consumer on any node,
    *     or the name is ambiguous
    */
   public List<GroupAddress> find(Caller caller, Name wanted) {
@@ -64,6 +60,7 @@ public class Unsubscribes {
           new Subscription(group.topic(), wanted.clientId(), wanted.name(), null, true))) {
         throw refusal(ErrorCode.CONFLICT, wanted, "has a consumer. Close it first.");
       }
+      subscribers.requireUnusedElsewhere(group);
     }
     return groups;
   }
@@ -71,7 +68,7 @@ public class Unsubscribes {
   /** Deletes a subscription with its unfinished events, or refuses that as {@link #find} does. */
   public void delete(Caller caller, Name wanted) {
     for (GroupAddress group : find(caller, wanted)) {
-      retry.run(() -> administration.delete(caller, group));
+      subscribers.delete(caller, group);
     }
   }
 

@@ -2,6 +2,7 @@ package io.restante.inbox.service;
 
 import io.restante.database.RefusedBeforeStart;
 import io.restante.database.TransactionRetry;
+import io.restante.database.pool.OnCallersConnection;
 import io.restante.inbox.InboxPurge;
 import io.restante.inbox.InboxPurgeReport;
 import io.restante.inbox.InboxPurgeRequest;
@@ -18,7 +19,7 @@ import java.time.Duration;
  */
 @Stateless
 @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
-@Interceptors(RefusedBeforeStart.class)
+@Interceptors({RefusedBeforeStart.class, OnCallersConnection.class})
 public class InboxPurgeBean implements InboxPurge {
   @Inject private InboxTransaction transactions;
   @Inject private InboxDomains domains;

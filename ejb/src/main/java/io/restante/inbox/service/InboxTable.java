@@ -2,13 +2,13 @@ package io.restante.inbox.service;
 
 import io.restante.database.DatabaseErrors;
 import io.restante.database.TransactionRetry;
+import io.restante.database.pool.Pools;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.inbox.InboxMessage;
 import io.restante.inbox.InboxRecord;
 import io.restante.inbox.InboxScope;
 import io.restante.inbox.MessageId;
-import jakarta.annotation.Resource;
 import jakarta.persistence.PersistenceException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -22,7 +22,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
-import javax.sql.DataSource;
 
 /**
  * Runs statements on the table {@code inbox}, and reads its rows.
@@ -34,9 +33,6 @@ abstract class InboxTable {
   static final String RECORD =
       "domain, scope, message_id, message_type, message_version, conversation_id, correlation_id,"
           + " causation_id, received_at, updated_at, completed_at, dead_at, attempts, last_error";
-
-  @Resource(lookup = "java:jboss/datasources/RestanteDS")
-  private DataSource dataSource;
 
   List<InboxRecord> list(String sql, Object... values) {
     return run(
@@ -102,7 +98,7 @@ abstract class InboxTable {
    * not repeat that, so the caller waits only once.
    */
   <T> T run(Work<T> work) {
-    try (Connection connection = dataSource.getConnection()) {
+    try (Connection connection = Pools.connection()) {
       return work.on(connection);
     } catch (SQLException e) {
       if (DatabaseErrors.isLockWaitTimeout(e)) {

@@ -6,6 +6,7 @@ import io.restante.command.Command;
 import io.restante.command.CommandTransaction;
 import io.restante.database.RefusedBeforeStart;
 import io.restante.database.TransactionRetry;
+import io.restante.database.pool.OnCallersConnection;
 import io.restante.installation.RefusedWhileRestored;
 import io.restante.mailbox.AcknowledgeResult;
 import io.restante.mailbox.DiscardReason;
@@ -34,7 +35,7 @@ import org.jboss.logging.MDC;
  */
 @Stateless
 @TransactionAttribute(TransactionAttributeType.SUPPORTS)
-@Interceptors({RefusedBeforeStart.class, RefusedWhileRestored.class})
+@Interceptors({RefusedBeforeStart.class, RefusedWhileRestored.class, OnCallersConnection.class})
 public class MailboxesBean implements Mailboxes {
   @Inject private EnvelopeCommands commands;
   @Inject private CommandTransaction transaction;

@@ -203,6 +203,12 @@ public class Mailbox {
           ErrorCode.ENVELOPE_TOO_LARGE,
           "The body is larger than the limit of the mailbox: " + maxEnvelopeBytes + " bytes.");
     }
+    if (submission.body().length > maxPendingBytes) {
+      throw new RestanteException(
+          ErrorCode.ENVELOPE_TOO_LARGE,
+          "The body is larger than the whole mailbox: its maxPendingBytes is %d."
+              .formatted(maxPendingBytes));
+    }
     if (submission.ttlSeconds() != null && retention == Retention.UNTIL_FINALIZED) {
       throw new ValidationFailedException(
           "ttlSeconds", "must be absent, because envelopes of this mailbox do not expire");

@@ -40,6 +40,7 @@ import io.restante.queue.store.QueueEntry;
 import io.restante.queue.store.QueueStore;
 import io.restante.queue.store.SentId;
 import io.restante.queue.subqueue.AllSubqueues;
+import io.restante.resource.HolderStore;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -62,6 +63,7 @@ public class MessageAdministration {
   /** The number of messages that a batch of a purge reads. */
   static final int BATCH = 500;
 
+  @Inject private HolderStore holders;
   @Inject private QueueStore store;
   @Inject private MessageStore messages;
   @Inject private MessageListStore lists;
@@ -83,9 +85,10 @@ public class MessageAdministration {
     QueueEntry entry = require(caller, Capability.QUEUE_INSPECT, queue);
     QueueMessage message = find(entry, messageId).message();
     QueueState state = store.read(entry).orElseThrow(NotFoundException::new);
-    return message.details(
-        obstacle(entry, state, message),
-        failures(caller, entry, List.of(message)).get(message.failure()));
+    return withPrincipal(message)
+        .details(
+            obstacle(entry, state, message),
+            failures(caller, entry, List.of(message)).get(message.failure()));
   }
 
   /** Returns the largest subqueues of a queue. */
@@ -330,9 +333,10 @@ public class MessageAdministration {
     return found.stream()
         .map(
             message ->
-                message.details(
-                    state == null ? null : obstacle(queue, state, message),
-                    texts.get(message.failure())))
+                withPrincipal(message)
+                    .details(
+                        state == null ? null : obstacle(queue, state, message),
+                        texts.get(message.failure())))
         .toList();
   }
 
@@ -351,5 +355,11 @@ public class MessageAdministration {
                 .map(QueueMessage::failure)
                 .toList())
         : Map.of();
+  }
+
+  private QueueMessage withPrincipal(QueueMessage message) {
+    return message.state() == MessageState.LEASED
+        ? message.withHolder(holders.principalOf(message.status().holder()))
+        : message;
   }
 }

@@ -11,21 +11,26 @@ import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jboss.logging.Logger;
 
 /**
  * The task that looks after the intake, every second on every node. It repeats the follow-ups that
  * have failed, takes in the rows of dead nodes and of queues that were full, and ends long epochs.
+ * Each tenth run also looks for rows of epochs that have ended.
  */
 @ApplicationScoped
 class IntakeTimer {
   private static final Logger LOG = Logger.getLogger(IntakeTimer.class);
   private static final int QUEUES = 200;
+  private static final int RUNS_BETWEEN_SEARCHES = 10;
 
   @Inject private UsedQueues used;
   @Inject private IntakeTransactions transactions;
   @Inject private QueueReader reader;
   @Inject private CommandBus bus;
+
+  private final AtomicLong runs = new AtomicLong();
 
   /** Also creates the bean of the writes, so that its counters exist from the start. */
   @Produces
@@ -36,6 +41,11 @@ class IntakeTimer {
 
   private void run() {
     used.all().forEach(used::followUp);
+    if (runs.getAndIncrement() % RUNS_BETWEEN_SEARCHES == 0) {
+      for (long id : transactions.queuesWithLateRows()) {
+        unlessBusy("the queue " + id, () -> transactions.moveLateRows(id));
+      }
+    }
     long after = 0;
     List<Long> ids;
     do {
@@ -58,13 +68,17 @@ class IntakeTimer {
 
   /** A long epoch only makes searches slower, and only during a backup. */
   private void endEpoch(UsedQueue queue) {
+    unlessBusy(queue.entry().address(), () -> transactions.endEpoch(queue.entry()));
+  }
+
+  private static void unlessBusy(Object queue, Runnable change) {
     try {
-      transactions.endEpoch(queue.entry());
+      change.run();
     } catch (RuntimeException failure) {
       if (!(failure instanceof RestanteException) && !DatabaseErrors.isRepeatable(failure)) {
         throw failure;
       }
-      LOG.debugf("The intake of %s keeps its epoch: %s", queue.entry().address(), failure);
+      LOG.debugf("A later run changes the epochs of %s: %s", queue, failure);
     }
   }
 }

@@ -36,4 +36,19 @@ public class IntakeTransactions {
       gates.nextEpoch(queue.id());
     }
   }
+
+  /** Returns queues with rows that were committed after the end of their epoch. Takes no lock. */
+  @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
+  public List<Long> queuesWithLateRows() {
+    return gates.withLateRows();
+  }
+
+  /**
+   * Locks the gate and the late rows, and moves them into the current epoch. For a batch, this is
+   * the commit of a sender. A crash leaves the rows where they were.
+   */
+  @TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
+  public void moveLateRows(long queueId) {
+    gates.moveLateRows(queueId);
+  }
 }

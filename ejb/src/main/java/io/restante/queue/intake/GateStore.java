@@ -5,6 +5,8 @@ import io.restante.database.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
+import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * Table {@code queue_gate}. A sender holds a shared lock on the gate from its insert into the
@@ -32,12 +34,37 @@ public class GateStore {
       new Sql("DELETE FROM queue_intake WHERE queue_id = ? AND epoch = ?");
   private static final Sql DELETE = new Sql("DELETE FROM queue_gate WHERE queue_id = ?");
 
-  /** Counts the rows that no batch would find. {@code ?1} is the id of the queue. */
+  /**
+   * A timer searches this number of earlier epochs. Galera does not replicate the lock of a sender.
+   * So during a change of the writer, a row can be committed after the end of its epoch.
+   */
+  private static final int LATE_EPOCHS = 16;
+
+  /** Counts the rows that no batch and no timer would find. {@code ?1} is the id of the queue. */
   public static final String FAULTS =
       """
       (SELECT COUNT(*) FROM queue_intake i JOIN queue_counter n ON n.queue_id = i.queue_id
         LEFT JOIN queue_gate g ON g.queue_id = i.queue_id
-        WHERE i.queue_id = ?1 AND NOT (n.has_gate AND i.epoch <=> g.epoch))""";
+        WHERE i.queue_id = ?1 AND NOT (n.has_gate
+          AND COALESCE(i.epoch BETWEEN GREATEST(1, g.epoch - %d) AND g.epoch, FALSE)))"""
+          .formatted(LATE_EPOCHS);
+
+  /** Each search is for one epoch, so it passes no deleted row of the earlier ones. */
+  private static final Sql WITH_LATE_ROWS =
+      new Sql(
+          """
+          SELECT DISTINCT g.queue_id FROM queue_gate g
+            STRAIGHT_JOIN JSON_TABLE('%s', '$[*]' COLUMNS (back INT PATH '$')) k ON k.back < g.epoch
+            STRAIGHT_JOIN queue_intake i FORCE INDEX (PRIMARY)
+              ON i.queue_id = g.queue_id AND i.epoch = g.epoch - k.back
+            WHERE g.epoch > 1 LIMIT 100
+          """
+              .formatted(IntStream.rangeClosed(1, LATE_EPOCHS).boxed().toList()));
+
+  private static final Sql MOVE_LATE =
+      Sql.numbered(
+          "UPDATE queue_intake SET epoch = ?2 WHERE queue_id = ?1"
+              + " AND epoch >= GREATEST(1, ?2 - %d) AND epoch < ?2".formatted(LATE_EPOCHS));
 
   private static final Sql HAS_FAULTS = Sql.numbered("SELECT " + FAULTS + " > 0");
   private static final Sql GATHER =
@@ -79,6 +106,18 @@ public class GateStore {
   /** Begins the next epoch. Gate and counters must be locked, and the intake must be empty. */
   public void nextEpoch(long queueId) {
     NEXT_EPOCH.execute(entities, queueId);
+  }
+
+  /** Returns queues with rows in an epoch that has ended. Takes no lock. */
+  public List<Long> withLateRows() {
+    return WITH_LATE_ROWS.list(entities, Row::number);
+  }
+
+  /** Locks a gate, and moves the late rows into its epoch. Fails after a second. */
+  public void moveLateRows(long queueId) {
+    LOCK_SOON
+        .list(entities, Row::number, queueId)
+        .forEach(epoch -> MOVE_LATE.execute(entities, queueId, epoch));
   }
 
   /** Lets batches find all rows of the intake of a locked queue again. */

@@ -149,4 +149,19 @@ public record MessageStatus(
     return new MessageStatus(
         state, version, generation, attempts, fence, holder, time, place, keyPlace, reason, first);
   }
+
+  MessageStatus withHolder(String shown) {
+    return new MessageStatus(
+        state,
+        version,
+        generation,
+        attempts,
+        fence,
+        shown,
+        time,
+        place,
+        keyPlace,
+        reason,
+        forwardFence);
+  }
 }

@@ -226,6 +226,11 @@ public record QueueMessage(
     return with(status.leased(holder, counters.takeFence(), endOfLease(length, now)));
   }
 
+  /** Returns the message with the holder that readers see. This is no transition. */
+  public QueueMessage withHolder(String shown) {
+    return with(status.withHolder(shown));
+  }
+
   /** Marks the lease as that of a forward. From now on, a target may have the message. */
   public QueueMessage forwarded() {
     return status.forwardFence() == null ? with(status.withForwardFence(fence())) : this;

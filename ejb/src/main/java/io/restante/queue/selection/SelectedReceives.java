@@ -39,6 +39,7 @@ public class SelectedReceives {
   @Inject private QueueService queues;
   @Inject private MessageSearch search;
   @Inject private SelectionCursors cursors;
+  @Inject private LongSearches longSearches;
   @Inject private CommandTransaction transaction;
   @Inject private TransactionRetry retry;
   @Inject private WideInput wide;
@@ -80,19 +81,39 @@ public class SelectedReceives {
     Asked asked = new Asked(caller, queue, request, cursors.read(caller, queue, request));
     Selection selection = asked.selection();
     Deadline deadline = Deadline.in(Selector.LONGEST_SEARCH);
+    boolean hasRunCommand = false;
     while (true) {
       ReceiveCommand checked = command(asked, false);
-      retry.run(() -> search.step(checked.queue(), checked.hidden(), selection));
+      // After a command, the selection may lack messages that a rollback brings back.
+      step(checked, selection, !hasRunCommand);
       boolean isLast = selection.isComplete() || deadline.isOver();
       if (isLast || selection.hasMatches()) {
         ReceiveCommand command = among(checked, selection);
         ReceiveCommand.Received received = retry.call(() -> transaction.runWithCaller(command));
+        hasRunCommand = true;
         selection.received(received.gone(), isBlocked(received));
         if (isLast || !isBlocked(received)) {
           return withCursor(asked, commands.deliveries(command, received));
         }
       }
     }
+  }
+
+  /** Runs one step of a search. Returns the counters as they were before. */
+  private QueueCounterRow step(ReceiveCommand command, Selection selection, boolean isShared) {
+    LongSearches.Key key = keyOf(command, selection);
+    longSearches.catchUp(key, selection);
+    QueueCounterRow before =
+        retry.call(() -> search.step(command.queue(), command.hidden(), selection));
+    if (isShared) {
+      longSearches.remember(key, selection, !selection.isComplete());
+    }
+    return before;
+  }
+
+  private static LongSearches.Key keyOf(ReceiveCommand command, Selection selection) {
+    return new LongSearches.Key(
+        command.queue().id(), command.principalId(), selection.selector().text());
   }
 
   private DeliveryPage<Delivery> withCursor(Asked asked, DeliveryPage<Delivery> page) {
@@ -152,8 +173,7 @@ public class SelectedReceives {
 
     private CompletionStage<ReceivedPage> searchAndLease(
         ReceiveCommand command, Arrivals.Waiter waiter) {
-      QueueCounterRow before =
-          retry.call(() -> search.step(command.queue(), command.hidden(), selection));
+      QueueCounterRow before = step(command, selection, true);
       if (hasRunCommand && !selection.hasMatches()) {
         // Only a new message can match, and each one that becomes ready is an arrival.
         return proceed(waiter, before, left(), ReceivedPage.EMPTY);
@@ -171,6 +191,7 @@ public class SelectedReceives {
               attempt -> {
                 ReceiveCommand.Received received = attempt.received();
                 selection.received(received.gone(), isBlocked(received));
+                longSearches.remember(keyOf(command, selection), selection, false);
                 if (attempt.hasMessages() || (received.isTooLarge() && left().isZero())) {
                   return CompletableFuture.completedStage(queues.page(attempt));
                 }
@@ -187,12 +208,37 @@ public class SelectedReceives {
     /** Continues the search, waits for an arrival, or returns the empty page. */
     private CompletionStage<ReceivedPage> proceed(
         Arrivals.Waiter waiter, QueueCounterRow before, Duration pause, ReceivedPage empty) {
-      if (!selection.isComplete() && !(endOfSearch.isOver() && left().isZero())) {
-        return again(waiter);
+      if (!selection.isComplete() && !isOver()) {
+        waiter.leave();
+        return next(searchInTurns()).exceptionallyCompose(LongPolls::unavailableIfStopping);
       }
       return left().isZero()
           ? CompletableFuture.completedStage(empty)
           : afterArrival(waiter, before, pause);
+    }
+
+    /** Runs the steps of a long search until a round has work: new matches, or the end. */
+    private CompletionStage<Void> searchInTurns() {
+      int room = selection.room();
+      return CompletableFuture.completedStage(asked)
+          .thenComposeAsync(
+              same -> {
+                if (isOver() || !client.isThere()) {
+                  return CompletableFuture.completedStage(null);
+                }
+                long place = selection.place();
+                step(command(asked, false), selection, true);
+                boolean goesOn =
+                    !selection.isComplete()
+                        && selection.room() == room
+                        && selection.place() > place;
+                return goesOn ? searchInTurns() : CompletableFuture.<Void>completedStage(null);
+              },
+              longSearches.threads());
+    }
+
+    private boolean isOver() {
+      return endOfSearch.isOver() && left().isZero();
     }
 
     private CompletionStage<ReceivedPage> again(Arrivals.Waiter waiter) {

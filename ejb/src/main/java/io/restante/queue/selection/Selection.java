@@ -62,6 +62,12 @@ public final class Selection {
   /** Reads the result of {@link #bytes}. */
   Selection(Selector selector, byte[] bytes) {
     this.selector = selector;
+    read(bytes);
+  }
+
+  /** Replaces all that this selection knows by the result of {@link #bytes}. */
+  void read(byte[] bytes) {
+    matches.clear();
     ByteBuffer fields = ByteBuffer.wrap(bytes);
     scope = fields.getLong();
     witness = new Witness(fields.getLong(), fields.getLong());
@@ -118,6 +124,11 @@ public final class Selection {
     scope = presentScope;
     witness = last;
     isComplete = false;
+  }
+
+  /** Returns true if matches before the place are missing, until the search returns to them. */
+  boolean hasDropped() {
+    return firstDropped > 0;
   }
 
   /** Returns how many more matches fit. */

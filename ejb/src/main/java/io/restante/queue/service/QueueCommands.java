@@ -10,6 +10,7 @@ import io.restante.body.MessageBody;
 import io.restante.body.ProtectedContent;
 import io.restante.body.Redaction;
 import io.restante.body.WideInput;
+import io.restante.command.Command;
 import io.restante.command.ItemOrder;
 import io.restante.command.ItemsCommand;
 import io.restante.error.ErrorCode;
@@ -17,6 +18,7 @@ import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
 import io.restante.idempotency.StoredReplay;
+import io.restante.list.Parts;
 import io.restante.pipeline.Decision;
 import io.restante.queue.Delivery;
 import io.restante.queue.DeliveryPage;
@@ -35,9 +37,11 @@ import io.restante.queue.message.QueueMessage;
 import io.restante.queue.store.MessageEncryption;
 import io.restante.queue.store.QueueEntry;
 import io.restante.queue.store.QueueStore;
+import io.restante.queue.store.TimerStore;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,6 +56,9 @@ import java.util.Optional;
 public class QueueCommands {
   static final int MAX_ITEMS = 100;
 
+  private static final DeliverySettlement EXPIRY =
+      new DeliverySettlement("expired", null, ErrorCode.LEASE_EXPIRED.name());
+
   @Inject private AccessControl access;
   @Inject private ProtectedContent protectedContent;
   @Inject private WideInput wide;
@@ -59,6 +66,7 @@ public class QueueCommands {
   @Inject private MessageEncryption encryption;
   @Inject private DeliveryTokens tokens;
   @Inject private QueueStore store;
+  @Inject private TimerStore timers;
   @Inject private Clock clock;
 
   /** Returns a command that sends messages. */
@@ -179,6 +187,30 @@ public class QueueCommands {
       items = items(caller, queue, deliveries);
     }
     return new SettleCommand(queue, settlement, false, items, replay);
+  }
+
+  /**
+   * Returns commands that end the leases of a dead holder, each as a failed attempt.
+   *
+   * @param until no lease of the holder ends later
+   */
+  public List<? extends Command<?>> expireLeases(long queueId, String holder, Instant until) {
+    List<SettleCommand.Item> items =
+        timers.leased(queueId, until).stream()
+            .filter(message -> message.status().holder().equals(holder) && !message.isMarked())
+            .map(message -> new DeliveryTokens.Content(message.key(), message.fence()))
+            .distinct()
+            .map(token -> new SettleCommand.Item(token, EXPIRY, null))
+            .toList();
+    return store.entries(List.of(queueId)).stream()
+        .flatMap(
+            queue ->
+                Parts.of(items, MAX_ITEMS).stream()
+                    .map(
+                        part ->
+                            new SettleCommand(
+                                queue, Settlement.NACK, false, part, Optional.empty())))
+        .toList();
   }
 
   private List<SettleCommand.Item> items(

@@ -174,18 +174,23 @@ public class QueueService {
    */
   public CompletionStage<Attempt> attempt(
       ReceiveCommand command, Supplier<ReceiveCommand> again, WaitingClient client, Lull lull) {
-    return run(command.forClient(client::isThere, 0), lull)
+    return run(forClient(command, client, 0), lull)
         .thenCompose(
             first ->
                 large.orAgain(
                     first,
                     client,
-                    memory -> run(again.get().forClient(client::isThere, memory), Lull.NONE)));
+                    memory -> run(forClient(again.get(), client, memory), Lull.NONE)));
   }
 
   public ReceivedPage page(Attempt attempt) {
     return new ReceivedPage(
         commands.deliveries(attempt.command(), attempt.received()), attempt.received().leased());
+  }
+
+  private static ReceiveCommand forClient(
+      ReceiveCommand command, WaitingClient client, int memory) {
+    return client.holder().map(command::heldBy).orElse(command).forClient(client::isThere, memory);
   }
 
   private CompletionStage<Attempt> run(ReceiveCommand command, Lull lull) {

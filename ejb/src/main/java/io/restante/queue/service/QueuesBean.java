@@ -8,6 +8,7 @@ import io.restante.command.Command;
 import io.restante.command.CommandTransaction;
 import io.restante.database.RefusedBeforeStart;
 import io.restante.database.TransactionRetry;
+import io.restante.database.pool.OnCallersConnection;
 import io.restante.installation.RefusedWhileRestored;
 import io.restante.pipeline.Decision;
 import io.restante.queue.Delivery;
@@ -43,7 +44,7 @@ import java.util.function.Supplier;
  */
 @Stateless
 @TransactionAttribute(TransactionAttributeType.SUPPORTS)
-@Interceptors({RefusedBeforeStart.class, RefusedWhileRestored.class})
+@Interceptors({RefusedBeforeStart.class, RefusedWhileRestored.class, OnCallersConnection.class})
 public class QueuesBean implements Queues {
   @Inject private QueueCommands commands;
   @Inject private CommandTransaction transaction;

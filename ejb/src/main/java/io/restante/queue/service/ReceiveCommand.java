@@ -30,6 +30,7 @@ import java.util.function.BooleanSupplier;
  * @param present returns false if the client has disconnected. Then no message is leased
  * @param memory see {@link PageLimit}
  * @param candidates null unless the request has a selector
+ * @param holder what the leases store as their holder: usually {@code principalId}
  */
 public record ReceiveCommand(
     QueueEntry queue,
@@ -40,7 +41,8 @@ public record ReceiveCommand(
     Protection hidden,
     BooleanSupplier present,
     int memory,
-    Candidates candidates)
+    Candidates candidates,
+    String holder)
     implements Command<ReceiveCommand.Received> {
 
   ReceiveCommand(
@@ -49,24 +51,49 @@ public record ReceiveCommand(
       ReceiveRequest request,
       boolean waits,
       Protection hidden) {
-    this(queue, principalId, request, waits, false, hidden, () -> true, PageLimit.OWN_MEMORY, null);
+    this(
+        queue,
+        principalId,
+        request,
+        waits,
+        false,
+        hidden,
+        () -> true,
+        PageLimit.OWN_MEMORY,
+        null,
+        principalId);
   }
 
   /** Returns the receive of a forward. The caller checks the grants. */
   public static ReceiveCommand ofForward(QueueEntry queue, Caller runsAs, ReceiveRequest request) {
     return new ReceiveCommand(
-        queue, runsAs.principalId(), request, true, true, Protection.NONE, () -> true, 0, null);
+        queue,
+        runsAs.principalId(),
+        request,
+        true,
+        true,
+        Protection.NONE,
+        () -> true,
+        0,
+        null,
+        runsAs.principalId());
   }
 
   /** Returns this receive for a client that may disconnect, and has memory for some bytes. */
   public ReceiveCommand forClient(BooleanSupplier isPresent, int bytes) {
     return new ReceiveCommand(
-        queue, principalId, request, waits, forwards, hidden, isPresent, bytes, candidates);
+        queue, principalId, request, waits, forwards, hidden, isPresent, bytes, candidates, holder);
+  }
+
+  /** Returns this command with another holder of its leases than the principal. */
+  ReceiveCommand heldBy(String other) {
+    return new ReceiveCommand(
+        queue, principalId, request, waits, forwards, hidden, present, memory, candidates, other);
   }
 
   public ReceiveCommand among(Candidates found) {
     return new ReceiveCommand(
-        queue, principalId, request, waits, forwards, hidden, present, memory, found);
+        queue, principalId, request, waits, forwards, hidden, present, memory, found, holder);
   }
 
   /**
@@ -205,10 +232,10 @@ public record ReceiveCommand(
 
   private QueueReceives.Page lease(LockedQueues queues, LockedQueue locked) {
     return candidates == null
-        ? queues.receives(locked).receive(limit(), principalId, forwards)
+        ? queues.receives(locked).receive(limit(), holder, forwards)
         : queues
             .selectedLeases(locked)
-            .receive(new SelectedLeases.Wanted(candidates, limit(), principalId));
+            .receive(new SelectedLeases.Wanted(candidates, limit(), holder));
   }
 
   private static Instant next(LockedQueue locked, QueueReceives.Page page) {

@@ -3,6 +3,7 @@ package io.restante.queue.store;
 import io.restante.database.Row;
 import io.restante.database.Sql;
 import io.restante.queue.message.QueueMessage;
+import io.restante.resource.HolderStore;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
@@ -58,7 +59,8 @@ public class MessageListStore {
               + " WHERE m.queue_id = ? AND m.sequence > ? AND m.sequence <= ?"
               + " AND (? IS NULL OR IF(m.marked_at IS NULL, m.state, 3) = ?)"
               + " AND (? IS NULL OR m.ordering_key = ?)"
-              + " AND (? IS NULL OR m.state = 2 AND m.marked_at IS NULL AND m.holder = ?)"
+              + " AND (? IS NULL OR m.state = 2 AND m.marked_at IS NULL"
+              + " AND (m.holder = ? OR m.holder IN (%s)))".formatted(HolderStore.OF_PRINCIPAL)
               + " AND (? IS NULL OR m.reason = ?)"
               + " ORDER BY m.sequence LIMIT ?");
 
@@ -149,6 +151,7 @@ public class MessageListStore {
               state,
               filter.orderingKey(),
               filter.orderingKey(),
+              filter.holder(),
               filter.holder(),
               filter.holder(),
               filter.reason(),

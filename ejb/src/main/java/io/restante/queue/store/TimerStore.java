@@ -3,6 +3,7 @@ package io.restante.queue.store;
 import io.restante.database.JsonList;
 import io.restante.database.Row;
 import io.restante.database.Sql;
+import io.restante.queue.MessageState;
 import io.restante.queue.message.MessageKey;
 import io.restante.queue.message.QueueMessage;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -56,6 +57,9 @@ public class TimerStore {
   private static final int FEW_TIMERS = 8;
 
   private static final int FEW_MESSAGES = 64;
+
+  /** The most timers, and the most messages of each, that a search for leases reads. */
+  private static final int MOST_LEASED = 20_000;
 
   private static final UnionAll FIRST_TIMERS =
       new UnionAll(
@@ -121,25 +125,9 @@ public class TimerStore {
     if (timers.isEmpty()) {
       return new Due(List.of(), next(queueId, now), true);
     }
-    List<QueueMessage> found =
-        new ArrayList<>(
-            messages.messages(
-                timers.stream()
-                    .filter(MessageTimer::isForOne)
-                    .map(timer -> new MessageKey(queueId, timer.first()))
-                    .distinct()
-                    .toList()));
+    List<QueueMessage> found = ofSingleTimers(queueId, timers);
     for (MessageTimer range : MessageTimer.ranges(timers)) {
-      List<QueueMessage> due =
-          DUE_MESSAGES.list(
-              entities,
-              MessageStore::message,
-              queueId,
-              range.first(),
-              range.last(),
-              now,
-              now,
-              limit);
+      List<QueueMessage> due = dueIn(range, now, limit);
       found.addAll(due);
       if (due.size() == limit) {
         return new Due(sorted(found), first, false);
@@ -181,6 +169,37 @@ public class TimerStore {
         (queueId, time) ->
             all.put(queueId, new Due(sorted(found.getOrDefault(queueId, List.of())), time, true)));
     return all;
+  }
+
+  /** Returns the leased messages whose leases end up to a time. Takes no lock. */
+  public List<QueueMessage> leased(long queueId, Instant until) {
+    List<MessageTimer> timers =
+        DUE.list(entities, TimerStore::timer, queueId, Instant.EPOCH, until, MOST_LEASED);
+    List<QueueMessage> found = ofSingleTimers(queueId, timers);
+    MessageTimer.ranges(timers).forEach(range -> found.addAll(dueIn(range, until, MOST_LEASED)));
+    return found.stream().filter(message -> message.state() == MessageState.LEASED).toList();
+  }
+
+  private List<QueueMessage> ofSingleTimers(long queueId, List<MessageTimer> timers) {
+    return new ArrayList<>(
+        messages.messages(
+            timers.stream()
+                .filter(MessageTimer::isForOne)
+                .map(timer -> new MessageKey(queueId, timer.first()))
+                .distinct()
+                .toList()));
+  }
+
+  private List<QueueMessage> dueIn(MessageTimer range, Instant now, int limit) {
+    return DUE_MESSAGES.list(
+        entities,
+        MessageStore::message,
+        range.queueId(),
+        range.first(),
+        range.last(),
+        now,
+        now,
+        limit);
   }
 
   /** Returns the first timers of queues, the earliest first. */

@@ -6,6 +6,7 @@ import io.restante.command.AllItems;
 import io.restante.command.CommandTransaction;
 import io.restante.database.RefusedBeforeStart;
 import io.restante.database.TransactionRetry;
+import io.restante.database.pool.OnCallersConnection;
 import io.restante.installation.RefusedWhileRestored;
 import io.restante.record.RecordAddress;
 import io.restante.record.Records;
@@ -25,7 +26,7 @@ import java.util.Optional;
  */
 @Stateless
 @TransactionAttribute(TransactionAttributeType.SUPPORTS)
-@Interceptors({RefusedBeforeStart.class, RefusedWhileRestored.class})
+@Interceptors({RefusedBeforeStart.class, RefusedWhileRestored.class, OnCallersConnection.class})
 public class RecordsBean implements Records {
   @Inject private RecordService records;
   @Inject private CommandTransaction transaction;

@@ -10,6 +10,7 @@ import io.restante.command.AllItems;
 import io.restante.command.CommandTransaction;
 import io.restante.database.RefusedBeforeStart;
 import io.restante.database.TransactionRetry;
+import io.restante.database.pool.OnCallersConnection;
 import io.restante.installation.RefusedWhileRestored;
 import io.restante.saga.SagaAddress;
 import io.restante.saga.SagaChange;
@@ -30,7 +31,7 @@ import java.util.Optional;
  */
 @Stateless
 @TransactionAttribute(TransactionAttributeType.SUPPORTS)
-@Interceptors({RefusedBeforeStart.class, RefusedWhileRestored.class})
+@Interceptors({RefusedBeforeStart.class, RefusedWhileRestored.class, OnCallersConnection.class})
 public class SagasBean implements Sagas {
   @Inject private AccessControl access;
   @Inject private SagaCommands commands;

@@ -5,6 +5,7 @@ import io.restante.access.Capability;
 import io.restante.access.service.AccessControl;
 import io.restante.database.RefusedBeforeStart;
 import io.restante.database.TransactionRetry;
+import io.restante.database.pool.OnCallersConnection;
 import io.restante.error.NotFoundException;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Times;
@@ -27,7 +28,7 @@ import java.util.Optional;
 /** The session bean for applications on the server. */
 @Stateless
 @TransactionAttribute(TransactionAttributeType.SUPPORTS)
-@Interceptors({RefusedBeforeStart.class, RefusedWhileRestored.class})
+@Interceptors({RefusedBeforeStart.class, RefusedWhileRestored.class, OnCallersConnection.class})
 public class SchedulesBean implements Schedules {
   private static final int MAX_OCCURRENCES = 100;
 

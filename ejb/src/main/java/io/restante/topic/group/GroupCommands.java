@@ -5,9 +5,11 @@ import io.restante.access.Capability;
 import io.restante.access.Protection;
 import io.restante.access.service.AccessControl;
 import io.restante.body.ProtectedContent;
+import io.restante.command.Command;
 import io.restante.command.ItemsCommand;
 import io.restante.error.ValidationFailedException;
 import io.restante.idempotency.StoredReplay;
+import io.restante.list.Parts;
 import io.restante.pipeline.Decision;
 import io.restante.queue.DeliveryPage;
 import io.restante.queue.DeliverySettlement;
@@ -18,6 +20,9 @@ import io.restante.queue.message.PageLimit;
 import io.restante.topic.EventDelivery;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.group.store.GroupEntry;
+import io.restante.topic.group.store.GroupStore;
+import io.restante.topic.group.store.UnfinishedEvent;
+import io.restante.topic.group.store.UnfinishedStore;
 import io.restante.topic.store.RedactedEvents;
 import io.restante.topic.store.TopicDirectory;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -36,6 +41,8 @@ public class GroupCommands {
   @Inject private ProtectedContent protectedContent;
   @Inject private GroupDirectory directory;
   @Inject private GroupTokens tokens;
+  @Inject private GroupStore store;
+  @Inject private UnfinishedStore unfinished;
 
   /** Returns a command that acknowledges a delivery. */
   public ItemsCommand<MessageState> acknowledge(
@@ -104,7 +111,31 @@ public class GroupCommands {
         waits,
         present,
         excluded,
-        PageLimit.OWN_MEMORY);
+        PageLimit.OWN_MEMORY,
+        caller.principalId());
+  }
+
+  /** Returns commands that end the leases of a dead holder, each as a failed attempt. */
+  public List<? extends Command<?>> expireLeases(long groupId, String holder) {
+    List<UnfinishedEvent> held = unfinished.heldBy(groupId, holder);
+    if (held.isEmpty()) {
+      return List.of();
+    }
+    long generation = store.read(groupId).progress().generation();
+    List<SettleEventsCommand.Item> items =
+        held.stream()
+            .map(event -> new GroupTokens.Content(event.position(), event.fence(), generation))
+            .map(token -> new SettleEventsCommand.Item(token, LockedGroup.EXPIRY, null))
+            .toList();
+    return store.entries(List.of(groupId)).stream()
+        .flatMap(
+            group ->
+                Parts.of(items, MAX_ITEMS).stream()
+                    .map(
+                        part ->
+                            new SettleEventsCommand(
+                                group, Settlement.NACK, false, part, Optional.empty())))
+        .toList();
   }
 
   /** Returns the token for all deliveries of a receive, or null if it has none. */

@@ -178,13 +178,15 @@ public class GroupService {
     }
     Supplier<ReceiveEventsCommand> checked =
         () ->
-            commands.receive(
-                poll.caller(),
-                poll.group(),
-                poll.request(),
-                waits,
-                poll.client()::isThere,
-                excluded);
+            commands
+                .receive(
+                    poll.caller(),
+                    poll.group(),
+                    poll.request(),
+                    waits,
+                    poll.client()::isThere,
+                    excluded)
+                .heldBy(poll.client().holder().orElse(poll.caller().principalId()));
     ReceiveEventsCommand first = checked.get().withMemory(0);
     Listeners listeners = new Listeners(first.group());
     return CompletableFuture.completedStage(first)

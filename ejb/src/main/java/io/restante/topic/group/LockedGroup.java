@@ -34,7 +34,7 @@ public final class LockedGroup {
   private static final String EXHAUSTED = "ATTEMPTS_EXHAUSTED";
 
   /** A lease that expires counts as a nack without arguments. */
-  private static final DeliverySettlement EXPIRY = DeliverySettlement.of("expired");
+  static final DeliverySettlement EXPIRY = DeliverySettlement.of("expired");
 
   /** Receives without events store their time only this often, so most of them write nothing. */
   private static final Duration RECEIVE_PRECISION = Duration.ofSeconds(10);

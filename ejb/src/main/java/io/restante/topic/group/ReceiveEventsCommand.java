@@ -32,6 +32,7 @@ import java.util.stream.Collectors;
  * @param present returns false if the client has disconnected. Then no event is leased
  * @param excluded events that were examined while the caller waited, or null
  * @param memory see {@link PageLimit}
+ * @param holder what the leases store as their holder: usually {@code principalId}
  */
 record ReceiveEventsCommand(
     GroupEntry group,
@@ -41,7 +42,8 @@ record ReceiveEventsCommand(
     boolean waits,
     BooleanSupplier present,
     Excluded excluded,
-    int memory)
+    int memory,
+    String holder)
     implements Command<ReceiveEventsCommand.Received> {
   /**
    * The result of a receive.
@@ -61,7 +63,13 @@ record ReceiveEventsCommand(
 
   ReceiveEventsCommand withMemory(int bytes) {
     return new ReceiveEventsCommand(
-        group, principalId, request, hidden, waits, present, excluded, bytes);
+        group, principalId, request, hidden, waits, present, excluded, bytes, holder);
+  }
+
+  /** Returns this command with another holder of its leases than the principal. */
+  ReceiveEventsCommand heldBy(String other) {
+    return new ReceiveEventsCommand(
+        group, principalId, request, hidden, waits, present, excluded, memory, other);
   }
 
   @Override
@@ -110,7 +118,7 @@ record ReceiveEventsCommand(
       groups.skip(locked, excluded);
     }
     EventReceive.Page page =
-        new EventReceive(groups, locked, principalId, new PageLimit(request, memory)).run();
+        new EventReceive(groups, locked, holder, new PageLimit(request, memory)).run();
     if (!page.leased().isEmpty()) {
       key().map(key -> stored(key, page, locked.now())).ifPresent(groups.storedReceives()::add);
     }

@@ -20,7 +20,7 @@ import java.util.Optional;
  * A command that settles deliveries of one group. Each has its own result. The answer is always
  * stored for retries, because settled leases would be stale in a second run.
  *
- * @param postpones whether a release has the delay of its item. Only pushes release in this way
+ * @param postpones whether a release has the delay of its item. Only pushes and beans release so
  */
 record SettleEventsCommand(
     GroupEntry group,

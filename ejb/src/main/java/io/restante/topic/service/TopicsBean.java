@@ -7,6 +7,7 @@ import io.restante.command.CommandTransaction;
 import io.restante.command.DeferredCommands;
 import io.restante.database.RefusedBeforeStart;
 import io.restante.database.TransactionRetry;
+import io.restante.database.pool.OnCallersConnection;
 import io.restante.installation.RefusedWhileRestored;
 import io.restante.pipeline.Decision;
 import io.restante.queue.DeliveryPage;
@@ -38,7 +39,7 @@ import java.util.Optional;
  */
 @Stateless
 @TransactionAttribute(TransactionAttributeType.SUPPORTS)
-@Interceptors({RefusedBeforeStart.class, RefusedWhileRestored.class})
+@Interceptors({RefusedBeforeStart.class, RefusedWhileRestored.class, OnCallersConnection.class})
 public class TopicsBean implements Topics {
   @Inject private TopicCommands commands;
   @Inject private TopicReader reader;

@@ -2,6 +2,7 @@ package io.restante.topic.stream;
 
 import com.github.benmanes.caffeine.cache.AsyncCache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import io.restante.config.HeapShare;
 import io.restante.notification.LongPolls;
 import io.restante.notification.StreamLimits;
 import io.restante.resource.ResourceId;
@@ -33,7 +34,7 @@ class SharedPages {
   static final int PAGE_BYTES = 256 << 10;
 
   private static final Duration KEPT = Duration.ofSeconds(10);
-  private static final int KEPT_CHARACTERS = 8 << 20;
+  private static final long KEPT_CHARACTERS = HeapShare.STREAMS.bytes() / Character.BYTES;
 
   /** The estimated size of an event without payload and headers. */
   private static final int EVENT_OVERHEAD = 512;

@@ -44,7 +44,8 @@ public class BeanResource {
       int slots,
       int slotsInUse,
       String lastError,
-      Instant lastErrorAt) {
+      Instant lastErrorAt,
+      int stuckDeliveries) {
 
     static BeanView of(BeanReport report) {
       return new BeanView(
@@ -54,7 +55,8 @@ public class BeanResource {
           report.slots(),
           report.slotsInUse(),
           report.lastError(),
-          report.lastErrorAt());
+          report.lastErrorAt(),
+          report.stuckDeliveries());
     }
   }
 

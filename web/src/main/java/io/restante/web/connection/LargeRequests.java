@@ -2,6 +2,7 @@ package io.restante.web.connection;
 
 import io.restante.body.Allowance;
 import io.restante.body.LargeMessages;
+import io.restante.config.HeapShare;
 import io.restante.queue.QueuePolicy;
 import io.undertow.server.Connectors;
 import io.undertow.server.HttpHandler;
@@ -26,7 +27,7 @@ final class LargeRequests implements HttpHandler {
   private static final Pattern BATCH =
       Pattern.compile("/v1/domains/[^/]+/(messages|events|commands)");
 
-  private final Allowance turns = LargeMessages.newAllowance();
+  private final Allowance turns = LargeMessages.newAllowance(HeapShare.LARGE_INCOMING);
   private final HttpHandler next;
 
   LargeRequests(HttpHandler next) {

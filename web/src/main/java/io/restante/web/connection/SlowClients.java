@@ -1,5 +1,6 @@
 package io.restante.web.connection;
 
+import io.restante.config.HeapShare;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.undertow.server.HttpServerExchange;
@@ -26,15 +27,12 @@ public final class SlowClients implements ServletExtension {
   /** A batch up to this size does not wait for the memory for large messages. */
   public static final int USUAL_BATCH = 8 << 20;
 
-  /** Slow clients can use an eighth of the heap. */
-  private static final int SHARE = 8;
-
   private static final AttachmentKey<ClientMemory> MEMORY =
       AttachmentKey.create(ClientMemory.class);
 
   @Override
   public void handleDeployment(DeploymentInfo deployment, ServletContext context) {
-    ClientMemory memory = new ClientMemory(Runtime.getRuntime().maxMemory() / SHARE);
+    ClientMemory memory = new ClientMemory(HeapShare.HTTP.bytes());
     deployment.addInitialHandlerChainWrapper(
         next ->
             new LargeRequests(

@@ -3,6 +3,7 @@ package io.restante.web.queue;
 import io.restante.queue.administration.QueueDescription;
 import io.restante.resource.ResourceLists;
 import io.restante.web.call.Call;
+import io.restante.web.compatibility.HasSettings;
 import io.restante.web.request.ListParameters;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -19,6 +20,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @ApplicationScoped
 @Produces(MediaType.APPLICATION_JSON)
 @Tag(name = "Queues")
+@HasSettings
 public class QueueListResource {
   @Inject private ResourceLists lists;
   @Inject private QueueDescription kind;

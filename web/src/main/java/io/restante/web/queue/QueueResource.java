@@ -10,6 +10,7 @@ import io.restante.queue.administration.QueueAdministration;
 import io.restante.queue.diagnosis.FailingSenders;
 import io.restante.resource.Change;
 import io.restante.web.call.QueueCall;
+import io.restante.web.compatibility.HasSettings;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Responses;
 import io.restante.web.idempotency.Writes;
@@ -41,6 +42,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @ApplicationScoped
 @Produces(MediaType.APPLICATION_JSON)
 @Tag(name = "Queues")
+@HasSettings
 public class QueueResource {
   @Inject private QueueAdministration queues;
   @Inject private FailingSenders senders;

@@ -15,6 +15,7 @@ import io.restante.resource.Change;
 import io.restante.resource.ResourceLists;
 import io.restante.resource.ResourcePage;
 import io.restante.resource.ResourceQuery;
+import io.restante.resource.Temporary;
 import io.restante.topic.EventFilter;
 import io.restante.topic.EventStatus;
 import io.restante.topic.GroupAddress;
@@ -46,6 +47,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import org.jboss.logging.Logger;
 
 /**
  * The administration of groups. Each change locks the counters of the topic, and then the progress
@@ -53,6 +55,8 @@ import java.util.function.UnaryOperator;
  */
 @Stateless
 public class GroupAdministration {
+  private static final Logger LOG = Logger.getLogger(GroupAdministration.class);
+
   @Inject private GroupStore store;
   @Inject private UnfinishedStore unfinished;
   @Inject private DeadEventStore dead;
@@ -311,6 +315,7 @@ public class GroupAdministration {
 
   /** Deletes a group whose progress is locked. The caller checks the grants, and audits. */
   public void remove(GroupEntry entry) {
+    warnOfUnfinishedEvents(entry);
     List<UnfinishedEvent.Key> deadLetters =
         dead.page(entry.id(), 0, null, true, Integer.MAX_VALUE).stream()
             .map(event -> new UnfinishedEvent.Key(entry.id(), event.position()))
@@ -318,6 +323,25 @@ public class GroupAdministration {
     store.delete(entry.id());
     dead.deleteRemoved(entry.topicId(), deadLetters);
     directory.forget(entry.address());
+  }
+
+  /** A temporary group is expected to end with its events. */
+  private void warnOfUnfinishedEvents(GroupEntry entry) {
+    GroupAddress address = entry.address();
+    if (address.group().startsWith(Temporary.PREFIX)) {
+      return;
+    }
+    StoredGroup group = store.read(entry.id());
+    long unread = group.nextPosition() - 1 - group.progress().window().issued();
+    if (unread + group.progress().unfinished() > 0) {
+      LOG.warnf(
+          "The group %s of the topic %s in the domain %s is deleted with %d unfinished and %d unread events.",
+          address.group(),
+          address.topic().topic(),
+          address.domain(),
+          group.progress().unfinished(),
+          unread);
+    }
   }
 
   /** Returns the position after which a group begins. */

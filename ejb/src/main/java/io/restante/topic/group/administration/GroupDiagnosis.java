@@ -1,6 +1,7 @@
 package io.restante.topic.group.administration;
 
 import io.restante.error.NotFoundException;
+import io.restante.resource.HolderStore;
 import io.restante.topic.EventFilter;
 import io.restante.topic.EventStatus;
 import io.restante.topic.EventStatus.EventState;
@@ -50,6 +51,7 @@ class GroupDiagnosis {
   @Inject private EventStore events;
   @Inject private EventEncryption encryption;
   @Inject private TopicStore topics;
+  @Inject private HolderStore holders;
   @Inject private Clock clock;
 
   GroupState state(TopicAddress topic, StoredGroup stored) {
@@ -227,7 +229,12 @@ class GroupDiagnosis {
         : event.state()) {
       case READY -> EventStatus.of(position, EventState.READY);
       case LEASED ->
-          new EventStatus(position, EventState.LEASED, event.holder(), event.dueAt(), null);
+          new EventStatus(
+              position,
+              EventState.LEASED,
+              holders.principalOf(event.holder()),
+              event.dueAt(),
+              null);
       case SCHEDULED -> new EventStatus(position, EventState.SCHEDULED, null, event.dueAt(), null);
       case WAITING ->
           new EventStatus(

@@ -93,6 +93,11 @@ public class UnfinishedStore {
   private static final Sql SCHEDULED =
       new Sql(BY_DUE + " AND d.due_at > ? AND d.state = 0 ORDER BY d.due_at LIMIT 1");
 
+  private static final Sql HELD =
+      new Sql(
+          BY_DUE
+              + " AND d.due_at IS NOT NULL AND d.state = 2 AND d.holder = ? ORDER BY d.position");
+
   private static final BulkInsert<EventRange> INSERT =
       BulkInsert.into("topic_delivery", EventRange.COLUMNS, EventRange::bindTo);
 
@@ -198,6 +203,12 @@ public class UnfinishedStore {
   /** Returns the event whose delay ends next. */
   public Optional<UnfinishedEvent> scheduled(long groupId, Instant now) {
     return first(SCHEDULED, groupId, now);
+  }
+
+  /** Returns the events that a holder has leased, by position. */
+  public List<UnfinishedEvent> heldBy(long groupId, String holder) {
+    return EventRange.events(
+        HELD.list(entities, EventRange::read, groupId, holder), Integer.MAX_VALUE);
   }
 
   /** Returns a dead letter that keeps the group paused. */

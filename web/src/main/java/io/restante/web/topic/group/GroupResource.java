@@ -13,6 +13,7 @@ import io.restante.topic.group.administration.GroupAdministration;
 import io.restante.topic.group.administration.ReplaySelection;
 import io.restante.topic.group.administration.Replayed;
 import io.restante.web.call.GroupCall;
+import io.restante.web.compatibility.HasSettings;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Responses;
 import io.restante.web.idempotency.Writes;
@@ -44,6 +45,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @ApplicationScoped
 @Produces(MediaType.APPLICATION_JSON)
 @Tag(name = "Consumer groups")
+@HasSettings
 public class GroupResource {
   @Inject private GroupAdministration groups;
   @Inject private Writes writes;

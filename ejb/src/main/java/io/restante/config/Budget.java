@@ -1,24 +1,38 @@
-package io.restante.amqp;
+package io.restante.config;
 
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Bytes that the connections of a node share. */
+/** Bytes that several users share. A budget may be a part of a larger one. */
 public final class Budget {
   private final long limit;
+  private final Budget whole;
   private final AtomicLong used = new AtomicLong();
 
   public Budget(long limit) {
+    this(limit, null);
+  }
+
+  private Budget(long limit, Budget whole) {
     this.limit = limit;
+    this.whole = whole;
+  }
+
+  /** Returns a budget with its own limit, whose bytes also count in this one. */
+  public Budget part(long limitOfPart) {
+    return new Budget(limitOfPart, this);
   }
 
   /** Counts bytes that exist already. A negative number frees them. */
   public void add(long bytes) {
     used.addAndGet(bytes);
+    if (whole != null) {
+      whole.add(bytes);
+    }
   }
 
   /** Counts bytes if they fit. Returns false if they do not. */
   public boolean take(long bytes) {
-    if (used.addAndGet(bytes) <= limit) {
+    if (used.addAndGet(bytes) <= limit && (whole == null || whole.take(bytes))) {
       return true;
     }
     used.addAndGet(-bytes);

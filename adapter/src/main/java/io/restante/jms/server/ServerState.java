@@ -1,0 +1,96 @@
+package io.restante.jms.server;
+
+import io.restante.jms.spi.Refusal;
+import java.lang.management.ManagementFactory;
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+import javax.management.JMException;
+import javax.management.MBeanServer;
+import javax.management.NotificationListener;
+import javax.management.ObjectName;
+import org.jboss.logging.Logger;
+
+/** The state of WildFly. Its management model cannot be read during a start, but this MBean can. */
+public final class ServerState {
+  private static final Logger LOG = Logger.getLogger(ServerState.class);
+  private static final String MBEAN = "jboss.root:type=state";
+
+  /** Well below the five minutes after which WildFly gives up a deployment. */
+  private static final Duration LONGEST_START = Duration.ofMinutes(2);
+
+  private static final Duration NEXT_ATTEMPT = Duration.ofMillis(100);
+  private static final Set<String> LEAVING = Set.of("pre-suspend", "suspending", "stopping");
+
+  private static volatile long startedAt = System.nanoTime();
+
+  private ServerState() {}
+
+  /** Notes the start of the adapter, which is a part of each start and reload of the server. */
+  public static void adapterStarts() {
+    startedAt = System.nanoTime();
+  }
+
+  /**
+   * Runs a call of an application. While the server starts, repeats it until Restante is available,
+   * because the server deploys Restante and the applications in no order. All calls of one start
+   * share one limit.
+   */
+  public static <T> T afterStart(Supplier<T> call) {
+    while (true) {
+      try {
+        return call.get();
+      } catch (Refusal refusal) {
+        if (!refusal.code().equals(Refusal.UNAVAILABLE)
+            || System.nanoTime() - startedAt > LONGEST_START.toNanos()
+            || Thread.currentThread().isInterrupted()
+            || !read("ProcessState").equals("starting")) {
+          throw refusal;
+        }
+        LockSupport.parkNanos(NEXT_ATTEMPT.toNanos());
+      }
+    }
+  }
+
+  /** Returns true if the server is deactivating all beans, for a suspension or a stop. */
+  public static boolean isLeaving() {
+    return LEAVING.contains(read("RunningState"));
+  }
+
+  /** Runs a task when the server has drained, and begins to stop. Returns what cancels this. */
+  public static Runnable onStop(Runnable task) {
+    MBeanServer server = ManagementFactory.getPlatformMBeanServer();
+    NotificationListener listener =
+        (notification, nothing) -> {
+          if (read("ProcessState").equals("stopping")) {
+            task.run();
+          }
+        };
+    orLog(() -> server.addNotificationListener(new ObjectName(MBEAN), listener, null, null));
+    return () -> orLog(() -> server.removeNotificationListener(new ObjectName(MBEAN), listener));
+  }
+
+  private static String read(String attribute) {
+    try {
+      return String.valueOf(
+          ManagementFactory.getPlatformMBeanServer()
+              .getAttribute(new ObjectName(MBEAN), attribute));
+    } catch (JMException missing) {
+      LOG.debug("The server does not show its state.", missing);
+      return "";
+    }
+  }
+
+  private interface Registration {
+    void run() throws JMException;
+  }
+
+  private static void orLog(Registration registration) {
+    try {
+      registration.run();
+    } catch (JMException missing) {
+      LOG.debug("The server does not show its state.", missing);
+    }
+  }
+}

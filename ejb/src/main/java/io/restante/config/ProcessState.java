@@ -1,0 +1,52 @@
+package io.restante.config;
+
+import java.lang.management.ManagementFactory;
+import javax.management.JMException;
+import javax.management.MBeanServer;
+import javax.management.NotificationListener;
+import javax.management.ObjectName;
+import org.jboss.logging.Logger;
+
+/**
+ * Whether WildFly starts or stops. The resource adapter reads the same MBean with its own class.
+ */
+public final class ProcessState {
+  private static final Logger LOG = Logger.getLogger(ProcessState.class);
+  private static final String MBEAN = "jboss.root:type=state";
+
+  private ProcessState() {}
+
+  public static boolean isStarting() {
+    return is("starting");
+  }
+
+  /** Runs a task when the server has drained, and begins to stop. Returns what cancels this. */
+  public static Runnable onStop(Runnable task) {
+    NotificationListener listener =
+        (notification, nothing) -> {
+          if (is("stopping")) {
+            task.run();
+          }
+        };
+    call((server, name) -> server.addNotificationListener(name, listener, null, null));
+    return () -> call((server, name) -> server.removeNotificationListener(name, listener));
+  }
+
+  private static boolean is(String state) {
+    boolean[] answer = {false};
+    call((server, name) -> answer[0] = state.equals(server.getAttribute(name, "ProcessState")));
+    return answer[0];
+  }
+
+  private interface Call {
+    void on(MBeanServer server, ObjectName name) throws JMException;
+  }
+
+  private static void call(Call call) {
+    try {
+      call.on(ManagementFactory.getPlatformMBeanServer(), new ObjectName(MBEAN));
+    } catch (JMException missing) {
+      LOG.debug("The server does not show its state.", missing);
+    }
+  }
+}

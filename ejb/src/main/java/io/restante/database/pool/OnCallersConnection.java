@@ -1,0 +1,15 @@
+package io.restante.database.pool;
+
+import jakarta.interceptor.AroundInvoke;
+import jakarta.interceptor.InvocationContext;
+
+/** Lets a session bean of applications use the connection of their transaction. */
+public class OnCallersConnection {
+  @AroundInvoke
+  Object join(InvocationContext call) throws Exception {
+    if (Pools.hasTransaction()) {
+      Pools.joinCaller();
+    }
+    return call.proceed();
+  }
+}

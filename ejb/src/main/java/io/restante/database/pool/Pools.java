@@ -1,0 +1,81 @@
+package io.restante.database.pool;
+
+import io.restante.database.DriverOptions;
+import jakarta.transaction.TransactionSynchronizationRegistry;
+import java.sql.Connection;
+import java.sql.SQLException;
+import javax.sql.DataSource;
+
+/**
+ * Chooses the pool for each connection of Restante (ADR 61).
+ *
+ * <ul>
+ *   <li>In the transaction of an application, Restante uses the connection that this transaction
+ *       has of {@code RestanteDS}.
+ *   <li>All other work uses {@code RestanteOwnDS}. So applications can neither take the last
+ *       connection of REST, nor wait for a second one of their own pool.
+ * </ul>
+ *
+ * <p>The state is static, because Hibernate creates its {@link PoolsProvider} without CDI. {@link
+ * PoolsStart} sets it.
+ */
+public final class Pools {
+  private static volatile Sources sources;
+  private static volatile boolean ownPoolWorks;
+
+  /**
+   * @param own the same as {@code shared} on a server with earlier scripts
+   */
+  record Sources(
+      DataSource shared, DataSource own, TransactionSynchronizationRegistry transactions) {}
+
+  private Pools() {}
+
+  static void start(Sources ofServer) {
+    sources = ofServer;
+  }
+
+  /**
+   * Checks a connection of {@code RestanteDS}, and returns the own pool. The driver opens the
+   * connections of that pool like the last one of {@code RestanteDS}, so this must come first.
+   */
+  public static DataSource open() throws SQLException {
+    try (Connection connection = sources.shared().getConnection()) {
+      DriverOptions.requireSafe(connection);
+    }
+    ownPoolWorks = true;
+    return sources.own();
+  }
+
+  /**
+   * Notes that the thread's transaction is that of an application. Must be called before Restante
+   * uses the database in it. Takes no connection.
+   */
+  public static CallersConnection joinCaller() {
+    CallersConnection joined = ofCaller();
+    if (joined == null) {
+      joined = new CallersConnection();
+      sources.transactions().putResource(CallersConnection.class, joined);
+    }
+    return joined;
+  }
+
+  /** Returns a connection for the thread's transaction. The caller must close it. */
+  public static Connection connection() throws SQLException {
+    CallersConnection ofCaller = ofCaller();
+    if (ofCaller != null) {
+      return ofCaller.share(sources.shared().getConnection());
+    }
+    return (ownPoolWorks ? sources.own() : sources.shared()).getConnection();
+  }
+
+  static boolean hasTransaction() {
+    return sources.transactions().getTransactionKey() != null;
+  }
+
+  private static CallersConnection ofCaller() {
+    return hasTransaction()
+        ? (CallersConnection) sources.transactions().getResource(CallersConnection.class)
+        : null;
+  }
+}

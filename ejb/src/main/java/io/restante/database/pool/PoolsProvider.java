@@ -1,0 +1,36 @@
+package io.restante.database.pool;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import org.hibernate.engine.jdbc.connections.spi.ConnectionProvider;
+import org.hibernate.service.UnknownUnwrapTypeException;
+
+/** Gives Hibernate the connections of {@link Pools}. {@code persistence.xml} names this class. */
+public final class PoolsProvider implements ConnectionProvider {
+  private static final long serialVersionUID = 1L;
+
+  @Override
+  public Connection getConnection() throws SQLException {
+    return Pools.connection();
+  }
+
+  @Override
+  public void closeConnection(Connection connection) throws SQLException {
+    connection.close();
+  }
+
+  @Override
+  public boolean supportsAggressiveRelease() {
+    return true;
+  }
+
+  @Override
+  public boolean isUnwrappableAs(Class<?> type) {
+    return false;
+  }
+
+  @Override
+  public <T> T unwrap(Class<T> type) {
+    throw new UnknownUnwrapTypeException(type);
+  }
+}

@@ -1,0 +1,2 @@
+/** The two pools of connections: that of applications, and that of Restante's own work. */
+package io.restante.database.pool;

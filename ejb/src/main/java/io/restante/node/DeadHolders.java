@@ -1,0 +1,33 @@
+package io.restante.node;
+
+import io.restante.command.Command;
+import io.restante.queue.service.QueueCommands;
+import io.restante.resource.HolderStore;
+import io.restante.topic.group.GroupCommands;
+import jakarta.ejb.Stateless;
+import jakarta.ejb.TransactionAttribute;
+import jakarta.ejb.TransactionAttributeType;
+import jakarta.inject.Inject;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * Reads the leases of a dead holder. Only the call of a bean returns its connections at its end.
+ */
+@Stateless
+@TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
+public class DeadHolders {
+  @Inject private QueueCommands queues;
+  @Inject private GroupCommands groups;
+
+  /**
+   * Returns the commands that end the leases. Takes no lock.
+   *
+   * @param until no lease of the holder ends later
+   */
+  public List<? extends Command<?>> expireLeases(HolderStore.Holder holder, Instant until) {
+    return holder.queueId() != null
+        ? queues.expireLeases(holder.queueId(), holder.id(), until)
+        : groups.expireLeases(holder.groupId(), holder.id());
+  }
+}

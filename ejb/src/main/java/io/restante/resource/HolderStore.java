@@ -1,0 +1,96 @@
+package io.restante.resource;
+
+import io.restante.database.Row;
+import io.restante.database.Sql;
+import jakarta.ejb.Stateless;
+import jakarta.ejb.TransactionAttribute;
+import jakarta.ejb.TransactionAttributeType;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.PersistenceContext;
+import java.util.List;
+import java.util.UUID;
+
+/**
+ * Table {@code lease_holder}: the ids under which a process leases messages for applications on its
+ * server. A row is committed before its first lease. Each transaction locks only rows of this
+ * table.
+ */
+@Stateless
+public class HolderStore {
+  /** The version of a UUID that is made from a name. The id of a principal has another one. */
+  private static final int FROM_A_NAME = 5;
+
+  /** The holders that stand for the principal {@code ?}. */
+  public static final String OF_PRINCIPAL =
+      "SELECT h.id FROM lease_holder h WHERE h.principal_id = ?";
+
+  private static final Sql INSERT =
+      new Sql(
+          "INSERT IGNORE INTO lease_holder (id, principal_id, queue_id, group_id, server,"
+              + " node_name, node_instance) VALUES (?, ?, ?, ?, ?, ?, ?)");
+  private static final Sql PRINCIPAL =
+      new Sql("SELECT h.principal_id FROM lease_holder h WHERE h.id = ?");
+  private static final Sql EARLIER =
+      new Sql(
+          "SELECT h.id, h.principal_id, h.queue_id, h.group_id FROM lease_holder h"
+              + " WHERE h.server = ? AND h.node_instance <> ?");
+  private static final Sql DELETE = new Sql("DELETE FROM lease_holder WHERE id = ?");
+  private static final Sql FORGOTTEN =
+      new Sql(
+          "SELECT h.id FROM lease_holder h WHERE h.node_name NOT IN (SELECT n.name FROM node n)"
+              + " LIMIT 500");
+
+  @PersistenceContext private EntityManager entities;
+
+  /** A holder of the leases of one principal in one source: a queue or a group. */
+  public record Holder(String id, String principalId, Long queueId, Long groupId) {}
+
+  /**
+   * One run of a node.
+   *
+   * @param server the same for all runs on one server, of which only one can be alive
+   */
+  public record Run(byte[] server, String node, String instance) {}
+
+  @TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
+  public void add(Holder holder, Run run) {
+    INSERT.execute(
+        entities,
+        holder.id(),
+        holder.principalId(),
+        holder.queueId(),
+        holder.groupId(),
+        run.server(),
+        run.node(),
+        run.instance());
+  }
+
+  /** Returns the principal for the holder of a lease, which usually is that principal itself. */
+  @TransactionAttribute(TransactionAttributeType.SUPPORTS)
+  public String principalOf(String holder) {
+    return UUID.fromString(holder).version() == FROM_A_NAME
+        ? PRINCIPAL.list(entities, Row::text, holder).stream().findAny().orElse(holder)
+        : holder;
+  }
+
+  /** Returns the holders of the earlier runs on the same server. Takes no lock. */
+  @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
+  public List<Holder> before(Run run) {
+    return EARLIER.list(
+        entities,
+        row -> new Holder(row.text(), row.text(), row.numberOrNull(), row.numberOrNull()),
+        run.server(),
+        run.instance());
+  }
+
+  @TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
+  public void delete(Holder holder) {
+    DELETE.execute(entities, holder.id());
+  }
+
+  /** Deletes holders of nodes that have not run for a day. */
+  @TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
+  public void deleteForgotten() {
+    FORGOTTEN.list(entities, Row::text).forEach(id -> DELETE.execute(entities, id));
+  }
+}

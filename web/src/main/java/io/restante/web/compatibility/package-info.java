@@ -1,0 +1,2 @@
+/** The answers for clients of earlier releases. */
+package io.restante.web.compatibility;
