@@ -936,6 +936,25 @@
                   </parameter>
                 </configuration>
               </execution>
+              <execution>
+                <id>915ec8f3</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>cmp</goal>
+                </goals>
+                <configuration>
+                  <oldVersion>
+                    <file>
+                      <path>${restante.baselines}/915ec8f3/jars/${project.artifactId}.jar</path>
+                    </file>
+                  </oldVersion>
+                  <parameter>
+                    <includeModules>
+                      <includeModule>restante-(api|inbox-guard|client|sessions|testkit|messaging|spring|junit)</includeModule>
+                    </includeModules>
+                  </parameter>
+                </configuration>
+              </execution>
             </executions>
           </plugin>
         </plugins>

@@ -15,7 +15,7 @@ public record Baseline(String commit) {
   public static final Baseline FORMAT_2 = new Baseline("4842a87");
 
   /** The latest release. */
-  public static final Baseline PREVIOUS = new Baseline("448516b9");
+  public static final Baseline PREVIOUS = new Baseline("915ec8f3");
 
   public static List<Baseline> all() throws IOException {
     try (Stream<Path> entries = Files.list(ROOT)) {

@@ -1,0 +1,68 @@
+package io.restante.test.compatibility.java;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.restante.test.compatibility.Baseline;
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.harness.LiveSettings;
+import io.restante.test.harness.TestServer;
+import io.restante.test.queue.RestQueue;
+import io.restante.test.topic.RestTopic;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The jars of released clients use resources with the settings that the adapter gives them. */
+@Tag("slow")
+class ReleasedClientsIT {
+  private static final Baseline NARROW = new Baseline("448516b9");
+  private static final String SETTING = "restante.earlier-clients";
+
+  @Test
+  void clientOfThePreviousReleaseReadsThem() throws Exception {
+    assertThat(run(Baseline.PREVIOUS)).containsExactly("delay 0", "topics 1", "payload 17");
+  }
+
+  @Test
+  void settingShowsOnlyEarlierClientsTheNearestValues() throws Exception {
+    assertThatThrownBy(() -> run(NARROW)).hasMessageContaining("retryBaseMillis");
+
+    try (LiveSettings settings = TestServer.settings()) {
+      settings.set(SETTING, "true").apply();
+
+      assertThat(run(NARROW)).containsExactly("delay 1", "topics 1", "payload 17");
+      assertThat(new ClientProgram().apply(newDomain())).startsWith("delay 0");
+    }
+  }
+
+  @SuppressWarnings("unchecked") // The class is a ClientProgram of another class loader.
+  private static List<String> run(Baseline release) throws Exception {
+    URL[] classPath = {
+      release.file("jars/restante-api.jar").toUri().toURL(),
+      release.file("jars/restante-client.jar").toUri().toURL(),
+      ClientProgram.class.getProtectionDomain().getCodeSource().getLocation()
+    };
+    try (URLClassLoader jars =
+        new URLClassLoader(classPath, ClassLoader.getPlatformClassLoader())) {
+      Object program = jars.loadClass(ClientProgram.class.getName()).getConstructor().newInstance();
+      return ((UnaryOperator<List<String>>) program).apply(newDomain());
+    }
+  }
+
+  private static List<String> newDomain() {
+    TestDomain domain = TestDomain.newDomain();
+    int large = 2 << 20;
+    RestQueue.named(domain, "orders")
+        .put(Map.of("retryBaseMillis", 0, "payloadLimitBytes", large))
+        .expect(201);
+    RestTopic topic = RestTopic.named(domain, "news");
+    topic.put(Map.of("whenFull", "DROP_FINISHED", "payloadLimitBytes", large)).expect(201);
+    domain.admin().put(topic.path() + "/groups/billing", Map.of("retryBaseMillis", 0)).expect(201);
+    return List.of(TestServer.baseUri().toString(), TestServer.adminToken(), domain.domain());
+  }
+}
