@@ -272,4 +272,19 @@ class IntakeIT extends OnSharedServer {
     assertThat(steps.run(new Step().send(queue, Map.of("payload", large, "times", 70))))
         .isEqualTo("RESOURCE_EXHAUSTED");
   }
+
+  /** Galera does not replicate the lock by which a sender keeps the epoch from ending. */
+  @Test
+  void rowThatIsCommittedAfterTheEndOfItsEpochIsTakenIn() {
+    RestQueue queue = queue(SMALL);
+    String id = steps.leaveInIntake(queue, Map.of("payload", "late"));
+    Rows.change(
+        "UPDATE queue_gate g JOIN queue q ON q.id = g.queue_id SET g.epoch = g.epoch + 1"
+            + " WHERE q.name = ?",
+        queue.name());
+
+    patiently().atMost(Duration.ofSeconds(40)).until(() -> queue.drain().contains(id));
+
+    assertThat(Steps.faults(queue)).isEmpty();
+  }
 }

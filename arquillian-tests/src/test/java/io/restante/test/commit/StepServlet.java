@@ -8,6 +8,7 @@ import io.restante.queue.OutgoingMessage;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.Queues;
 import io.restante.queue.Settlement;
+import io.restante.test.jms.scripted.BeforeTheCommit;
 import io.restante.test.jms.scripted.Gates;
 import jakarta.annotation.Resource;
 import jakarta.ejb.EJB;
@@ -21,7 +22,6 @@ import jakarta.servlet.annotation.WebServlet;
 import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
-import jakarta.transaction.Synchronization;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import jakarta.transaction.UserTransaction;
 import java.io.IOException;
@@ -41,7 +41,7 @@ import javax.sql.DataSource;
 public class StepServlet extends HttpServlet {
   private static final long serialVersionUID = 1L;
 
-  /** The pool has 64 connections, and Restante needs some of them to read grants. */
+  /** More threads would wait longer for one of the 64 connections than the pool allows. */
   private static final Semaphore CONNECTIONS = new Semaphore(52);
 
   @EJB(lookup = "java:global/restante/restante-ejb/QueuesBean!io.restante.queue.Queues")
@@ -122,7 +122,9 @@ public class StepServlet extends HttpServlet {
           queues.enqueue(
               caller, OutgoingMessage.of(queue(call), ids.get(0), call.get("payload").toString()));
       case "rollback" -> registry.setRollbackOnly();
-      default -> registry.registerInterposedSynchronization(new Hang(call.getString("gate")));
+      default ->
+          registry.registerInterposedSynchronization(
+              new BeforeTheCommit(registry, call.getString("gate")));
     }
   }
 
@@ -168,28 +170,5 @@ public class StepServlet extends HttpServlet {
         .map(refusal -> ((RestanteException) refusal).code().name())
         .findFirst()
         .orElse(failure.getClass().getSimpleName());
-  }
-
-  /** Waits between the last statement of Restante and the commit. */
-  private final class Hang implements Synchronization {
-    private final String gate;
-    private int calls;
-
-    Hang(String gate) {
-      this.gate = gate;
-    }
-
-    /** Restante registers itself again once, to be the last. */
-    @Override
-    public void beforeCompletion() {
-      if (++calls < 3) {
-        registry.registerInterposedSynchronization(this);
-      } else {
-        Gates.pass(gate);
-      }
-    }
-
-    @Override
-    public void afterCompletion(int status) {}
   }
 }

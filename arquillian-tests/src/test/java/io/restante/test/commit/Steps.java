@@ -13,6 +13,7 @@ import io.restante.test.harness.Metrics;
 import io.restante.test.harness.OwnServer;
 import io.restante.test.harness.RestClient;
 import io.restante.test.harness.TestServer;
+import io.restante.test.jms.scripted.BeforeTheCommit;
 import io.restante.test.jms.scripted.Gates;
 import io.restante.test.queue.RestQueue;
 import java.sql.Connection;
@@ -51,7 +52,7 @@ public final class Steps implements AutoCloseable {
     this.isShared = isShared;
     management.deploy(
         ShrinkWrap.create(WebArchive.class, name + ".war")
-            .addClasses(StepServlet.class, Gates.class)
+            .addClasses(StepServlet.class, Gates.class, BeforeTheCommit.class)
             .addAsWebInfResource(InsideServer.dependencies(), "jboss-deployment-structure.xml"));
     servlet = RestClient.at(node.rootUri().resolve("/" + name));
     caller = admin.get("/whoami").expect(200).text("principalId");

@@ -89,6 +89,11 @@ final class Books implements AutoCloseable {
     pause = PAUSE;
   }
 
+  /** Raises the load, so that a short event meets many open transactions. */
+  void withoutPauses() {
+    pause = Duration.ZERO;
+  }
+
   long steps() {
     return steps.get();
   }

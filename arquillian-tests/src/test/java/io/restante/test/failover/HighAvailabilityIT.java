@@ -130,6 +130,7 @@ class HighAvailabilityIT {
     String oldSchema = check(1, "schema");
     upgrade(0, Installation.THIS_BUILD);
     patiently().until(() -> check(0, "nodes").equals("1 with an earlier build"));
+    own.admin(0).post(ENABLE_INTAKE, Map.of()).expect(503);
     steps.deployOn(0);
     awaitProgressAfter("the upgrade of the first node");
 
@@ -143,7 +144,6 @@ class HighAvailabilityIT {
     upgrade(1, installation.previousRelease());
     awaitProgressAfter("a start of the previous release beside this build");
     patiently().until(() -> check(0, "nodes").equals("1 with an earlier build"));
-    own.admin(0).post(ENABLE_INTAKE, Map.of()).expect(503);
     awaitWritesAt(1);
 
     upgrade(1, Installation.THIS_BUILD);

@@ -13,7 +13,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** The code blocks of the page about high availability, with the addresses of this machine. */
+/**
+ * The code blocks of a page for operators, usually that about high availability, with the addresses
+ * of this machine.
+ */
 final class Page {
 
   private static final Pattern BLOCK = Pattern.compile("(?s)```\\w+\\n(.*?)```");
@@ -22,7 +25,11 @@ final class Page {
   private final Map<String, String> addresses = new HashMap<>();
 
   Page() throws IOException {
-    text = Files.readString(Path.of("../docs/operations/high-availability.md"));
+    this("high-availability.md");
+  }
+
+  Page(String name) throws IOException {
+    text = Files.readString(Path.of("../docs/operations", name));
   }
 
   /** Replaces a host, port or path of the page in all later blocks. */

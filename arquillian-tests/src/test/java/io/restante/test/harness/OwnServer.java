@@ -20,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.awaitility.Awaitility;
 
@@ -230,6 +231,7 @@ public final class OwnServer implements AutoCloseable {
     private final Map<String, String> environment = new LinkedHashMap<>();
     private final Map<Integer, Path> ears = new LinkedHashMap<>();
     private final List<String> scripts = new ArrayList<>();
+    private final Map<Integer, Consumer<WildFlyServer.Builder>> changes = new LinkedHashMap<>();
     private UnaryOperator<String> databaseUrl = UnaryOperator.identity();
     private final Map<Integer, String> databaseUrls = new LinkedHashMap<>();
     private Distribution databasePrograms = Distribution.current();
@@ -269,6 +271,12 @@ public final class OwnServer implements AutoCloseable {
     /** Applies an optional CLI script to every node. */
     public Builder script(String name) {
       scripts.add(name);
+      return this;
+    }
+
+    /** Changes one node, after all other settings. */
+    public Builder change(int index, Consumer<WildFlyServer.Builder> change) {
+      changes.put(index, change);
       return this;
     }
 
@@ -337,6 +345,7 @@ public final class OwnServer implements AutoCloseable {
       scripts.forEach(node::alsoConfiguredBy);
       properties.forEach(node::property);
       environment.forEach(node::environment);
+      changes.getOrDefault(index, same -> {}).accept(node);
       return node;
     }
   }

@@ -8,8 +8,10 @@ import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Management;
 import io.restante.test.harness.OwnServer;
 import io.restante.test.harness.RestClient;
+import io.restante.test.jms.portable.Announcer;
 import io.restante.test.jms.scripted.ScriptedBean;
 import io.restante.test.queue.RestQueue;
+import java.io.File;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -56,6 +58,8 @@ public final class Application implements AutoCloseable {
   private final StringBuilder beans = new StringBuilder();
   private int count;
   private String attribute = "Required";
+  private boolean isBound;
+  private boolean sendsAtStart;
   private boolean deployed;
 
   public Application(OwnServer own, int node, String name) {
@@ -105,6 +109,18 @@ public final class Application implements AutoCloseable {
     return this;
   }
 
+  /** Names the adapter, for a server whose default is Artemis. */
+  Application boundToRestante() {
+    isBound = true;
+    return this;
+  }
+
+  /** Adds a singleton that sends the text {@code started} to the replies at each start. */
+  Application sendingAtStart() {
+    sendsAtStart = true;
+    return this;
+  }
+
   public Application deploy() {
     String descriptor =
         """
@@ -119,13 +135,21 @@ public final class Application implements AutoCloseable {
         </ejb-jar>
         """
             .formatted(beans, attribute);
+    WebArchive archive =
+        ShrinkWrap.create(WebArchive.class, name + ".war")
+            .addPackage(ScriptedBean.class.getPackage())
+            .addAsResource(PERSISTENCE, "META-INF/persistence.xml")
+            .addAsWebInfResource(EmptyAsset.INSTANCE, "beans.xml")
+            .addAsWebInfResource(new StringAsset(descriptor), "ejb-jar.xml");
+    if (isBound) {
+      archive.addAsWebInfResource(
+          new File("../example/src/main/webapp/WEB-INF/jboss-ejb3.xml"), "jboss-ejb3.xml");
+    }
+    if (sendsAtStart) {
+      archive.addClass(Announcer.class);
+    }
     try (Management management = own.management(node)) {
-      management.deploy(
-          ShrinkWrap.create(WebArchive.class, name + ".war")
-              .addPackage(ScriptedBean.class.getPackage())
-              .addAsResource(PERSISTENCE, "META-INF/persistence.xml")
-              .addAsWebInfResource(EmptyAsset.INSTANCE, "beans.xml")
-              .addAsWebInfResource(new StringAsset(descriptor), "ejb-jar.xml"));
+      management.deploy(archive);
     }
     deployed = true;
     return this;
@@ -258,6 +282,10 @@ public final class Application implements AutoCloseable {
 
   @Override
   public void close() {
+    undeploy();
+  }
+
+  void undeploy() {
     if (deployed) {
       control("/waiting").forEach(this::open);
       try (Management management = own.management(node)) {

@@ -166,8 +166,7 @@ class DeliveriesIT {
     assertParked(application.send("long"), "ROLLBACK", "Data too long");
     assertThat(application.takeReplies()).isEmpty();
     application.replies().put(Map.of("maxStoredMessages", 1)).expect(200);
-    application.replies().enqueue("filler").expect(201);
-    assertParked(application.send("full"), "ROLLBACK", "RESOURCE_EXHAUSTED");
+    assertParked(application.send("twice"), "ROLLBACK", "more than its whole quota");
 
     assertThat(application.rows()).isEmpty();
   }

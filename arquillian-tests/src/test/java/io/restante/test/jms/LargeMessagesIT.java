@@ -11,6 +11,7 @@ import io.restante.test.group.RestGroup;
 import io.restante.test.harness.OnOwnServer;
 import io.restante.test.harness.OwnServer;
 import io.restante.test.harness.Reply;
+import io.restante.test.harness.ServerLog;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.request.Refusals;
 import io.restante.test.topic.RestTopic;
@@ -24,6 +25,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
@@ -33,7 +38,10 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.qpid.jms.JmsConnectionFactory;
@@ -117,6 +125,59 @@ class LargeMessagesIT {
     System.out.println("Large sends that were repeated: " + overloads);
     assertThat(millis.getCount()).isGreaterThan(CLIENTS);
     await().until(() -> large.counter("storedMessages") == 0);
+  }
+
+  /** A lock holds the writes up, so they wait in the pipelines, beside an open transaction. */
+  @Test
+  void largeSharesOfTheHeapAreFilledTogether() throws Exception {
+    ServerLog log = ServerLog.fromNow(own);
+    RestQueue large = RestQueue.in(domain, LARGE);
+    List<Supplier<Reply>> batches = new ArrayList<>();
+    for (int i = 0; i < 4; i++) {
+      String payload = "x".repeat(60_000);
+      Map<String, ?> message =
+          Map.of("queue", RestQueue.in(domain, LARGE).name(), "payload", payload);
+      RestTopic topic = RestTopic.in(domain, Map.of("maxBytes", 4L << 30));
+      batches.add(batch("messages", id -> RestQueue.message(id, message)));
+      batches.add(batch("events", id -> topic.item(id, Map.of("payload", payload))));
+    }
+    String payload = Base64.getEncoder().encodeToString(BYTES);
+    List<Future<Reply>> replies = new ArrayList<>();
+    try (JMSContext jms =
+            factory(own.adminToken(), "").createContext(JMSContext.SESSION_TRANSACTED);
+        Connection locks = own.openDatabase();
+        Statement statement = locks.createStatement()) {
+      IntStream.range(0, 3)
+          .forEach(i -> jms.createProducer().send(jms.createQueue(large.path()), BYTES));
+      statement.execute("LOCK TABLES queue_counter READ, topic_counter READ");
+      for (int round = 0; round < 4; round++) {
+        batches.forEach(batch -> replies.add(threads.submit(batch::get)));
+        replies.add(threads.submit(() -> large.enqueue(TestDomain.unique("m"), binary(payload))));
+      }
+      await()
+          .atMost(Duration.ofSeconds(50))
+          .until(() -> replies.stream().filter(Future::isDone).count() >= 4);
+      statement.execute("UNLOCK TABLES");
+      for (Future<Reply> reply : replies) {
+        assertThat(reply.get().json().findValuesAsText("code")).isSubsetOf("OVERLOADED");
+      }
+      jms.commit();
+    }
+
+    assertThat(large.counter("storedMessages")).isGreaterThanOrEqualTo(3);
+    assertThat(log.lines()).noneMatch(line -> line.contains("OutOfMemoryError"));
+  }
+
+  /** Returns a request with 6 MB of new items. */
+  private Supplier<Reply> batch(String route, Function<String, Map<String, Object>> item) {
+    return () ->
+        domain
+            .admin()
+            .post(
+                "/domains/" + domain.domain() + "/" + route,
+                Map.of(
+                    "items",
+                    Stream.generate(() -> item.apply(TestDomain.unique("i"))).limit(100).toList()));
   }
 
   @Test
@@ -313,7 +374,11 @@ class LargeMessagesIT {
   }
 
   private static JMSContext connect(String token, String options) {
+    return factory(token, options).createContext();
+  }
+
+  private static JmsConnectionFactory factory(String token, String options) {
     String uri = "amqpws://127.0.0.1:%d/restante/amqp".formatted(own.node(0).httpPort());
-    return new JmsConnectionFactory("test", token, uri + options).createContext();
+    return new JmsConnectionFactory("test", token, uri + options);
   }
 }

@@ -1,6 +1,7 @@
 package io.restante.test.jms;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.restante.test.harness.RestClient;
@@ -127,5 +128,22 @@ class OverAmqpIT extends JmsFeaturesContract {
   private Queue queueForMany(JMSContext jms) {
     admin().put(queuePath(), Map.of("maxInFlightMessages", 20_000)).expect(201);
     return jms.createQueue(name);
+  }
+
+  @Test
+  void browserOfAGroupIsRefusedAndTakesNothing() {
+    try (JMSContext jms = connect(null)) {
+      Topic topic = topic(jms);
+      String group = topicPath() + "/groups/g";
+      admin().put(group, Map.of()).expect(201);
+      jms.createProducer().send(topic, "event");
+
+      assertThatThrownBy(
+              () -> jms.createBrowser(jms.createQueue(group)).getEnumeration().hasMoreElements())
+          .hasMessageContaining("Only a queue has browsers");
+
+      assertThat(jms.createConsumer(jms.createQueue(group)).receiveBody(String.class, 60_000))
+          .isEqualTo("event");
+    }
   }
 }

@@ -88,6 +88,13 @@ record QuotaIT(TestDomain domain, TestPrincipal sender) {
   }
 
   @Test
+  void envelopeThatCanNeverFitIsTooLarge() {
+    RestMailbox small = domain.mailbox(Map.of("maxPendingBytes", 1_024));
+
+    assertThat(small.submit("first", new byte[1_025]).code()).isEqualTo("ENVELOPE_TOO_LARGE");
+  }
+
+  @Test
   void finalizedEnvelopesMakeRoomForAsManyNewOnes() {
     RestMailbox mailbox = domain.mailbox(Map.of("maxPendingCount", 3));
     RestMailbox sending = mailbox.as(sender);

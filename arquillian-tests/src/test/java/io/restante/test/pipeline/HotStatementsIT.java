@@ -144,7 +144,7 @@ class HotStatementsIT {
               "subsystem",
               "datasources",
               "data-source",
-              "RestanteDS"));
+              "RestanteOwnDS"));
     }
     TestDomain fixture = TestDomain.newDomain(own.admin(0));
     RestMailbox mailbox = fill(fixture);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Reply;
+import io.restante.test.harness.RowsRead;
 import io.restante.test.request.Refusals;
 import java.time.Instant;
 import java.util.HashMap;
@@ -69,6 +70,30 @@ class SelectorsIT {
     Refusals.requireInvalid(
         queue.receive(Map.of("selector", "TRUE", "cursor", page.text("cursor"))), "cursor");
     Refusals.requireInvalid(queue.receive(Map.of("selector", EUROPE, "cursor", "x")), "cursor");
+  }
+
+  @Test
+  void repeatedSearchWithoutACursorDoesNotReadTheQueueAgain() {
+    RestQueue queue = RestQueue.in(domain, Map.of());
+    Map<String, ?> american = Map.of("queue", queue.name(), "headers", Map.of("region", "us"));
+    for (int batch = 0; batch < 50; batch++) {
+      List<Map<String, Object>> items =
+          IntStream.range(100 * batch, 100 * batch + 100)
+              .mapToObj(i -> RestQueue.message("m" + i, american))
+              .toList();
+      domain.admin().post("/domains/" + domain.domain() + "/messages", Map.of("items", items));
+    }
+    assertThat(queue.counter("storedMessages")).isEqualTo(5_000);
+    assertThat(receive(queue, Map.of())).isEmpty();
+    long before = RowsRead.ofTable("queue_body");
+
+    IntStream.range(0, 10).forEach(i -> assertThat(receive(queue, Map.of())).isEmpty());
+
+    assertThat(RowsRead.ofTable("queue_body") - before).isLessThan(5_000);
+    send(queue, "eu", "eu", Map.of());
+    queue.settle("release", queue.take(Map.of("selector", EUROPE))).expect(200);
+    assertThat(receive(queue, Map.of())).containsExactly("eu");
+    queue.delete(true).expect(204);
   }
 
   @Test

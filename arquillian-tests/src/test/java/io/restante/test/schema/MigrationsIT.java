@@ -9,6 +9,8 @@ import io.restante.keys.Keys;
 import io.restante.server.EmbeddedMariaDb;
 import io.restante.test.harness.OnOwnServer;
 import io.restante.test.harness.Together;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -17,6 +19,8 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import javax.sql.DataSource;
+import org.flywaydb.core.Flyway;
+import org.flywaydb.core.api.configuration.FluentConfiguration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -45,6 +49,7 @@ class MigrationsIT {
             .bufferPool("64M")
             // These tests need no durability.
             .option("--debug-no-sync")
+            .statement("GRANT ALL ON shop.* TO restante@127.0.0.1")
             .start();
     dataSource =
         MigratingProcess.dataSource(database.jdbcUrl(), database.user(), database.password());
@@ -212,5 +217,39 @@ class MigrationsIT {
         Statement statement = connection.createStatement()) {
       statement.execute(sql);
     }
+  }
+
+  @Test
+  void historyThatTheFlywayOfAnApplicationHasRepairedIsNamedAndRestored() throws Exception {
+    apply();
+    Flyway ofApplication = flywayOfAnApplication().load();
+    assertThatThrownBy(ofApplication::migrate).hasMessageContaining("repair");
+    ofApplication.repair();
+
+    assertThatThrownBy(MigrationsIT::apply)
+        .hasMessageContaining("The Flyway of an application")
+        .hasMessageContaining("restante.db.repair-history");
+    new Migrations(dataSource).repairHistory();
+
+    assertThat(new Migrations(dataSource).check()).isEqualTo(newest);
+    assertSchemaIsComplete();
+  }
+
+  @Test
+  void flywayWithTheSettingOfTheGuideLeavesTheHistoryAlone() throws Exception {
+    apply();
+    Flyway ofApplication = flywayOfAnApplication().defaultSchema("shop").load();
+
+    assertThat(ofApplication.migrate().migrationsExecuted).isOne();
+    ofApplication.repair();
+
+    assertThat(apply()).isEqualTo(newest);
+    assertSchemaIsComplete();
+  }
+
+  private static FluentConfiguration flywayOfAnApplication() throws IOException {
+    Path scripts = Files.createDirectories(directory.resolve("shop"));
+    Files.writeString(scripts.resolve("V1__create_booking.sql"), "CREATE TABLE booking (id INT);");
+    return Flyway.configure().dataSource(dataSource).locations("filesystem:" + scripts);
   }
 }

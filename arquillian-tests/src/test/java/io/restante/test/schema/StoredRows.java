@@ -61,6 +61,10 @@ final class StoredRows {
     Rows.change(
         "INSERT INTO amqp_client SELECT UNHEX(SHA2(name, 256)), 'i1', 'c1' FROM domain WHERE id = ?",
         domainId);
+    Rows.change(
+        "INSERT INTO lease_holder SELECT UUID(), UUID(), UNHEX(SHA2(name, 256)), name, 'i1', NULL,"
+            + " NULL FROM domain WHERE id = ?",
+        domainId);
     // A forward that backs off, so that it leaves the messages alone.
     Rows.change(
         "INSERT INTO queue_forward SELECT id, 'p', 'd', 'q', 'x', 1, 'r', 1, created_at, NULL,"
@@ -146,6 +150,7 @@ final class StoredRows {
       case "feature" -> "TRUE";
       case "amqp_client" -> "client_hash = UNHEX(SHA2('" + domain + "', 256))";
       case "installation" -> "slot = 1";
+      case "lease_holder" -> "node_name = '" + domain + "'";
       case "node" -> "name = '" + domain + "'";
       case "outbox" -> "subject_type = 'queue' AND subject_id = " + queueId;
       case "push", "subqueue", "subqueue_place" -> "queue_id = " + queueId;

@@ -11,6 +11,8 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import javax.naming.InitialContext;
+import javax.naming.NamingException;
 
 /** Shows the calls of the bean and its gates, opens a gate, and sends a message. */
 @WebServlet("/*")
@@ -19,9 +21,6 @@ public class ControlServlet extends HttpServlet {
 
   @Resource(lookup = "java:/JmsXA")
   private transient ConnectionFactory factory;
-
-  @Resource(lookup = "java:/artemis/JmsXA")
-  private transient ConnectionFactory artemis;
 
   @Override
   protected void service(HttpServletRequest request, HttpServletResponse response)
@@ -33,7 +32,7 @@ public class ControlServlet extends HttpServlet {
       case "/waiting" -> lines.addAll(Gates.waiting());
       case "/open" -> Gates.open(name);
       case "/send" -> lines.add(send(factory, name, request.getParameter("text")));
-      case "/artemis" -> lines.add(send(artemis, name, request.getParameter("text")));
+      case "/artemis" -> lines.add(send(artemis(), name, request.getParameter("text")));
       default -> response.setStatus(404);
     }
     response.setContentType("text/plain;charset=UTF-8");
@@ -46,6 +45,16 @@ public class ControlServlet extends HttpServlet {
       return "SENT";
     } catch (JMSRuntimeException failure) {
       return failure.getErrorCode();
+    }
+  }
+
+  /** Only a server whose default is Restante has this name. */
+  @SuppressWarnings("BanJNDI") // The name is a constant.
+  private static ConnectionFactory artemis() {
+    try {
+      return InitialContext.doLookup("java:/artemis/JmsXA");
+    } catch (NamingException e) {
+      throw new IllegalStateException(e);
     }
   }
 }

@@ -9,6 +9,7 @@ import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
+import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.sql.SQLException;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -25,6 +26,7 @@ public class ScriptedBean implements MessageListener {
   static final Queue<String> CALLS = new ConcurrentLinkedQueue<>();
 
   @Resource private MessageDrivenContext context;
+  @Resource private TransactionSynchronizationRegistry registry;
 
   @Resource(lookup = "java:app/AppName")
   private String application;
@@ -55,6 +57,11 @@ public class ScriptedBean implements MessageListener {
     jms.createProducer().send(jms.createQueue(application + "-replies"), text);
     if (word.equals("hold") || (word.equals("late") && attempt == 1)) {
       Gates.pass(text);
+    } else if (word.equals("cut") && attempt == 1) {
+      Object session = entities.createNativeQuery("SELECT CONNECTION_ID()").getSingleResult();
+      registry.registerInterposedSynchronization(new BeforeTheCommit(registry, "cut" + session));
+    } else if (word.equals("twice")) {
+      jms.createProducer().send(jms.createQueue(application + "-replies"), text);
     } else if (word.equals("mark")) {
       context.setRollbackOnly();
     } else if (word.equals("throw") || (text.contains("once") && attempt == 1)) {

@@ -1,0 +1,158 @@
+package io.restante.test.failover;
+
+import io.restante.test.compatibility.Baseline;
+import io.restante.test.compatibility.ReleasedBuild;
+import io.restante.test.harness.Management;
+import io.restante.test.harness.OnOwnServer;
+import io.restante.test.harness.OwnServer;
+import io.restante.test.harness.RestClient;
+import io.restante.test.harness.Soak;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.sql.SQLException;
+import java.util.List;
+import org.flywaydb.core.Flyway;
+import org.jboss.dmr.ModelNode;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * This build migrates the schema of a release on Galera, while a node of this release is under full
+ * load. That node has a driver which does not notice each abort, so the migrations must cause none.
+ * Then this build takes over the load, and replaces the release.
+ */
+@OnOwnServer
+@Isolated
+@Tag("system")
+class RollingUpgradesIT {
+  private static final String EAR = "restante.ear";
+  private static final int EARLIER = 0;
+  private static final int LATER = 1;
+  private static final int ROUNDS = Integer.getInteger("restante.test.upgrades", Soak.size(1, 10));
+
+  @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+  private static Path directory;
+
+  private static Page page;
+  private static GaleraCluster galera;
+  private static OwnServer own;
+
+  @BeforeAll
+  static void start() throws IOException, SQLException {
+    page = new Page();
+    galera = new GaleraCluster(page, directory);
+    own =
+        OwnServer.builder()
+            .nodes(2)
+            .databaseUrl(same -> galera.url())
+            .change(
+                EARLIER,
+                node ->
+                    node.alsoConfiguredBy("test-one-pool").alsoConfiguredBy("test-plain-driver"))
+            .build();
+    galera.startSingleServer(own.database().password());
+    Files.createDirectories(own.keyFile().getParent());
+    Files.copy(Baseline.FORMAT_2.file("keys.json"), own.keyFile());
+    Files.setPosixFilePermissions(own.keyFile(), PosixFilePermissions.fromString("rw-------"));
+    own.node(EARLIER).start();
+    own.node(LATER).start().awaitReady();
+    own.node(EARLIER).awaitReady();
+    galera.switchGaleraOn();
+  }
+
+  @AfterAll
+  static void stop() {
+    if (own != null) {
+      own.close();
+    }
+    galera.close();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"4842a87, 015", "448516b9, 024", "915ec8f3, 029"})
+  void noAnsweredWriteIsLost(String commit, String lastMigration) throws Exception {
+    Path release =
+        ReleasedBuild.ear(new Baseline(commit), Files.createDirectory(directory.resolve(commit)));
+    for (int round = 1; round <= ROUNDS; round++) {
+      install(release, lastMigration);
+      System.out.printf("Upgrade %d from %s: %d steps%n", round, commit, upgrade());
+    }
+  }
+
+  /** The first release cannot create its schema on Galera, so one session leaves the cluster. */
+  private static void install(Path release, String lastMigration) throws IOException, SQLException {
+    for (int node : List.of(EARLIER, LATER)) {
+      remove(node);
+      Files.deleteIfExists(own.node(node).dataDirectory().resolve("restante-beat"));
+    }
+    GaleraServer server = galera.servers().get(0);
+    server.execute("DROP DATABASE restante");
+    server.execute("CREATE DATABASE restante CHARACTER SET utf8mb4");
+    Flyway.configure()
+        .dataSource(server.dataSource("restante"))
+        .initSql("SET SESSION wsrep_on = OFF")
+        .target(lastMigration)
+        .load()
+        .migrate();
+    server.execute(page.block("An existing database", 0));
+    deploy(EARLIER, release);
+  }
+
+  private static long upgrade() throws IOException {
+    try (Relay balancer = new Relay()) {
+      balancer.redirect(own.node(EARLIER).httpPort());
+      RestClient entrance =
+          RestClient.at(URI.create("http://" + balancer.address() + "/restante/v1"))
+              .withToken(own.adminToken());
+      try (Books books = new Books(own, List.of(entrance))) {
+        books.withoutPauses();
+        books.start();
+        books.awaitProgress();
+
+        deploy(LATER, Installation.THIS_BUILD);
+        books.awaitProgress();
+
+        balancer.redirect(own.node(LATER).httpPort());
+        balancer.cut();
+        books.awaitProgress();
+        books.slowlyDuring(
+            () -> {
+              remove(EARLIER);
+              deploy(EARLIER, Installation.THIS_BUILD);
+            });
+
+        books.verify();
+        return books.steps();
+      }
+    }
+  }
+
+  private static void deploy(int node, Path ear) {
+    ModelNode add = Management.operation("add", "deployment", EAR);
+    ModelNode content = add.get("content").add();
+    content.get("path").set(ear.toAbsolutePath().toString());
+    content.get("archive").set(true);
+    add.get("enabled").set(true);
+    try (Management management = own.management(node)) {
+      management.execute(add);
+    }
+    own.node(node).awaitReady();
+  }
+
+  private static void remove(int node) {
+    try (Management management = own.management(node)) {
+      if (management.exists("deployment", EAR)) {
+        management.remove(EAR);
+      }
+    }
+  }
+}

@@ -1,0 +1,67 @@
+package io.restante.test.jms;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.restante.server.Distribution;
+import io.restante.server.WildFlyHome;
+import io.restante.test.compatibility.Baseline;
+import io.restante.test.harness.OnOwnServer;
+import io.restante.test.harness.OwnServer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** This EAR serves beans on a server that still has the adapter and the driver of a release. */
+@OnOwnServer
+class ReleasedModulesIT {
+  @TempDir private Path modules;
+
+  static Stream<Baseline> releases() throws IOException {
+    return Baseline.all().stream()
+        .filter(release -> Files.exists(release.file("jars/restante-adapter.jar")));
+  }
+
+  @ParameterizedTest
+  @MethodSource("releases")
+  void beansWork(Baseline release) throws IOException {
+    copyModules(release);
+    try (OwnServer own =
+            OwnServer.builder()
+                .script("93-default-jms")
+                .script("test-one-pool")
+                .change(0, node -> node.modules(modules))
+                .start();
+        Application application = Application.on(own)) {
+      application.bean("maxSession=1").deploy();
+      List<String> texts = List.of(application.send("once"), application.send("next"));
+
+      application.awaitState(texts.get(1), "ACKED");
+
+      assertThat(application.rows()).isEqualTo(texts);
+      assertThat(application.takeReplies()).isEqualTo(texts);
+      assertThat(application.listed().path("slots").asInt()).isOne();
+      assertThat(application.control("/send?text=t&name=other")).containsExactly("SENT");
+      assertThat(Files.readString(own.node(0).serverLog()))
+          .contains("lacks the datasource RestanteOwnDS");
+    }
+  }
+
+  private void copyModules(Baseline release) throws IOException {
+    // This installs the modules of this build.
+    WildFlyHome.of(Distribution.current());
+    Path installed = Distribution.current().directory().resolve("wildfly/modules");
+    try (Stream<Path> files = Files.walk(installed.resolve("io/restante"))) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        Path copy = modules.resolve(installed.relativize(file));
+        Path released = release.file("jars").resolve(file.getFileName());
+        Files.createDirectories(copy.getParent());
+        Files.copy(Files.exists(released) ? released : file, copy);
+      }
+    }
+  }
+}

@@ -1,0 +1,2 @@
+/** An application that does all that a careless one does on {@code RestanteDS}. */
+package io.restante.test.jms.guest;
