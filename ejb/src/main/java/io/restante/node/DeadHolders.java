@@ -12,7 +12,7 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Reads the leases of a dead holder. Only the call of a bean returns its connections at its end.
+ * Reads the leases of a dead holder. Outside the call of a bean, each read would keep a connection.
  */
 @Stateless
 @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)

@@ -101,6 +101,11 @@ class GuestOfRestanteIT extends GuestContract {
 
     try {
       roundTrip(RestQueue.in(TestDomain.newDomain(own.admin(0)), Map.of()));
+      // These routes call the session beans of applications.
+      own.admin(0).get("/domains/main/sagas/none").expect(404);
+      own.admin(0)
+          .post("/domains/main/inbox/none/dead/purge", Map.of("ids", List.of("m")))
+          .expect(200);
     } finally {
       gates.forEach(guest::open);
     }

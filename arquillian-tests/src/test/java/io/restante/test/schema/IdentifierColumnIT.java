@@ -24,6 +24,7 @@ class IdentifierColumnIT {
       Set.of(
           "access_token.label",
           "collection.protection",
+          "lease_holder.node_name",
           "node.checks",
           "node.name",
           "principal.subject",

@@ -7,7 +7,7 @@ import jakarta.interceptor.InvocationContext;
 public class OnCallersConnection {
   @AroundInvoke
   Object join(InvocationContext call) throws Exception {
-    if (Pools.hasTransaction()) {
+    if (Pools.isInForeignTransaction()) {
       Pools.joinCaller();
     }
     return call.proceed();

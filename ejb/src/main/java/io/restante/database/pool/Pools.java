@@ -60,6 +60,14 @@ public final class Pools {
     return joined;
   }
 
+  /**
+   * Notes that the thread's transaction is Restante's own. Must be called before it calls a session
+   * bean of applications, which would take it for theirs.
+   */
+  public static void keepOwn() {
+    sources.transactions().putResource(Pools.class, true);
+  }
+
   /** Returns a connection for the thread's transaction. The caller must close it. */
   public static Connection connection() throws SQLException {
     CallersConnection ofCaller = ofCaller();
@@ -69,7 +77,12 @@ public final class Pools {
     return (ownPoolWorks ? sources.own() : sources.shared()).getConnection();
   }
 
-  static boolean hasTransaction() {
+  /** Returns true if a caller of a session bean has a transaction, and is not Restante itself. */
+  static boolean isInForeignTransaction() {
+    return hasTransaction() && sources.transactions().getResource(Pools.class) == null;
+  }
+
+  private static boolean hasTransaction() {
     return sources.transactions().getTransactionKey() != null;
   }
 

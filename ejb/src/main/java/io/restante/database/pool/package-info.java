@@ -1,2 +1,5 @@
-/** The two pools of connections: that of applications, and that of Restante's own work. */
+/**
+ * Platform layer. The two pools of connections: that of applications, and that of Restante's own
+ * work.
+ */
 package io.restante.database.pool;
