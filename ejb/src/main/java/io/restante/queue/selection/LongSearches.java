@@ -9,9 +9,12 @@ import jakarta.annotation.Resource;
 import jakarta.enterprise.concurrent.ManagedThreadFactory;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * Keeps searches of more than one step from slowing other requests.
@@ -21,11 +24,16 @@ import java.util.concurrent.Executors;
  *   <li>The node remembers how far they have come. So a client that keeps no cursor, or opens a new
  *       consumer for each receive, does not decrypt the whole queue again. An entry is what a
  *       cursor would be, and may be lost at any time.
+ *   <li>A new search that repeats one without matches also takes a turn. Its clients would
+ *       otherwise repeat it as fast as the node answers.
  * </ul>
  */
 @ApplicationScoped
 class LongSearches {
   private static final int ENTRY_BYTES = 256;
+
+  /** Longer than the work of a receive that finds nothing. */
+  private static final Duration TURN = Duration.ofMillis(5);
 
   private final Cache<Key, Reached> reached =
       Caffeine.newBuilder()
@@ -43,7 +51,7 @@ class LongSearches {
   /** The searches with one key find the same messages. */
   record Key(long queueId, String principalId, String selector) {}
 
-  private record Reached(long place, byte[] state) {}
+  private record Reached(long place, boolean hasMatches, byte[] state) {}
 
   @PostConstruct
   void start() {
@@ -59,6 +67,17 @@ class LongSearches {
 
   Executor threads() {
     return threads;
+  }
+
+  /** Returns true if the node remembers a long search with this key, and it has found nothing. */
+  boolean isFruitless(Key key) {
+    Reached other = reached.getIfPresent(key);
+    return other != null && !other.hasMatches();
+  }
+
+  /** Returns the end of a turn in which the thread rests. */
+  CompletionStage<Void> idleTurn() {
+    return CompletableFuture.runAsync(() -> LockSupport.parkNanos(TURN.toNanos()), threads);
   }
 
   /** Lets a search continue where another one is, if that is further. */
@@ -78,7 +97,7 @@ class LongSearches {
     if (selection.hasDropped()) {
       reached.invalidate(key);
     } else if (isLong || reached.getIfPresent(key) != null) {
-      reached.put(key, new Reached(selection.place(), selection.bytes()));
+      reached.put(key, new Reached(selection.place(), selection.hasMatches(), selection.bytes()));
     }
   }
 }

@@ -152,10 +152,14 @@ public class SelectedReceives {
     /** The first command also answers a repeated request, and refuses a paused queue. */
     private boolean hasRunCommand;
 
+    /** True before the first round of a consumer that has not searched yet. */
+    private boolean isNew;
+
     Poll(Asked asked, Duration wait, WaitingClient client) {
       this.asked = asked;
       this.selection = asked.selection();
       this.client = client;
+      this.isNew = selection.place() == 0;
       this.end = System.nanoTime() + wait.toNanos();
     }
 
@@ -165,6 +169,13 @@ public class SelectedReceives {
         return CompletableFuture.completedStage(ReceivedPage.EMPTY);
       }
       ReceiveCommand command = command(asked, !left().isZero());
+      if (isNew) {
+        isNew = false;
+        if (longSearches.isFruitless(keyOf(command, selection))) {
+          return next(longSearches.idleTurn())
+              .exceptionallyCompose(LongPolls::unavailableIfStopping);
+        }
+      }
       Arrivals.Waiter waiter = arrivals.listen(command.queue().resource());
       return CompletableFuture.completedStage(command)
           .thenCompose(checked -> searchAndLease(checked, waiter))
