@@ -2,6 +2,7 @@ package io.restante.test.failover;
 
 import io.restante.test.compatibility.Baseline;
 import io.restante.test.compatibility.ReleasedBuild;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Management;
 import io.restante.test.harness.OnOwnServer;
 import io.restante.test.harness.OwnServer;
@@ -113,7 +114,8 @@ class RollingUpgradesIT {
       RestClient entrance =
           RestClient.at(URI.create("http://" + balancer.address() + "/restante/v1"))
               .withToken(own.adminToken());
-      try (Books books = new Books(own, List.of(entrance))) {
+      Book batches = new BatchBook(TestDomain.newDomain(own.admin(EARLIER)));
+      try (Books books = new Books(own, List.of(entrance), batches)) {
         books.withoutPauses();
         books.start();
         books.awaitProgress();

@@ -3,6 +3,7 @@ package io.restante.test.failover;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.client.RestanteClient;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.OnOwnServer;
 import io.restante.test.harness.OwnServer;
 import java.io.IOException;
@@ -33,7 +34,7 @@ class SchemaChangesIT {
 
   private static final List<String> TABLES =
       List.of(
-          ("queue queue_counter queue_message queue_body queue_intake queue_gate mailbox envelope"
+          ("queue queue_counter topic_counter queue_message queue_body queue_intake queue_gate mailbox envelope"
                   + " topic topic_event topic_group topic_delivery record saga schedule"
                   + " idempotency_record outbox shop.booking")
               .split(" ", 0));
@@ -63,9 +64,10 @@ class SchemaChangesIT {
             .token(own::adminToken)
             .timeout(Duration.ofMinutes(3))
             .build();
+    Book batches = new BatchBook(TestDomain.newDomain(own.admin(0)));
     try (JavaClientBook java = new JavaClientBook(client);
         StepBook steps = new StepBook(own, writer::connect).deployOn(0);
-        Books books = new Books(own, java, steps);
+        Books books = new Books(own, List.of(own.admin(0), own.admin(0)), java, steps, batches);
         Connection snapshot = writer.connect();
         Statement reader = snapshot.createStatement()) {
       // The purge of MariaDB 10.11 can hang if a table changes many times in a second.
