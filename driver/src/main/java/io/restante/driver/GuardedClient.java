@@ -1,9 +1,12 @@
 package io.restante.driver;
 
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.mariadb.jdbc.Configuration;
 import org.mariadb.jdbc.Statement;
 import org.mariadb.jdbc.client.Completion;
@@ -13,6 +16,7 @@ import org.mariadb.jdbc.message.ClientMessage;
 import org.mariadb.jdbc.message.client.PingPacket;
 import org.mariadb.jdbc.message.client.PrepareExecutePacket;
 import org.mariadb.jdbc.message.client.PreparePacket;
+import org.mariadb.jdbc.message.client.QueryPacket;
 import org.mariadb.jdbc.message.client.RedoableWithPrepareClientMessage;
 import org.mariadb.jdbc.message.server.PrepareResultPacket;
 import org.mariadb.jdbc.util.constants.ServerStatus;
@@ -27,6 +31,10 @@ import org.mariadb.jdbc.util.constants.ServerStatus;
  * successful preparation cannot report an abort at all.
  */
 class GuardedClient extends BatchClient {
+  private static final String ENDS =
+      "SET STATEMENT sql_select_limit = 2 FOR"
+          + " SHOW SESSION STATUS WHERE Variable_name IN ('Com_commit', 'Com_rollback')";
+
   /** Null while the constructor of Connector/J logs in. */
   private final TransactionWatch transaction = new TransactionWatch();
 
@@ -60,6 +68,23 @@ class GuardedClient extends BatchClient {
 
   /** Asks the server whether the transaction is still open, if the last answer has not said so. */
   void resolveDoubt() throws SQLException {
+    ping();
+    TransactionWatch.Ends before = transaction.takeRoutine();
+    if (before != null) {
+      transaction.routineHasEnded(before, countEnds());
+    }
+  }
+
+  private TransactionWatch.Ends countEnds() throws SQLException {
+    ResultSet rows = (ResultSet) execute(new QueryPacket(ENDS), false).get(0);
+    Map<String, Long> counts = new HashMap<>();
+    while (rows.next()) {
+      counts.put(rows.getString(1), rows.getLong(2));
+    }
+    return new TransactionWatch.Ends(counts.get("Com_commit"), counts.get("Com_rollback"));
+  }
+
+  private void ping() throws SQLException {
     if (transaction.isInDoubt()) {
       try {
         execute(PingPacket.INSTANCE, false);
@@ -193,6 +218,9 @@ class GuardedClient extends BatchClient {
       String sql = SqlText.of(first);
       resolveDoubt();
       transaction.admit(sql);
+      if (transaction.needsCounters(sql)) {
+        transaction.routineBegins(countEnds());
+      }
       List<Completion> answers = run(first, sql, exchange);
       transaction.requireNoSilentLoss();
       return answers;
@@ -229,7 +257,7 @@ class GuardedClient extends BatchClient {
   private PrepareResultPacket prepare(ClientMessage preparation, Statement statement)
       throws SQLException {
     Completion result = execute(preparation, statement, false).get(0);
-    resolveDoubt();
+    ping();
     transaction.requireNotLost();
     return (PrepareResultPacket) result;
   }

@@ -3,6 +3,7 @@ package io.restante.driver;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -39,6 +40,9 @@ final class SessionState {
   private static final Pattern LOCKS =
       Pattern.compile("(?i)\\bGET_LOCK\\s*\\(|\\b(?:LOCK|FLUSH)\\s+TABLES?\\b");
 
+  private static final Set<String> ON_ROWS =
+      Set.of("SELECT", "SHOW", "WITH", "INSERT", "UPDATE", "DELETE", "REPLACE");
+
   /** Without a pool, a connection never gets its first user. */
   private static final int LONGEST_SET_UP = 16;
 
@@ -72,7 +76,7 @@ final class SessionState {
 
   /** Notes a statement whose answer has the flag. The limits of a statement end with it. */
   void flagged(String sql) {
-    if (sql.isEmpty() || sql.startsWith(SqlText.WITH_LIMITS)) {
+    if (sql.isEmpty() || hasOnlyLimits(sql)) {
       return;
     }
     if (hasHadUser) {
@@ -95,6 +99,12 @@ final class SessionState {
   List<String> reset() {
     changed = false;
     return setUp;
+  }
+
+  private static boolean hasOnlyLimits(String sql) {
+    return sql.startsWith(SqlText.WITH_LIMITS)
+        && ON_ROWS.contains(SqlText.verb(sql))
+        && sql.indexOf('@') < 0;
   }
 
   /** The values are numbers, or names without quotes. */

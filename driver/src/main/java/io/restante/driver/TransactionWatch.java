@@ -3,6 +3,7 @@ package io.restante.driver;
 import java.sql.SQLException;
 import java.sql.SQLTransactionRollbackException;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * Notices that the server has rolled the transaction of a session back, and remembers this until
@@ -14,8 +15,8 @@ import java.util.Set;
  *       on.
  *   <li>Galera aborts it for a schema change, and reports no error. MariaDB 10.11 answers a bulk
  *       statement with OK then, and only the status shows that no transaction is open.
- *   <li>The application ends it by SQL that may roll back. This concerns only a transaction with
- *       statements of Restante, because plain JDBC allows it.
+ *   <li>The application rolls it back by SQL, also in a routine. This concerns only a transaction
+ *       with statements of Restante, because plain JDBC allows it.
  * </ul>
  *
  * <p>With auto-commit, no transaction counts as open. Not thread-safe.
@@ -31,8 +32,11 @@ final class TransactionWatch {
   private static final Set<String> KEEP_OPEN =
       Set.of("", "INSERT", "UPDATE", "DELETE", "REPLACE", "SELECT", "WITH", "DO", "SHOW");
 
-  /** These may roll back, or hide an error in a handler. All other statements can only commit. */
-  private static final Set<String> MAY_ROLL_BACK = Set.of("ROLLBACK", "CALL", "BEGIN", "EXECUTE");
+  /** These run other statements, which may commit, roll back, or hide an error in a handler. */
+  private static final Set<String> ROUTINES = Set.of("CALL", "BEGIN", "EXECUTE");
+
+  private static final Pattern CHAINED_ROLLBACK =
+      Pattern.compile("(?i)\\s*ROLLBACK(?:\\s+WORK)?\\s+AND\\s+CHAIN\\b");
 
   private static final String BY_SQL =
       "A statement of the application has ended the transaction, by ROLLBACK or in a routine.";
@@ -44,6 +48,19 @@ final class TransactionWatch {
   private boolean hasStatementOfRestante;
   private boolean endedBySql;
   private Loss loss;
+
+  /** Whether the statement that has left the doubt may have committed, as a schema change does. */
+  private boolean mayHaveCommitted;
+
+  /** The counters before a routine whose effect is not known yet, or null. */
+  private Ends beforeRoutine;
+
+  private boolean endedInRoutine;
+
+  /**
+   * How many statements {@code COMMIT} and {@code ROLLBACK} a session has run, also in routines.
+   */
+  record Ends(long commits, long rollbacks) {}
 
   /**
    * @param isReported whether a caller has got an error for it
@@ -71,9 +88,10 @@ final class TransactionWatch {
 
   /** Notes the status in an answer. */
   void answered(String sql, boolean isOpen) {
-    if (open && !isOpen) {
+    if (open && !mayHaveCommitted && (!isOpen || CHAINED_ROLLBACK.matcher(sql).lookingAt())) {
       endedBy(SqlText.verb(sql));
     }
+    mayHaveCommitted = false;
     open = isOpen;
     inDoubt = false;
     lastError = 0;
@@ -88,12 +106,36 @@ final class TransactionWatch {
     if (ROLL_BACK.contains(number) || (number == LOCK_WAIT_TIMEOUT && timeoutRollsBack)) {
       // The caller of a ping sees no error.
       lose(new Loss(rolledBackBy(number), number, !verb.isEmpty()));
-    } else if (KEEP_OPEN.contains(verb) || MAY_ROLL_BACK.contains(verb)) {
+    } else {
       inDoubt = true;
       lastError = number;
-    } else {
-      // A schema change commits before it fails. The next status shows whether it has.
-      open = false;
+      mayHaveCommitted =
+          !KEEP_OPEN.contains(verb) && !ROUTINES.contains(verb) && !verb.equals("ROLLBACK");
+    }
+  }
+
+  /** Returns true if only the counters of the session can show what a statement does. */
+  boolean needsCounters(String sql) {
+    return open && !sql.startsWith(SqlText.OF_RESTANTE) && ROUTINES.contains(SqlText.verb(sql));
+  }
+
+  void routineBegins(Ends before) {
+    beforeRoutine = before;
+    endedInRoutine = false;
+  }
+
+  /** Returns the counters before the last routine once, or null if its effect is known. */
+  Ends takeRoutine() {
+    Ends before = beforeRoutine;
+    beforeRoutine = null;
+    return loss == null ? before : null;
+  }
+
+  /** A routine that ends the transaction without a commit has hidden an error. */
+  void routineHasEnded(Ends before, Ends after) {
+    if (after.rollbacks() > before.rollbacks()
+        || (endedInRoutine && after.commits() == before.commits())) {
+      rolledBackBySql();
     }
   }
 
@@ -142,6 +184,8 @@ final class TransactionWatch {
     inDoubt = false;
     hasStatementOfRestante = false;
     endedBySql = false;
+    mayHaveCommitted = false;
+    beforeRoutine = null;
     loss = null;
   }
 
@@ -151,11 +195,17 @@ final class TransactionWatch {
           lastError == 0
               ? new Loss("The database has rolled the transaction back.", DEADLOCK, false)
               : new Loss(rolledBackBy(lastError), lastError, true));
-    } else if (MAY_ROLL_BACK.contains(verb)) {
-      endedBySql = true;
-      if (hasStatementOfRestante) {
-        lose(new Loss(BY_SQL, 0, true));
-      }
+    } else if (ROUTINES.contains(verb)) {
+      endedInRoutine = true;
+    } else if (verb.equals("ROLLBACK")) {
+      rolledBackBySql();
+    }
+  }
+
+  private void rolledBackBySql() {
+    endedBySql = true;
+    if (hasStatementOfRestante) {
+      lose(new Loss(BY_SQL, 0, true));
     }
   }
 

@@ -54,6 +54,24 @@ class TransactionWatchTest {
   }
 
   @Test
+  void deadlockIsSeenAfterAnErrorOfAStatementThatCouldHaveCommitted() {
+    watch.failed("RELEASE SAVEPOINT s", 1305);
+    watch.answered("", true);
+
+    watch.failed(INSERT, 1213);
+
+    assertThat(watch.isLost()).isTrue();
+  }
+
+  @Test
+  void schemaChangeThatFailsHasCommitted() {
+    watch.failed("CREATE TABLE t (n INT)", 1050);
+    watch.answered("", false);
+
+    assertThat(watch.isLost()).isFalse();
+  }
+
+  @Test
   void timeoutRollsBackIfTheServerSaysSo() {
     watch.timeoutRollsBack();
 

@@ -24,6 +24,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Applications on {@code RestanteDS} break neither their own transactions nor Restante. */
 @OnJmsServer
@@ -39,6 +41,8 @@ class GuestOfRestanteIT extends GuestContract {
           "sql:SET @left = 1",
           "sql:SET sql_mode = 'ANSI_QUOTES,NO_BACKSLASH_ESCAPES,ONLY_FULL_GROUP_BY'",
           "sql:SET time_zone = '+05:00'",
+          "sql:SET STATEMENT max_statement_time = 5 FOR SET time_zone = '+06:00'",
+          "sql:RELEASE SAVEPOINT missing",
           "sql:SET sql_select_limit = 0",
           "sql:SET foreign_key_checks = 0",
           "sql:SET innodb_lock_wait_timeout = 1",
@@ -52,7 +56,12 @@ class GuestOfRestanteIT extends GuestContract {
 
   /** After each of these, the transaction cannot commit. */
   private static final List<String> FATAL =
-      List.of("sql:ROLLBACK", "rollback", "timeout", "sql:KILL CONNECTION_ID()");
+      List.of(
+          "sql:ROLLBACK",
+          "sql:ROLLBACK AND CHAIN",
+          "rollback",
+          "timeout",
+          "sql:KILL CONNECTION_ID()");
 
   private OwnServer own;
   private Management management;
@@ -112,6 +121,24 @@ class GuestOfRestanteIT extends GuestContract {
 
     assertThat(outcomes.join()).containsOnly(COMMITTED);
     assertThat(RestQueue.named(own.admin(0), "main", text).drain()).hasSize(pool());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "DO 1, true",
+    "SELECT 1; SELECT 2, true",
+    "START TRANSACTION; COMMIT, true",
+    "ROLLBACK, false",
+    "ROLLBACK; INSERT INTO shop.booking (order_id) VALUES ('log'), false"
+  })
+  void onlyARollbackInARoutineFailsTheCommit(String body, boolean commits) throws SQLException {
+    String text = TestDomain.unique("routine");
+    own.administerDatabase("CREATE OR REPLACE PROCEDURE shop.routine() BEGIN " + body + "; END");
+
+    assertThat(guest.run(text, "row", "sql:CALL shop.routine()", "send"))
+        .isEqualTo(commits ? COMMITTED : ROLLED_BACK);
+
+    assertStored(text, commits ? List.of(text) : List.of());
   }
 
   /** {@code -Drestante.test.seed} repeats the actions of a run. */
