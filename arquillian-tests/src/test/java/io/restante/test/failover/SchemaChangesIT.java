@@ -56,8 +56,7 @@ class SchemaChangesIT {
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void noAnsweredWriteIsLost(boolean onGalera) throws IOException, SQLException {
-    List<GaleraServer> servers = start(onGalera);
-    GaleraServer writer = servers.get(0);
+    GaleraServer writer = start(onGalera);
     RestanteClient client =
         RestanteClient.builder()
             .endpoint(own.baseUri(0).toString())
@@ -79,7 +78,7 @@ class SchemaChangesIT {
 
       for (int i = 0; i < CHANGES; i++) {
         long before = books.steps();
-        change(servers.get(i / (2 * TABLES.size()) % servers.size()), i);
+        change(writer, i);
         Program.patiently().pollInterval(Duration.ofMillis(5)).until(() -> books.steps() > before);
       }
 
@@ -92,20 +91,19 @@ class SchemaChangesIT {
     }
   }
 
-  /** Returns the servers on which tables change. The first one takes the writes. */
-  private List<GaleraServer> start(boolean onGalera) throws IOException, SQLException {
+  /** Returns the writer. A change on another server can hang Galera, with a conflict of locks. */
+  private GaleraServer start(boolean onGalera) throws IOException, SQLException {
     galera = new GaleraCluster(new Page(), directory);
     own = OwnServer.builder().databaseUrl(0, galera.url()).build();
     galera.startSingleServer(own.database().password());
     galera.addShop();
     own.node(0).start().awaitReady();
-    if (!onGalera) {
-      return galera.servers().subList(0, 1);
+    if (onGalera) {
+      galera.switchGaleraOn();
+      galera.servers().get(1).join();
+      own.node(0).awaitReady();
     }
-    galera.switchGaleraOn();
-    galera.servers().get(1).join();
-    own.node(0).awaitReady();
-    return galera.servers().subList(0, 2);
+    return galera.servers().get(0);
   }
 
   /** Adds a column to one table after another, and then drops these columns. */
