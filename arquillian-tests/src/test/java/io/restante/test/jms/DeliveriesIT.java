@@ -96,7 +96,7 @@ class DeliveriesIT {
   private static List<String> transactionWithTheBooking(String log) {
     List<MatchResult> all =
         Pattern.compile("(\\d+) (?:query|execute)\\t(.*)")
-            .matcher(log.toLowerCase(Locale.ROOT))
+            .matcher(log.toLowerCase(Locale.ROOT).replace("/* restante */ ", ""))
             .results()
             .toList();
     List<MatchResult> rest =
