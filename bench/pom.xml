@@ -99,6 +99,7 @@
         <!-- The EAR of an earlier build, for the forms builds and metrics. -->
         <bench.earlier />
         <bench.earlier-url />
+        <bench.earlier-modules />
         <!-- Other sizes than those of the form, for example for a short trial. -->
         <bench.rounds />
         <bench.round />
@@ -151,6 +152,7 @@
                     <argument>-Dbench.form=${bench.form}</argument>
                     <argument>-Dbench.earlier=${bench.earlier}</argument>
                     <argument>-Dbench.earlier-url=${bench.earlier-url}</argument>
+                    <argument>-Dbench.earlier-modules=${bench.earlier-modules}</argument>
                     <argument>-Dbench.rounds=${bench.rounds}</argument>
                     <argument>-Dbench.round=${bench.round}</argument>
                     <argument>-Dbench.warm-up=${bench.warm-up}</argument>

@@ -48,9 +48,7 @@ public final class Bench {
     Figures figures = new Figures();
     Path nodes = directory.resolve("servers");
     switch (form.name()) {
-      case "builds" ->
-          new BuildComparison(form, figures)
-              .run(directory, Path.of(System.getProperty("bench.earlier")));
+      case "builds" -> new BuildComparison(form, figures).run(directory);
       case "metrics" -> new MetricsBench(form, figures).run(directory);
       case "start" -> new StartBench(form, figures).run(nodes);
       case "growth" -> new QueueGrowth(form, figures).run(nodes);
@@ -72,6 +70,17 @@ public final class Bench {
         : node;
   }
 
+  private static void runSteps(StepBench steps, BenchForm form, Path directory) {
+    List<String> cases = form.select(StepBench.names());
+    if (System.getProperty("bench.earlier", "").isEmpty()) {
+      steps.run(directory, cases);
+    } else {
+      try (Servers earlier = Servers.earlier(directory, node -> configured(node, form))) {
+        steps.runBeside(earlier, cases);
+      }
+    }
+  }
+
   private static void runOn(Servers servers, BenchForm form, Path directory, Figures figures)
       throws IOException {
     Costs costs = new Costs(servers, figures);
@@ -80,8 +89,7 @@ public final class Bench {
       case "amqp" ->
           AmqpBench.run(
               form, costs, directory, form.select(AmqpBench.CASES), form.systems(AmqpSystems.ALL));
-      case "step" ->
-          new StepBench(form, servers, figures).run(directory, form.select(StepBench.names()));
+      case "step" -> runSteps(new StepBench(form, servers, figures), form, directory);
       case "topics" -> new TopicBench(form, servers, directory, figures).run();
       case "commands" -> new CommandBench(form, servers, figures).run();
       case "schedules" -> new ScheduleBench(form, servers, figures).run();

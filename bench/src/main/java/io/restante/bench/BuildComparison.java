@@ -59,18 +59,8 @@ final class BuildComparison {
     this.scenarios = form.select(SCENARIOS);
   }
 
-  /**
-   * Runs the comparison.
-   *
-   * @param earlierEar the EAR of the earlier build
-   */
-  void run(Path directory, Path earlierEar) {
-    try (Servers earlier =
-            new Servers(
-                directory.resolve("earlier"),
-                earlierEar,
-                System.getProperty("bench.earlier-url", ""),
-                UnaryOperator.identity());
+  void run(Path directory) {
+    try (Servers earlier = Servers.earlier(directory, UnaryOperator.identity());
         Servers present = new Servers(directory.resolve("servers"))) {
       List<String> few = scenarios.stream().filter(scenario -> !scenario.equals(MANY)).toList();
       compare(few, withFewQueues("earlier", earlier), withFewQueues("present", present));

@@ -66,6 +66,20 @@ public final class Servers implements AutoCloseable {
     server = start("node1", "wildfly", amqpPort);
   }
 
+  /** Starts the build that the properties {@code bench.earlier…} describe. */
+  static Servers earlier(Path directory, UnaryOperator<WildFlyServer.Builder> options) {
+    String modules = System.getProperty("bench.earlier-modules", "");
+    return new Servers(
+        directory.resolve("earlier"),
+        Path.of(System.getProperty("bench.earlier")),
+        System.getProperty("bench.earlier-url", ""),
+        node ->
+            options.apply(
+                modules.isEmpty()
+                    ? node
+                    : node.modules(Path.of(modules)).alsoConfiguredBy("earlier-pool")));
+  }
+
   private WildFlyServer start(String node, String base, int port) {
     return options
         .apply(WildFlyServer.in(WildFlyHome.of(Distribution.current()), directory.resolve(base)))

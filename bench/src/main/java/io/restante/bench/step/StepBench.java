@@ -29,12 +29,13 @@ public final class StepBench {
   private static final double FIRST_RATE = 100;
 
   private static final int PREFETCH = 500;
+  private static final String THIS_BUILD = "restante";
 
   private final BenchForm form;
   private final Servers servers;
   private final Figures figures;
   private final Map<String, Double> lastRates = new HashMap<>();
-  private Supplier<Duration> cpuOfArtemis;
+  private Supplier<Duration> cpuOfPeer;
 
   public StepBench(BenchForm form, Servers servers, Figures figures) {
     this.form = form;
@@ -48,32 +49,47 @@ public final class StepBench {
   }
 
   public void run(Path directory, List<String> names) {
-    List<Case> cases = CASES.stream().filter(load -> names.contains(load.name())).toList();
+    List<Case> cases = cases(names);
     if (!form.systems(List.of("restante", "artemis")).contains("artemis")) {
-      measure(cases, List.of(restante()));
+      measure(cases, List.of(restante(servers, THIS_BUILD)));
       return;
     }
     try (ArtemisServer artemis = ArtemisServer.withXa(directory.resolve("artemis-xa"), servers)) {
       artemis.awaitReady();
-      cpuOfArtemis = () -> artemis.cpu().plus(servers.cpu().database());
+      cpuOfPeer = () -> artemis.cpu().plus(servers.cpu().database());
       StepSystem peer =
-          new StepSystem(artemis.wildFly(), artemis.connections(PREFETCH << 10, false), true);
+          new StepSystem(
+              artemis.wildFly(), artemis.connections(PREFETCH << 10, false), StepSystem.ARTEMIS);
       figures.note(
           "journal of Artemis",
           artemis.hasAio() ? "AIO" : "NIO, which is slower. Install libaio1.");
-      measure(cases, List.of(restante(), peer));
+      measure(cases, List.of(restante(servers, THIS_BUILD), peer));
     }
     cases.forEach(this::compare);
   }
 
-  private StepSystem restante() {
+  /** Measures an earlier build in the place of Artemis. */
+  public void runBeside(Servers earlier, List<String> names) {
+    cpuOfPeer = () -> earlier.cpu().server().plus(earlier.cpu().database());
+    measure(cases(names), List.of(restante(servers, THIS_BUILD), restante(earlier, "earlier")));
+    for (String name : names) {
+      String figure = "step." + name;
+      figures.ratio(figure + ".vsEarlier", figure + ".restante", figure + ".earlier");
+    }
+  }
+
+  private static List<Case> cases(List<String> names) {
+    return CASES.stream().filter(load -> names.contains(load.name())).toList();
+  }
+
+  private static StepSystem restante(Servers servers, String name) {
     JmsConnectionFactory clients =
         new JmsConnectionFactory(
             "bench",
             servers.token(),
             "amqp://127.0.0.1:%d?jms.prefetchPolicy.all=%d"
                 .formatted(servers.amqpPort(), PREFETCH));
-    return new StepSystem(servers.wildFly(), clients, false);
+    return new StepSystem(servers.wildFly(), clients, name);
   }
 
   private void measure(List<Case> cases, List<StepSystem> systems) {
@@ -94,7 +110,7 @@ public final class StepBench {
 
   /** A round has as many steps as the last one has done in the time of a round. */
   private void round(String phase, StepSystem system, Case load, Figures into) {
-    String rate = "step." + load.name() + (system.isArtemis() ? ".artemis" : ".restante");
+    String rate = "step." + load.name() + "." + system.name();
     int steps =
         (int) Math.ceil(lastRates.getOrDefault(rate, FIRST_RATE) * form.round().toSeconds());
     long lastRow = system.prepare(load, steps);
@@ -105,8 +121,8 @@ public final class StepBench {
           return done;
         };
     Costs costs = new Costs(servers, into);
-    if (system.isArtemis()) {
-      costs.measureOther(rate, cpuOfArtemis, run);
+    if (!system.name().equals(THIS_BUILD)) {
+      costs.measureOther(rate, cpuOfPeer, run);
     } else {
       costs.measure("step." + load.name(), run);
     }

@@ -15,6 +15,8 @@ import java.time.Duration;
 
 /** A server with the application, and a client that takes the replies. */
 final class StepSystem {
+  static final String ARTEMIS = "artemis";
+
   private static final int BODY_BYTES = 1_024;
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 
@@ -25,6 +27,7 @@ final class StepSystem {
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   private final URI application;
   private final ConnectionFactory clients;
+  private final String name;
   private final boolean isArtemis;
 
   /**
@@ -40,14 +43,15 @@ final class StepSystem {
     }
   }
 
-  StepSystem(WildFlyServer server, ConnectionFactory clients, boolean isArtemis) {
+  StepSystem(WildFlyServer server, ConnectionFactory clients, String name) {
     this.application = StepArchive.deployOn(server);
     this.clients = clients;
-    this.isArtemis = isArtemis;
+    this.name = name;
+    this.isArtemis = name.equals(ARTEMIS);
   }
 
-  boolean isArtemis() {
-    return isArtemis;
+  String name() {
+    return name;
   }
 
   /** Creates the topic of the replies, and its subscription. */
