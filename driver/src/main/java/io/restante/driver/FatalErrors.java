@@ -5,8 +5,9 @@ import java.util.Set;
 import org.jboss.jca.adapters.jdbc.spi.ExceptionSorter;
 
 /**
- * The errors after which the pool closes a connection and all idle ones. New ones may reach another
- * server. All other errors leave the connection and its transaction to the application.
+ * The errors after which the pool closes a connection. {@link PoolMember} then has the others
+ * replaced, because new ones may reach another server. All other errors leave the connection and
+ * its transaction to the application.
  */
 public final class FatalErrors implements ExceptionSorter {
   /** The server refuses or ends the connection. */

@@ -7,6 +7,7 @@ import java.sql.SQLException;
 import java.util.Collections;
 import java.util.Set;
 import java.util.WeakHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import org.mariadb.jdbc.BasePreparedStatement;
 import org.mariadb.jdbc.Configuration;
 import org.mariadb.jdbc.Driver;
@@ -38,6 +39,8 @@ final class PooledConnection extends CommitCheckingConnection {
 
   private Integer isolation;
 
+  private PoolMember member = new PoolMember(new AtomicLong(), System::nanoTime);
+
   private PooledConnection(Configuration host, ClosableLock lock, SparingClient client) {
     super(host, lock, client);
     this.host = host;
@@ -56,6 +59,22 @@ final class PooledConnection extends CommitCheckingConnection {
 
   void readSettings() throws SQLException {
     client.readSettings();
+  }
+
+  /** Joins the current generation of a pool's connections. */
+  void join(AtomicLong generation) {
+    member = new PoolMember(generation, System::nanoTime);
+  }
+
+  @Override
+  public boolean isValid(int timeout) throws SQLException {
+    return member.isValid(() -> super.isValid(timeout)) && !isClosed();
+  }
+
+  @Override
+  public void close() throws SQLException {
+    member.closed();
+    super.close();
   }
 
   @Override
@@ -79,11 +98,18 @@ final class PooledConnection extends CommitCheckingConnection {
 
   @Override
   public void commit() throws SQLException {
-    endIntactTransaction();
-    boolean isOpen = client.hasStatus(ServerStatus.IN_TRANSACTION);
-    super.commit();
-    if (isOpen) {
-      client.committed();
+    try {
+      endIntactTransaction();
+      boolean isOpen = client.hasStatus(ServerStatus.IN_TRANSACTION);
+      super.commit();
+      if (isOpen) {
+        client.committed();
+      }
+    } catch (SQLException failure) {
+      if (String.valueOf(failure.getSQLState()).startsWith("40")) {
+        member.commitRefused();
+      }
+      throw failure;
     }
   }
 
@@ -129,6 +155,7 @@ final class PooledConnection extends CommitCheckingConnection {
   /** Completes a cleaning that an open transaction has delayed. */
   @Override
   public void beginRequest() throws SQLException {
+    member.taken();
     client.state().begin();
     if (client.state().isChanged()) {
       orClose(this::resetSession);
@@ -138,6 +165,7 @@ final class PooledConnection extends CommitCheckingConnection {
   /** Cleans the session, because the pool takes the connection back. */
   @Override
   public void endRequest() throws SQLException {
+    member.returned();
     orClose(this::clean);
   }
 

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.logging.Logger;
 import org.mariadb.jdbc.Configuration;
 import org.mariadb.jdbc.export.HaMode;
@@ -50,6 +51,9 @@ public final class PrimaryDriver implements Driver {
 
   private final Map<Target, List<Host>> hosts = new ConcurrentHashMap<>();
 
+  /** See {@link PoolMember}. */
+  private final AtomicLong generation = new AtomicLong();
+
   /** A pool has one target, unless its password changes. */
   private record Target(String url, Map<Object, Object> properties) {}
 
@@ -83,11 +87,14 @@ public final class PrimaryDriver implements Driver {
     return all;
   }
 
-  private static Connection connect(List<Host> all) throws SQLException {
+  private Connection connect(List<Host> all) throws SQLException {
     // A single host also serves while it is read-only, because it is no replica of another.
     Host.Login login = all.size() == 1 ? all.get(0).open() : primary(inOrderOfTrial(all));
     if (!login.server().equals(SERVERS.put(all, login.server()))) {
       LOG.log(Level.INFO, "New connections go to the database server " + login.server() + ".");
+    }
+    if (login.connection() instanceof PooledConnection pooled) {
+      pooled.join(generation);
     }
     return login.connection();
   }

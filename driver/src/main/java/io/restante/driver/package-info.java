@@ -9,6 +9,7 @@
  *       rolled back (ADR 60).
  *   <li>{@link io.restante.driver.SharedClient} keeps applications and Restante apart in one
  *       session (ADR 61).
+ *   <li>{@link io.restante.driver.PoolMember} tells the pool which connections to replace (ADR 62).
  * </ul>
  *
  * <p>The package is a module of WildFly. It uses only the JDK and Connector/J.

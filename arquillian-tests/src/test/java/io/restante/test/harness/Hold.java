@@ -2,6 +2,7 @@ package io.restante.test.harness;
 
 import static org.awaitility.Awaitility.await;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -34,9 +35,14 @@ public final class Hold {
         .formatted(file, signal);
   }
 
+  /** Returns the number of threads that were held so far. */
+  public int threads() throws IOException {
+    return Files.exists(file) ? Files.readAllLines(file).size() : 0;
+  }
+
   public void awaitThreads(int number) {
     await(number + " held threads")
         .atMost(Duration.ofMinutes(1))
-        .until(() -> Files.exists(file) ? Files.readAllLines(file).size() : 0, n -> n == number);
+        .until(this::threads, n -> n == number);
   }
 }
