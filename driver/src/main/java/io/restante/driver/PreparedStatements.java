@@ -3,6 +3,7 @@ package io.restante.driver;
 import java.lang.reflect.Proxy;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import org.mariadb.jdbc.Configuration;
@@ -20,7 +21,8 @@ import org.mariadb.jdbc.util.constants.Capabilities;
  * <p><b>Bulk.</b> By default, Connector/J sends only a batch of inserts in one message. Its option
  * {@code useBulkStmts} does it for all statements, and so would change the results of applications.
  * Here only a statement that ends with a comment gets the option. And {@code INSERT … SELECT} is
- * never sent in bulk, because the server would refuse it.
+ * never sent in bulk, because the server would refuse it. A statement with the comment returns no
+ * generated keys. The pool asks for them always, and before MariaDB 11.5 they rule bulk out.
  *
  * <p><b>Schema.</b> The pool keeps a statement by its text, and the server keeps the schema in
  * which it was prepared. So a statement of an application is prepared again in another schema.
@@ -57,7 +59,8 @@ final class PreparedStatements {
 
   PreparedStatement prepare(String sql, int generatedKeys, int type, int concurrency)
       throws SQLException {
-    return new Prepared(sql, generatedKeys, type, concurrency);
+    int keys = sql.endsWith(BULK) ? Statement.NO_GENERATED_KEYS : generatedKeys;
+    return new Prepared(sql, keys, type, concurrency);
   }
 
   private Context ofBatches(String sql) {
@@ -69,6 +72,14 @@ final class PreparedStatements {
       return bulk;
     }
     return INSERT_SELECT.matcher(sql).lookingAt() ? singly : usual;
+  }
+
+  /**
+   * MariaDB 11.4.5 refuses a bulk insert without an error number, if it was prepared before an
+   * {@code ALTER TABLE}.
+   */
+  private static boolean isOfChangedTable(SQLException failure) {
+    return failure.getErrorCode() == 0 && "HY000".equals(failure.getSQLState());
   }
 
   private static Context withBulk(Context usual, boolean on) {
@@ -111,6 +122,13 @@ final class PreparedStatements {
       followSchema();
       current = client.allowsBulk() ? ofBatches : singly;
       try {
+        return super.executeInternalPreparedBatch();
+      } catch (SQLException failure) {
+        if (!sql.endsWith(BULK) || !isOfChangedTable(failure)) {
+          throw failure;
+        }
+        // Nothing was stored. Single rows work, and after them the statement works in bulk again.
+        current = singly;
         return super.executeInternalPreparedBatch();
       } finally {
         current = usual;

@@ -16,15 +16,14 @@ import org.hibernate.Session;
 
 /**
  * Inserts many rows into one table with a single message to the database. Uses the connection and
- * the transaction of the entity manager. ADR 12 explains why these rows are not persisted as
- * entities.
+ * the transaction of the entity manager. The rows are no entities: see ADR 22.
  *
  * @param sql one INSERT, or one UPDATE by the primary key, with a parameter for each column
  * @param binder sets the parameters of one row
  */
 public record BulkInsert<T>(String sql, Binder<T> binder) {
   /** Without this comment, the driver {@code restante} sends only plain inserts in bulk. */
-  private static final String BULK = " /* bulk */";
+  static final String BULK = " /* bulk */";
 
   /** Returns an insert of these columns, with a parameter for each. */
   public static <T> BulkInsert<T> into(String table, List<String> columns, Binder<T> binder) {
@@ -61,8 +60,8 @@ public record BulkInsert<T>(String sql, Binder<T> binder) {
           .unwrap(Session.class)
           .doWork(
               connection -> {
-                // Without this flag, the server's pool asks the driver for generated keys. Then the
-                // driver sends the rows one by one.
+                // Without this flag, the server's pool asks for generated keys. Then the driver of
+                // a release sends the rows one by one.
                 try (PreparedStatement insert =
                     connection.prepareStatement(sql + BULK, Statement.NO_GENERATED_KEYS)) {
                   insertAll(insert, rows);
@@ -82,6 +81,7 @@ public record BulkInsert<T>(String sql, Binder<T> binder) {
       if (!DatabaseErrors.isOfChangedTable(failure)) {
         throw failure;
       }
+      // The driver of a release does not repeat the batch itself.
       // Nothing was stored. Single inserts work, and after them the statement works in bulk again.
       for (T row : rows) {
         binder.bind(row, insert);

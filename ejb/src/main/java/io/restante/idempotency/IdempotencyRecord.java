@@ -1,13 +1,10 @@
 package io.restante.idempotency;
 
-import io.restante.database.BulkInsert;
 import io.restante.keys.Keys;
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
-import java.sql.PreparedStatement;
-import java.sql.SQLException;
 import java.time.Instant;
 import org.hibernate.annotations.Immutable;
 
@@ -22,7 +19,7 @@ class IdempotencyRecord {
 
   private byte[] fingerprint;
   private short status;
-  private byte[] response;
+  @Immutable private byte[] response;
   private boolean encrypted;
   private String resource;
 
@@ -58,19 +55,6 @@ class IdempotencyRecord {
     this.expiresAt = expiresAt;
     this.encryptionKey =
         encrypted && response != null ? Keys.encryptionKey(response).orElse(null) : null;
-  }
-
-  /** Sets the parameters of the insert of {@link IdempotencyStore}. */
-  void bindTo(PreparedStatement row) throws SQLException {
-    row.setBytes(1, keyHash);
-    row.setBytes(2, fingerprint);
-    row.setShort(3, status);
-    row.setBytes(4, response);
-    row.setBoolean(5, encrypted);
-    row.setString(6, resource);
-    row.setObject(7, BulkInsert.utc(createdAt));
-    row.setObject(8, BulkInsert.utc(expiresAt));
-    row.setObject(9, encryptionKey);
   }
 
   byte[] keyHash() {

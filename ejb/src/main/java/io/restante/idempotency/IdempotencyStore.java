@@ -1,7 +1,7 @@
 package io.restante.idempotency;
 
-import io.restante.database.BulkInsert;
 import io.restante.database.DatabaseErrors;
+import io.restante.database.EntityRows;
 import io.restante.database.FirstEntries;
 import io.restante.database.TimeIndex;
 import io.restante.error.ErrorCode;
@@ -38,13 +38,8 @@ import java.util.function.Supplier;
  */
 @ApplicationScoped
 public class IdempotencyStore {
-  private static final BulkInsert<IdempotencyRecord> INSERT =
-      new BulkInsert<>(
-          "INSERT INTO idempotency_record (key_hash, fingerprint, status, response, encrypted,"
-              + " resource, created_at, expires_at, encryption_key)"
-              + " VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)",
-          IdempotencyRecord::bindTo);
-
+  private static final EntityRows<IdempotencyRecord> RECORDS =
+      new EntityRows<>(IdempotencyRecord.class);
   private static final TimeIndex BY_EXPIRY =
       TimeIndex.of("idempotency_record", "idempotency_record_expires_at", "expires_at");
 
@@ -64,6 +59,8 @@ public class IdempotencyStore {
     if (!wanted.isEmpty()) {
       Instant now = clock.instant();
       for (IdempotencyRecord kept : select(wanted)) {
+        // A new answer may get the key of an expired one.
+        entities.detach(kept);
         if (kept.isExpired(now)) {
           expired.add(kept.keyHash());
         } else {
@@ -190,7 +187,7 @@ public class IdempotencyStore {
         entities.flush();
         delete(expired);
         added.sort(Comparator.comparing(kept -> ByteBuffer.wrap(kept.keyHash())));
-        INSERT.run(entities, added);
+        RECORDS.persist(entities, added);
       } catch (PersistenceException failure) {
         if (DatabaseErrors.isLockWaitTimeout(failure)) {
           throw new RestanteException(

@@ -43,11 +43,11 @@ class InjectedFailureIT {
           "from idempotency_record",
           "mailbox m FORCE INDEX (PRIMARY) ON m.id = k.id FOR UPDATE",
           "LEFT JOIN envelope e FORCE INDEX (envelope_identity)",
-          "INSERT INTO envelope",
-          "INSERT INTO tombstone",
+          "insert into envelope",
+          "insert into tombstone",
           "DELETE e FROM",
           "UPDATE mailbox m SET next_sequence",
-          "INSERT INTO idempotency_record",
+          "insert into idempotency_record",
           "insert into audit_record");
 
   private static Faults faults;
@@ -97,7 +97,7 @@ class InjectedFailureIT {
   @Test
   void requestsRunAloneIfDeadlocksContinue() throws Exception {
     MixedBatch batch = MixedBatch.prepare(fixture, mailbox);
-    faults.inject("INSERT INTO envelope", DbError.DEADLOCK, ALWAYS);
+    faults.inject("insert into envelope", DbError.DEADLOCK, ALWAYS);
     List<Reply> replies = Gathering.at(own, mailbox).send(batch.requests());
 
     assertThat(faults.met(management)).isTrue();

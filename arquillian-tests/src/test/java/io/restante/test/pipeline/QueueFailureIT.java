@@ -47,7 +47,7 @@ class QueueFailureIT {
           "INSERT INTO queue_timer",
           "queue_counter c SET stamp",
           "INSERT INTO queue_receipt",
-          "INSERT INTO idempotency_record");
+          "insert into idempotency_record");
 
   private static Faults faults;
   private static OwnServer own;

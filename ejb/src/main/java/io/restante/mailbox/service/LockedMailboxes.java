@@ -106,7 +106,9 @@ public final class LockedMailboxes implements Participant {
   @Override
   public void read() {
     long share = PageBytes.PULL.limit() / Math.max(1, finalizing.size());
-    stores.envelopes().find(expected, finalizing.keySet(), share).forEach(this::add);
+    EnvelopeStore.Found found = stores.envelopes().find(expected, finalizing.keySet(), share);
+    found.envelopes().forEach(this::add);
+    found.tombstones().forEach(tombstone -> tombstones.put(tombstone.identity(), tombstone));
     if (mailboxes.values().stream().anyMatch(Mailbox::hasQuarantined)) {
       stores.quarantine().heads(expected).forEach(head -> quarantined.put(head.identity(), head));
     }
@@ -114,16 +116,11 @@ public final class LockedMailboxes implements Participant {
     neededRooms.forEach(this::makeRoom);
   }
 
-  private void add(EnvelopeStore.Found found) {
-    if (found.tombstone() != null) {
-      tombstones.put(found.tombstone().identity(), found.tombstone());
-    }
-    if (found.envelope() != null) {
-      Identity identity = found.envelope().head().identity();
-      heads.put(identity, found.envelope().head());
-      if (finalizing.containsKey(identity)) {
-        unchecked.put(identity, found.envelope());
-      }
+  private void add(StoredEnvelope envelope) {
+    EnvelopeHead head = envelope.head();
+    heads.put(head.identity(), head);
+    if (finalizing.containsKey(head.identity())) {
+      unchecked.put(head.identity(), envelope);
     }
   }
 

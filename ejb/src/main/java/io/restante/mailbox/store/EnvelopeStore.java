@@ -1,22 +1,19 @@
 package io.restante.mailbox.store;
 
-import io.restante.database.BulkInsert;
 import io.restante.database.FirstEntries;
 import io.restante.database.JsonList;
-import io.restante.database.Row;
 import io.restante.database.Sql;
 import io.restante.database.TimeIndex;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * Tables {@code envelope} (clustered by mailbox and sequence, unique by identity, indexed by
@@ -24,22 +21,19 @@ import java.util.stream.Stream;
  * PendingStore} reads the envelopes in their order.
  *
  * <p>Transactions read and write them after they have locked the mailbox ({@link MailboxStore}).
- * Pruning deletes tombstones without this lock. The statements bypass Hibernate's mapping, but use
- * its session and transaction (ADR 22). Each handles all envelopes of the transaction. Their keys
- * are one JSON parameter (ADR 11).
+ * Pruning deletes tombstones without this lock. Both are persisted and read as entities, and
+ * updated and deleted by SQL (ADR 12). Each statement handles all envelopes of the transaction.
+ * Their keys are one JSON parameter (ADR 11).
  */
 @ApplicationScoped
 public class EnvelopeStore {
-  private static final Sql FIND =
-      new Sql(
-          "SELECT "
-              + Sql.columns("t", Tombstone.COLUMNS)
-              + ", "
-              + Sql.columns("e", EnvelopeHead.COLUMNS)
-              + ", IF(k.with_body AND e.body_bytes <= ?, e.body, NULL)"
-              + " FROM JSON_TABLE(?, '$[*]' COLUMNS ( "
-              + Identity.JSON_COLUMNS
-              + """
+  /** An identity that has a tombstone has no envelope, so its row has only NULLs. */
+  private static final String FIND =
+      "SELECT "
+          + StoredEnvelope.columnsWithBodyIf("k.with_body AND e.body_bytes <= ?")
+          + " FROM JSON_TABLE(?, '$[*]' COLUMNS ( "
+          + Identity.JSON_COLUMNS
+          + """
               , with_body BOOLEAN PATH '$[3]')) k
                 LEFT JOIN envelope e FORCE INDEX (envelope_identity)
                   ON e.mailbox_id = k.mailbox_id AND e.sender = k.sender
@@ -48,7 +42,7 @@ public class EnvelopeStore {
                   ON t.mailbox_id = k.mailbox_id AND t.sender = k.sender
                     AND t.message_id = k.message_id
                 WHERE e.sequence IS NOT NULL OR t.sequence IS NOT NULL
-              """);
+              """;
 
   private static final String KEYS =
       """
@@ -70,27 +64,17 @@ public class EnvelopeStore {
               + OF_KEYS.formatted(EnvelopeTable.PENDING.sqlName())
               + " SET e.expires_at = e.accepted_at + INTERVAL ? SECOND");
 
-  private static final BulkInsert<StoredEnvelope> INSERT =
-      BulkInsert.into(
-          "envelope",
-          Stream.concat(EnvelopeHead.COLUMNS.stream(), Stream.of("body")).toList(),
-          (envelope, row) -> {
-            envelope.head().bindTo(row);
-            row.setBytes(EnvelopeHead.COLUMNS.size() + 1, envelope.body());
-          });
-
-  private static final BulkInsert<Tombstone> INSERT_TOMBSTONES =
-      BulkInsert.into("tombstone", Tombstone.COLUMNS, Tombstone::bindTo);
-
-  private static final Sql DELETE_TOMBSTONES =
-      new Sql(
-          "DELETE t FROM JSON_TABLE(?, '$[*]' COLUMNS ( "
-              + Identity.JSON_COLUMNS
-              + """
+  private static final String TOMBSTONES =
+      " FROM JSON_TABLE(?, '$[*]' COLUMNS ( "
+          + Identity.JSON_COLUMNS
+          + """
               )) k
                 STRAIGHT_JOIN tombstone t FORCE INDEX (PRIMARY) ON t.mailbox_id = k.mailbox_id
                   AND t.sender = k.sender AND t.message_id = k.message_id
-              """);
+              """;
+  private static final String FIND_TOMBSTONES =
+      "SELECT " + Sql.columns("t", Tombstone.ROWS.columns()) + TOMBSTONES;
+  private static final Sql DELETE_TOMBSTONES = new Sql("DELETE t" + TOMBSTONES);
 
   private static final TimeIndex TOMBSTONES_BY_AGE =
       TimeIndex.of("tombstone", "tombstone_finalized_at", "finalized_at");
@@ -98,42 +82,35 @@ public class EnvelopeStore {
   @PersistenceContext private EntityManager entities;
   @Inject private FirstEntries firstEntries;
 
-  /**
-   * The rows of an identity.
-   *
-   * @param envelope the pending envelope, also an expired one, or null
-   * @param tombstone null if there is none
-   */
-  public record Found(StoredEnvelope envelope, Tombstone tombstone) {
-    private static Found read(Row row) throws SQLException {
-      Tombstone tombstone = Tombstone.read(row);
-      StoredEnvelope envelope = StoredEnvelope.read(row);
-      return new Found(
-          envelope.head().sequence() == 0 ? null : envelope,
-          tombstone.sequence() == 0 ? null : tombstone);
-    }
-  }
+  /** The pending envelopes of some identities, also expired ones, and their tombstones. */
+  public record Found(List<StoredEnvelope> envelopes, List<Tombstone> tombstones) {}
 
   /**
-   * Returns the envelopes and tombstones with these identities.
+   * Returns the envelopes and tombstones with these identities. Only a repeated request has a
+   * tombstone, and needs a second statement.
    *
    * @param withBodies the envelopes whose bodies are read, too
    * @param largest larger bodies are not read
    */
-  public List<Found> find(Collection<Identity> identities, Set<Identity> withBodies, long largest) {
-    return identities.isEmpty()
-        ? List.of()
-        : FIND.list(
-            entities,
-            Found::read,
-            largest,
-            JsonList.of(
-                identities,
-                (identity, json) ->
-                    identity
-                        .writeValuesTo(json.writeStartArray())
-                        .write(withBodies.contains(identity) ? 1 : 0)
-                        .writeEnd()));
+  public Found find(Collection<Identity> identities, Set<Identity> withBodies, long largest) {
+    if (identities.isEmpty()) {
+      return new Found(List.of(), List.of());
+    }
+    String keys =
+        JsonList.of(
+            identities,
+            (identity, json) ->
+                identity
+                    .writeValuesTo(json.writeStartArray())
+                    .write(withBodies.contains(identity) ? 1 : 0)
+                    .writeEnd());
+    List<StoredEnvelope> rows = StoredEnvelope.ROWS.list(entities, FIND, largest, keys);
+    List<StoredEnvelope> envelopes = rows.stream().filter(Objects::nonNull).toList();
+    return new Found(
+        envelopes,
+        envelopes.size() == rows.size()
+            ? List.of()
+            : Tombstone.ROWS.list(entities, FIND_TOMBSTONES, keys));
   }
 
   /** Returns envelopes with their bodies. Envelopes that were deleted are left out. */
@@ -151,17 +128,13 @@ public class EnvelopeStore {
   }
 
   private List<StoredEnvelope> read(EnvelopeTable table, String keys) {
-    return new Sql(
-            "SELECT "
-                + StoredEnvelope.COLUMNS
-                + " FROM "
-                + KEYS
-                + OF_KEYS.formatted(table.sqlName()))
-        .list(entities, StoredEnvelope::read, Integer.MAX_VALUE, keys);
+    String sql =
+        "SELECT " + StoredEnvelope.COLUMNS + " FROM " + KEYS + OF_KEYS.formatted(table.sqlName());
+    return StoredEnvelope.ROWS.list(entities, sql, Integer.MAX_VALUE, keys);
   }
 
   public void insert(Collection<StoredEnvelope> envelopes) {
-    INSERT.run(entities, envelopes);
+    StoredEnvelope.ROWS.persist(entities, envelopes);
   }
 
   public void delete(Collection<EnvelopeHead> envelopes) {
@@ -178,7 +151,7 @@ public class EnvelopeStore {
   }
 
   public void insertTombstones(Collection<Tombstone> tombstones) {
-    INSERT_TOMBSTONES.run(entities, tombstones);
+    Tombstone.ROWS.persist(entities, tombstones);
   }
 
   /** Deletes tombstones, so that their identities can be used again. */

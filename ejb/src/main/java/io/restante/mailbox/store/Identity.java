@@ -2,9 +2,17 @@ package io.restante.mailbox.store;
 
 import io.restante.mailbox.EnvelopeIdentity;
 import jakarta.json.stream.JsonGenerator;
+import jakarta.persistence.Column;
+import jakarta.persistence.Embeddable;
+import java.io.Serializable;
 
 /** The identity of an envelope and of its tombstone. It is unique in the database. */
-public record Identity(long mailboxId, String sender, String messageId) {
+@Embeddable
+public record Identity(
+    @Column(name = "mailbox_id") long mailboxId,
+    @Column(name = "sender") String sender,
+    @Column(name = "message_id") String messageId)
+    implements Serializable {
   /** The columns of {@code JSON_TABLE} for {@link #writeTo}. A caller may name a longer sender. */
   static final String JSON_COLUMNS =
       """

@@ -29,43 +29,40 @@ public class PendingStore {
   private static final TimeIndex QUARANTINED =
       TimeIndex.of("quarantined_envelope", "quarantined_envelope_expires_at", "expires_at");
 
-  private static final String HEADS = "SELECT " + Sql.columns("e", EnvelopeHead.COLUMNS);
+  private static final String HEADS = "SELECT " + StoredEnvelope.WITHOUT_BODY;
   private static final String NOT_EXPIRED = " AND (e.expires_at IS NULL OR e.expires_at > ?)";
 
   /** Reads the rows in the order of the list. */
-  private static final Sql OF_SEQUENCES =
-      new Sql(
-          "SELECT "
-              + StoredEnvelope.COLUMNS
-              + " FROM JSON_TABLE(?, '$[*]' COLUMNS (sequence BIGINT PATH '$')) k"
-              + " STRAIGHT_JOIN envelope e FORCE INDEX (PRIMARY)"
-              + " ON e.mailbox_id = ? AND e.sequence = k.sequence"
-              + " WHERE (? IS NULL OR e.sender = ?)"
-              + NOT_EXPIRED
-              + " LIMIT ?");
+  private static final String OF_SEQUENCES =
+      "SELECT "
+          + StoredEnvelope.COLUMNS
+          + " FROM JSON_TABLE(?, '$[*]' COLUMNS (sequence BIGINT PATH '$')) k"
+          + " STRAIGHT_JOIN envelope e FORCE INDEX (PRIMARY)"
+          + " ON e.mailbox_id = ? AND e.sequence = k.sequence"
+          + " WHERE (? IS NULL OR e.sender = ?)"
+          + NOT_EXPIRED
+          + " LIMIT ?";
 
-  private static final Sql IN_RANGE = inRange(" FORCE INDEX (PRIMARY)", "");
+  private static final String IN_RANGE = inRange(" FORCE INDEX (PRIMARY)", "");
 
   /** Uses the index of identities. */
-  private static final Sql OF_SENDER = inRange("", " AND e.sender = ?");
+  private static final String OF_SENDER = inRange("", " AND e.sender = ?");
 
-  private static final Sql ACCEPTED_BY =
-      new Sql(
-          HEADS
-              + " FROM envelope e FORCE INDEX (PRIMARY) WHERE e.mailbox_id = ? AND e.sequence > ?"
-              + " AND e.sequence <= ? AND e.accepted_at <= ? AND e.expires_at > ?"
-              + " ORDER BY e.sequence LIMIT ?");
+  private static final String ACCEPTED_BY =
+      HEADS
+          + " FROM envelope e FORCE INDEX (PRIMARY) WHERE e.mailbox_id = ? AND e.sequence > ?"
+          + " AND e.sequence <= ? AND e.accepted_at <= ? AND e.expires_at > ?"
+          + " ORDER BY e.sequence LIMIT ?";
 
   private static final Sql FIRST =
       new Sql(
           "SELECT e.sequence FROM envelope e FORCE INDEX (PRIMARY) WHERE e.mailbox_id = ?"
               + " AND e.sequence >= ? ORDER BY e.sequence LIMIT 1");
 
-  private static final Sql EXPIRED =
-      new Sql(
-          HEADS
-              + " FROM envelope e WHERE e.mailbox_id = ? AND e.expires_at >= ?"
-              + " AND e.expires_at <= ? LIMIT ?");
+  private static final String EXPIRED =
+      HEADS
+          + " FROM envelope e WHERE e.mailbox_id = ? AND e.expires_at >= ?"
+          + " AND e.expires_at <= ? LIMIT ?";
 
   private static final Sql COUNT = new Sql("SELECT m.pending_count FROM mailbox m WHERE m.id = ?");
 
@@ -117,9 +114,9 @@ public class PendingStore {
     }
     if (before - after <= SHORT_RANGE) {
       List<Long> sequences = LongStream.range(after + 1, before).boxed().toList();
-      return OF_SEQUENCES.list(
+      return StoredEnvelope.ROWS.list(
           entities,
-          StoredEnvelope::read,
+          OF_SEQUENCES,
           range.largest(),
           JsonList.of(sequences, (sequence, json) -> json.write(sequence)),
           mailboxId,
@@ -129,18 +126,11 @@ public class PendingStore {
           range.limit());
     }
     return sender == null
-        ? IN_RANGE.list(
+        ? StoredEnvelope.ROWS.list(
+            entities, IN_RANGE, range.largest(), mailboxId, after, before, now, range.limit())
+        : StoredEnvelope.ROWS.list(
             entities,
-            StoredEnvelope::read,
-            range.largest(),
-            mailboxId,
-            after,
-            before,
-            now,
-            range.limit())
-        : OF_SENDER.list(
-            entities,
-            StoredEnvelope::read,
+            OF_SENDER,
             range.largest(),
             mailboxId,
             after,
@@ -162,8 +152,8 @@ public class PendingStore {
    */
   public List<EnvelopeHead> acceptedBy(
       Instant acceptedBy, long mailboxId, long after, long last, Instant now, int limit) {
-    return ACCEPTED_BY.list(
-        entities, EnvelopeHead::read, mailboxId, after, last, acceptedBy, now, limit);
+    return StoredEnvelope.heads(
+        entities, ACCEPTED_BY, mailboxId, after, last, acceptedBy, now, limit);
   }
 
   /** Returns the sequence of the first envelope from {@code from} on, if there is one. */
@@ -175,7 +165,7 @@ public class PendingStore {
   public List<EnvelopeHead> expired(long mailboxId, Instant now, int limit) {
     return firstEntries
         .find(BY_EXPIRY, now)
-        .map(first -> EXPIRED.list(entities, EnvelopeHead::read, mailboxId, first, now, limit))
+        .map(first -> StoredEnvelope.heads(entities, EXPIRED, mailboxId, first, now, limit))
         .orElse(List.of());
   }
 
@@ -217,15 +207,14 @@ public class PendingStore {
     return count.list(entities, Row::number, parameters).stream().findFirst().orElse(0L);
   }
 
-  private static Sql inRange(String index, String condition) {
-    return new Sql(
-        "SELECT "
-            + StoredEnvelope.COLUMNS
-            + " FROM envelope e"
-            + index
-            + " WHERE e.mailbox_id = ? AND e.sequence > ? AND e.sequence < ?"
-            + NOT_EXPIRED
-            + condition
-            + " ORDER BY e.sequence LIMIT ?");
+  private static String inRange(String index, String condition) {
+    return "SELECT "
+        + StoredEnvelope.COLUMNS
+        + " FROM envelope e"
+        + index
+        + " WHERE e.mailbox_id = ? AND e.sequence > ? AND e.sequence < ?"
+        + NOT_EXPIRED
+        + condition
+        + " ORDER BY e.sequence LIMIT ?";
   }
 }

@@ -23,7 +23,7 @@ import java.util.Optional;
  */
 @ApplicationScoped
 public class QuarantineStore {
-  private static final String MOVED = String.join(", ", EnvelopeHead.COLUMNS) + ", body";
+  private static final String MOVED = String.join(", ", StoredEnvelope.ROWS.columns());
   private static final String OF_SEQUENCE = " WHERE mailbox_id = ? AND sequence = ?";
 
   private static final Sql ADD =
@@ -60,21 +60,20 @@ public class QuarantineStore {
               + " AND sequence > ? AND (expires_at IS NULL OR expires_at > ?)"
               + " ORDER BY sequence LIMIT ?");
 
-  private static final String HEADS = "SELECT " + Sql.columns("e", EnvelopeHead.COLUMNS) + " FROM ";
+  private static final String HEADS = "SELECT " + StoredEnvelope.WITHOUT_BODY + " FROM ";
 
-  private static final Sql HEAD = new Sql(HEADS + "quarantined_envelope e" + OF_SEQUENCE);
+  private static final String HEAD = HEADS + "quarantined_envelope e" + OF_SEQUENCE;
 
-  private static final Sql HEADS_OF_IDENTITIES =
-      new Sql(
-          HEADS
-              + "JSON_TABLE(?, '$[*]' COLUMNS ( "
-              + Identity.JSON_COLUMNS
-              + """
+  private static final String HEADS_OF_IDENTITIES =
+      HEADS
+          + "JSON_TABLE(?, '$[*]' COLUMNS ( "
+          + Identity.JSON_COLUMNS
+          + """
               )) k
                 STRAIGHT_JOIN quarantined_envelope e FORCE INDEX (quarantined_envelope_identity)
                   ON e.mailbox_id = k.mailbox_id AND e.sender = k.sender
                     AND e.message_id = k.message_id
-              """);
+              """;
 
   private static final Sql MAILBOXES_WITH_EXPIRED =
       new Sql(
@@ -124,15 +123,15 @@ public class QuarantineStore {
   }
 
   public Optional<EnvelopeHead> head(long mailboxId, long sequence) {
-    return HEAD.list(entities, EnvelopeHead::read, mailboxId, sequence).stream().findFirst();
+    return StoredEnvelope.heads(entities, HEAD, mailboxId, sequence).stream().findFirst();
   }
 
   /** Returns the quarantined envelopes with these identities, also expired ones. */
   public List<EnvelopeHead> heads(Collection<Identity> identities) {
     return identities.isEmpty()
         ? List.of()
-        : HEADS_OF_IDENTITIES.list(
-            entities, EnvelopeHead::read, JsonList.of(identities, Identity::writeTo));
+        : StoredEnvelope.heads(
+            entities, HEADS_OF_IDENTITIES, JsonList.of(identities, Identity::writeTo));
   }
 
   /** Returns quarantined envelopes above a sequence, without expired ones. */

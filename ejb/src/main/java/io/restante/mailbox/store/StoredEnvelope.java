@@ -1,28 +1,139 @@
 package io.restante.mailbox.store;
 
-import io.restante.database.Row;
+import io.restante.database.EntityRows;
 import io.restante.database.Sql;
 import io.restante.mailbox.EnvelopeKind;
 import io.restante.mailbox.PendingEnvelope;
-import java.sql.SQLException;
+import jakarta.persistence.Column;
+import jakarta.persistence.Embeddable;
+import jakarta.persistence.EmbeddedId;
+import jakarta.persistence.Entity;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.Table;
+import java.io.Serializable;
+import java.time.Instant;
+import java.util.List;
+import org.hibernate.annotations.Immutable;
 
 /**
- * A row of an envelope table.
- *
- * @param body the body as it is stored, or null if it was not read because of its size
+ * An envelope as it is stored. A submit persists it. Its row is deleted when the envelope expires,
+ * or when a {@link Tombstone} takes its place. The rows of the quarantine are read as this entity
+ * too.
  */
-public record StoredEnvelope(EnvelopeHead head, byte[] body) {
-  /** The columns of {@code e}. The parameter is a size: larger bodies are not read. */
-  static final String COLUMNS =
-      Sql.columns("e", EnvelopeHead.COLUMNS) + ", IF(e.body_bytes <= ?, e.body, NULL)";
+@Entity
+@Immutable
+@Table(name = "envelope")
+public class StoredEnvelope {
+  static final EntityRows<StoredEnvelope> ROWS = new EntityRows<>(StoredEnvelope.class);
 
-  /** Reads an envelope from the next columns of a row. */
-  static StoredEnvelope read(Row row) throws SQLException {
-    return new StoredEnvelope(EnvelopeHead.read(row), row.bytes());
+  /** The columns of {@code e}. The parameter is a size: larger bodies are not read. */
+  static final String COLUMNS = columnsWithBodyIf("e.body_bytes <= ?");
+
+  /** The columns of {@code e}, for {@link #heads}. */
+  static final String WITHOUT_BODY = columnsWithBodyIf("FALSE");
+
+  private static final int ACKNOWLEDGEMENT = 1;
+
+  @EmbeddedId private Place place;
+
+  @Column(name = "sender")
+  private String sender;
+
+  @Column(name = "message_id")
+  private String messageId;
+
+  @Column(name = "kind")
+  private int kind;
+
+  @Immutable
+  @Column(name = "digest")
+  private byte[] digest;
+
+  @Column(name = "body_bytes")
+  private int bodyBytes;
+
+  @Column(name = "protocol_version")
+  private int protocolVersion;
+
+  @Column(name = "content_type")
+  private String contentType;
+
+  @Column(name = "accepted_at")
+  private Instant acceptedAt;
+
+  @Column(name = "expires_at")
+  private Instant expiresAt;
+
+  @Column(name = "encryption_key")
+  private Long encryptionKey;
+
+  @Column(name = "acknowledge_to")
+  private Long acknowledgeTo;
+
+  @Immutable
+  @Column(name = "body")
+  private byte[] body;
+
+  /** The primary key. */
+  @Embeddable
+  public record Place(
+      @Column(name = "mailbox_id") long mailboxId, @Column(name = "sequence") long sequence)
+      implements Serializable {}
+
+  protected StoredEnvelope() {}
+
+  StoredEnvelope(EnvelopeHead head, byte[] body) {
+    this.place = new Place(head.mailboxId(), head.sequence());
+    this.kind = head.kind() == EnvelopeKind.ACK ? ACKNOWLEDGEMENT : 0;
+    this.sender = head.sender();
+    this.messageId = head.messageId();
+    this.digest = head.digest();
+    this.bodyBytes = head.bodyBytes();
+    this.protocolVersion = head.protocolVersion();
+    this.contentType = head.contentType();
+    this.acceptedAt = head.acceptedAt();
+    this.expiresAt = head.expiresAt();
+    this.encryptionKey = head.encryptionKey();
+    this.acknowledgeTo = head.acknowledgeTo();
+    this.body = body;
+  }
+
+  /** Returns the columns of {@code e}. The body is NULL unless a condition of SQL holds. */
+  static String columnsWithBodyIf(String condition) {
+    List<String> others = ROWS.columns().stream().filter(name -> !name.equals("body")).toList();
+    return Sql.columns("e", others) + ", IF(" + condition + ", e.body, NULL) AS body";
+  }
+
+  /** Returns the heads of the envelopes that a query selects. */
+  static List<EnvelopeHead> heads(EntityManager entities, String sql, Object... parameters) {
+    return ROWS.list(entities, sql, parameters).stream().map(StoredEnvelope::head).toList();
+  }
+
+  public EnvelopeHead head() {
+    return new EnvelopeHead(
+        place.mailboxId(),
+        place.sequence(),
+        sender,
+        messageId,
+        kind == ACKNOWLEDGEMENT ? EnvelopeKind.ACK : EnvelopeKind.MESSAGE,
+        digest,
+        bodyBytes,
+        protocolVersion,
+        contentType,
+        acceptedAt,
+        expiresAt,
+        encryptionKey,
+        acknowledgeTo);
+  }
+
+  /** Returns the body as it is stored, or null if it was not read because of its size. */
+  public byte[] body() {
+    return body;
   }
 
   /** Returns the envelope for its recipient. */
   PendingEnvelope toPending(byte[] clear) {
+    EnvelopeHead head = head();
     return new PendingEnvelope(
         head.sender(),
         head.messageId(),

@@ -1,99 +1,99 @@
 package io.restante.mailbox.store;
 
-import io.restante.database.BulkInsert;
-import io.restante.database.Row;
+import io.restante.database.EntityRows;
 import io.restante.mailbox.DiscardReason;
-import java.sql.PreparedStatement;
-import java.sql.SQLException;
+import jakarta.persistence.Column;
+import jakarta.persistence.EmbeddedId;
+import jakarta.persistence.Entity;
+import jakarta.persistence.Table;
 import java.time.Instant;
-import java.util.List;
+import org.hibernate.annotations.Immutable;
 
 /**
- * The record of a finalized envelope: whether it was committed or discarded. It never changes.
- *
- * @param reason the code of the {@link DiscardReason}, or null if the envelope was committed
- * @param acknowledgeTo the id of the mailbox that receives the acknowledgement, or null
+ * The record of a finalized envelope: whether it was committed or discarded. A repeated submit is
+ * recognized by it. It never changes.
  */
-public record Tombstone(
-    Identity identity,
-    long sequence,
-    Integer reason,
-    byte[] digest,
-    Instant acceptedAt,
-    Instant expiresAt,
-    Instant finalizedAt,
-    Long acknowledgeTo) {
-  /** The columns of the table, in the order of {@link #read}. */
-  static final List<String> COLUMNS =
-      List.of(
-          "mailbox_id",
-          "sender",
-          "message_id",
-          "sequence",
-          "finalization",
-          "discard_reason",
-          "digest",
-          "accepted_at",
-          "expires_at",
-          "finalized_at",
-          "acknowledge_to");
+@Entity
+@Immutable
+@Table(name = "tombstone")
+public class Tombstone {
+  static final EntityRows<Tombstone> ROWS = new EntityRows<>(Tombstone.class);
 
   private static final int COMMITTED = 0;
   private static final int DISCARDED = 1;
 
+  @EmbeddedId private Identity identity;
+
+  @Column(name = "sequence")
+  private long sequence;
+
+  @Column(name = "finalization")
+  private int finalization;
+
+  /** The code of the {@link DiscardReason}, or null if the envelope was committed. */
+  @Column(name = "discard_reason")
+  private Integer discardReason;
+
+  @Immutable
+  @Column(name = "digest")
+  private byte[] digest;
+
+  @Column(name = "accepted_at")
+  private Instant acceptedAt;
+
+  @Column(name = "expires_at")
+  private Instant expiresAt;
+
+  @Column(name = "finalized_at")
+  private Instant finalizedAt;
+
+  @Column(name = "acknowledge_to")
+  private Long acknowledgeTo;
+
+  protected Tombstone() {}
+
+  private Tombstone(EnvelopeHead envelope, Integer discardReason, Instant now) {
+    this.identity = envelope.identity();
+    this.sequence = envelope.sequence();
+    this.digest = envelope.digest();
+    this.acceptedAt = envelope.acceptedAt();
+    this.expiresAt = envelope.expiresAt();
+    this.acknowledgeTo = envelope.acknowledgeTo();
+    this.finalization = discardReason == null ? COMMITTED : DISCARDED;
+    this.discardReason = discardReason;
+    this.finalizedAt = now;
+  }
+
   public static Tombstone committed(EnvelopeHead envelope, Instant now) {
-    return of(envelope, null, now);
+    return new Tombstone(envelope, null, now);
   }
 
   public static Tombstone discarded(EnvelopeHead envelope, DiscardReason reason, Instant now) {
-    return of(envelope, reason.code(), now);
+    return new Tombstone(envelope, reason.code(), now);
   }
 
-  private static Tombstone of(EnvelopeHead envelope, Integer reason, Instant now) {
-    return new Tombstone(
-        envelope.identity(),
-        envelope.sequence(),
-        reason,
-        envelope.digest(),
-        envelope.acceptedAt(),
-        envelope.expiresAt(),
-        now,
-        envelope.acknowledgeTo());
+  public Identity identity() {
+    return identity;
   }
 
-  /** Reads a tombstone from the next columns of a row. */
-  static Tombstone read(Row row) throws SQLException {
-    Identity identity = new Identity(row.number(), row.text(), row.text());
-    long sequence = row.number();
-    boolean committed = row.integer() == COMMITTED;
-    int reason = row.integer();
-    return new Tombstone(
-        identity,
-        sequence,
-        committed ? null : (Integer) reason,
-        row.bytes(),
-        row.instant(),
-        row.instant(),
-        row.instant(),
-        row.numberOrNull());
+  public byte[] digest() {
+    return digest;
   }
 
-  /** Sets the parameters for {@link #COLUMNS}. */
-  void bindTo(PreparedStatement row) throws SQLException {
-    row.setLong(1, identity.mailboxId());
-    row.setString(2, identity.sender());
-    row.setString(3, identity.messageId());
-    row.setLong(4, sequence);
-    row.setInt(5, isCommitted() ? COMMITTED : DISCARDED);
-    row.setObject(6, reason);
-    row.setBytes(7, digest);
-    row.setObject(8, BulkInsert.utc(acceptedAt));
-    row.setObject(9, BulkInsert.utc(expiresAt));
-    row.setObject(10, BulkInsert.utc(finalizedAt));
-    row.setObject(11, acknowledgeTo);
+  public Instant acceptedAt() {
+    return acceptedAt;
+  }
+
+  public Instant expiresAt() {
+    return expiresAt;
+  }
+
+  /** Returns the id of the mailbox that receives the acknowledgement, or null. */
+  public Long acknowledgeTo() {
+    return acknowledgeTo;
   }
 
   public boolean isCommitted() {
-    return reason == null;
+    return finalization == COMMITTED;
   }
 }
