@@ -218,6 +218,9 @@ CREATE TABLE `mailbox` (
   `quarantined_count` int(10) unsigned NOT NULL DEFAULT 0,
   `inconsistent_since` datetime(3) DEFAULT NULL,
   `created_at` datetime(3) NOT NULL,
+  `max_pending_count_per_sender` bigint(20) DEFAULT NULL,
+  `max_pending_bytes_per_sender` bigint(20) DEFAULT NULL,
+  `expired_count` bigint(20) NOT NULL DEFAULT 0,
   PRIMARY KEY (`id`),
   UNIQUE KEY `mailbox_name` (`domain_id`,`name`),
   UNIQUE KEY `mailbox_opaque_id` (`opaque_id`),
@@ -228,6 +231,22 @@ CREATE TABLE `mailbox` (
   CONSTRAINT `mailbox_quota` CHECK (`max_pending_count` >= 1 and `max_pending_bytes` >= 1 and `max_envelope_bytes` >= 1),
   CONSTRAINT `mailbox_counters` CHECK (`pending_count` >= 0 and `pending_bytes` >= 0 and `next_sequence` >= 1 and `first_sequence` >= 1),
   CONSTRAINT `mailbox_empty` CHECK (`pending_count` > 0 or `pending_bytes` = 0)
+) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
+
+CREATE TABLE `mailbox_receiver` (
+  `mailbox_id` bigint(20) NOT NULL,
+  `seen_at` datetime(3) NOT NULL,
+  PRIMARY KEY (`mailbox_id`)
+) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
+
+CREATE TABLE `mailbox_sender` (
+  `mailbox_id` bigint(20) NOT NULL,
+  `sender` varchar(36) CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,
+  `pending_count` bigint(20) NOT NULL,
+  `pending_bytes` bigint(20) NOT NULL,
+  PRIMARY KEY (`mailbox_id`,`sender`),
+  CONSTRAINT `mailbox_sender_mailbox` FOREIGN KEY (`mailbox_id`) REFERENCES `mailbox` (`id`) ON DELETE CASCADE,
+  CONSTRAINT `mailbox_sender_counters` CHECK (`pending_count` >= 1 and `pending_bytes` >= 0)
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
 
 CREATE TABLE `mailbox_webhook` (
@@ -727,6 +746,7 @@ CREATE TABLE `sample` (
   `oldest_seconds` bigint(20) DEFAULT NULL,
   `stored_before` bigint(20) NOT NULL,
   `dead_before` bigint(20) NOT NULL,
+  `expired` bigint(20) NOT NULL DEFAULT 0,
   PRIMARY KEY (`span`,`at`,`kind`,`subject`)
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
 
@@ -747,6 +767,7 @@ CREATE TABLE `sample_counter` (
   `minutes` bigint(20) NOT NULL,
   `leased_at` datetime DEFAULT NULL,
   `parked_at` datetime DEFAULT NULL,
+  `total_expired` bigint(20) NOT NULL DEFAULT 0,
   PRIMARY KEY (`kind`,`subject`)
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
 

@@ -14,7 +14,7 @@ const MIB = 1_024 * KIB;
 const GIB = 1_024 * MIB;
 
 /**
- * The name of a size ends with its unit.
+ * The name of a size has its unit.
  *
  * @param {string} name
  * @param {string} label
@@ -22,7 +22,7 @@ const GIB = 1_024 * MIB;
  * @returns {Field}
  */
 export function numberField(name, label, usual) {
-  return { name, label, usual, type: name.endsWith("Bytes") ? "size" : "number" };
+  return { name, label, usual, type: name.includes("Bytes") ? "size" : "number" };
 }
 
 /**
@@ -87,6 +87,8 @@ export const MAILBOX_FIELDS = [
   numberField("defaultTtlSeconds", T.timeToLive, 604_800),
   numberField("maxPendingCount", T.envelopeLimit, 1_000),
   numberField("maxPendingBytes", T.sizeLimit, 64 * MIB),
+  numberField("maxPendingCountPerSender", T.envelopeLimitPerSender, 0),
+  numberField("maxPendingBytesPerSender", T.sizeLimitPerSender, 0),
   numberField("maxEnvelopeBytes", T.largestEnvelope, 256 * KIB),
   choiceField("acknowledgements", T.acknowledgements, ["NONE", "FINALIZED"]),
   { name: "encrypted", label: T.encryptBodies, type: "flag" },

@@ -1,14 +1,93 @@
 /** The actions for mailboxes and their envelopes. */
 
-import { counted, numberText } from "../format.js";
+import { counted, numberText, sizeText } from "../format.js";
 import { fill } from "../html.js";
 import { isAdministrator, may } from "../session.js";
 import { T } from "../text.js";
-import { numberField } from "./kinds.js";
-import { callOf } from "./resources.js";
+import { MAILBOX_FIELDS, numberField } from "./kinds.js";
+import { callOf, editResource } from "./resources.js";
 /** @import { Action, Item } from "../types.js" */
 
 export const ENVELOPES = T.envelopeNoun;
+
+/**
+ * Returns the label of a quota or a share.
+ *
+ * @param {string} setting
+ */
+export function limitLabel(setting) {
+  return MAILBOX_FIELDS.find(({ name }) => name === setting)?.label ?? setting;
+}
+
+/**
+ * @param {string} resource
+ * @param {Item} mailbox
+ * @returns {Action}
+ */
+export function limitSenders(resource, mailbox) {
+  const shares = MAILBOX_FIELDS.filter(({ name }) => name.endsWith("PerSender"));
+  const fields = shares.map((field, index) => (index === 0 ? { ...field, hint: T.limitSendersHint } : field));
+  return { ...editResource(resource, mailbox, fields), label: T.limitSenders };
+}
+
+/**
+ * @param {string} resource
+ * @param {Item} envelope
+ * @returns {Action | false}
+ */
+export function discardEnvelope(resource, { sender, sequence }) {
+  const selection = { sender, afterSequence: sequence - 1, throughSequence: sequence };
+  return (
+    may("admin", resource) && {
+      label: T.discard,
+      title: fill(T.discardEnvelope, { sequence }),
+      danger: true,
+      describe: () => T.discardEnvelopeMeans,
+      call: () => callOf("POST", `${resource}/senders/discard`, selection),
+      result: discardResult,
+    }
+  );
+}
+
+/**
+ * Returns the action that discards the envelopes which its preview has counted.
+ *
+ * @param {string} resource
+ * @param {Item} row
+ * @returns {Action | false}
+ */
+export function discardSender(resource, { sender, name = sender }) {
+  return (
+    may("admin", resource) && {
+      label: T.discardAllOfSender,
+      title: fill(T.discardSender, { name }),
+      danger: true,
+      preview: () => callOf("GET", `${resource}/senders?sender=${encodeURIComponent(sender)}`),
+      useless: (_, { senders }) => senders.length === 0,
+      describe: (_, { senders: [sums] }) =>
+        sums
+          ? fill(T.discardSenderMeans, {
+              count: counted(sums.pendingCount, ENVELOPES),
+              size: sizeText(sums.pendingBytes),
+            })
+          : T.senderHasNone,
+      button: (_, { senders: [sums] }) => fill(T.discardCount, { count: counted(sums?.pendingCount ?? 0, ENVELOPES) }),
+      call: (_, { senders: [sums] }) =>
+        callOf("POST", `${resource}/senders/discard`, { sender, throughSequence: sums?.lastSequence }),
+      again: (call, answers) => {
+        const afterSequence = answers.at(-1)?.nextAfterSequence;
+        return afterSequence ? { ...call, body: { ...Object(call.body), afterSequence } } : undefined;
+      },
+      result: discardResult,
+    }
+  );
+}
+
+/** @param {Item[]} answers */
+function discardResult(answers) {
+  const discarded = answers.reduce((sum, answer) => sum + answer.discarded, 0);
+  return fill(T.discardedEnvelopes, { count: counted(discarded, ENVELOPES) });
+}
 
 /**
  * @param {Item} mailbox

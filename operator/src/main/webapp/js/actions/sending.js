@@ -1,4 +1,4 @@
-/** The actions that send a message or publish an event, such as one for a test. */
+/** The actions that send a message, an event or an envelope, such as one for a test. */
 
 import { pageLink } from "../address.js";
 import { messagePath } from "../components/links.js";
@@ -68,6 +68,31 @@ export function publishEvent(topic) {
         HEADERS,
       ],
       values: { eventId: newId() },
+    }
+  );
+}
+
+/**
+ * @param {string} resource
+ * @returns {Action | false}
+ */
+export function submitEnvelope(resource) {
+  return (
+    may("mailbox:submit", resource) && {
+      label: T.submitEnvelope,
+      title: fill(T.submitTo, { resource }),
+      fields: [
+        { ...PAYLOAD, label: T.body },
+        { name: "messageId", label: T.messageId, required: true },
+      ],
+      values: { messageId: newId() },
+      describe: () => T.submitMeans,
+      call: ({ payload, messageId }) =>
+        callOf("POST", `${resource}/envelopes`, {
+          messageId,
+          contentType: "text/plain; charset=utf-8",
+          body: btoa(Array.from(new TextEncoder().encode(payload), (byte) => String.fromCharCode(byte)).join("")),
+        }),
     }
   );
 }

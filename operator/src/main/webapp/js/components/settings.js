@@ -7,7 +7,15 @@ import { Facts } from "./facts.js";
 import { Panel } from "./panel.js";
 /** @import { Field, Item, View } from "../types.js" */
 
-const UNLIMITED_IF_0 = ["retainSeconds", "pinSeconds", "ttlSeconds", "maxInFlightPerKey", "maxLeasesPerSecond"];
+const UNLIMITED_IF_0 = [
+  "retainSeconds",
+  "pinSeconds",
+  "ttlSeconds",
+  "maxInFlightPerKey",
+  "maxLeasesPerSecond",
+  "maxPendingCountPerSender",
+  "maxPendingBytesPerSender",
+];
 
 /**
  * The settings of a resource.
@@ -21,7 +29,7 @@ export function Settings({ of, fields, more = [] }) {
 }
 
 /**
- * The name of a setting ends with its unit.
+ * The name of a setting has its unit.
  *
  * @param {string} name
  * @param {unknown} value
@@ -30,9 +38,9 @@ function settingText(name, value) {
   if (typeof value === "boolean") return value ? T.yes : T.no;
   if (typeof value === "string") return /^[A-Z_]{4,}$/.test(value) ? stateText(value) : value;
   if (typeof value !== "number") return undefined;
-  if (name.endsWith("Bytes")) return sizeText(value);
-  if (name.endsWith("Millis")) return value < 1_000 ? `${value} ms` : durationText(value / 1_000);
   if (value === 0 && UNLIMITED_IF_0.includes(name)) return T.noLimit;
+  if (name.includes("Bytes")) return sizeText(value);
+  if (name.endsWith("Millis")) return value < 1_000 ? `${value} ms` : durationText(value / 1_000);
   if (name.endsWith("Seconds")) return durationText(value);
   return Number.isInteger(value) ? numberText(value) : String(value);
 }

@@ -1,6 +1,7 @@
 /** The rows of the resources that need attention. */
 
 import { SEE_QUEUE } from "../actions/kinds.js";
+import { limitLabel } from "../actions/mailboxes.js";
 import { DEAD_LETTERS, MESSAGES, pauseQueue, redriveQueue } from "../actions/queues.js";
 import { checkAndRepair } from "../actions/resources.js";
 import { pageLink } from "../address.js";
@@ -54,7 +55,12 @@ const REASONS = {
     label: T.timedOut,
     explain: ({ count }) => fill(T.sagasWait, { count: counted(count, SAGAS) }),
   },
-  NEARLY_FULL: { tone: "warn", label: T.nearlyFull, explain: ({ count }) => fill(T.quotaUsed, { percent: count }) },
+  NEARLY_FULL: {
+    tone: "warn",
+    label: T.nearlyFull,
+    explain: ({ count, code }) =>
+      code ? fill(T.limitUsed, { limit: limitLabel(code), percent: count }) : fill(T.quotaUsed, { percent: count }),
+  },
   PAUSED: {
     tone: "warn",
     label: T.paused,
@@ -87,7 +93,8 @@ export const ATTENTION_COLUMNS = [
 ];
 
 /** @param {Item} entry */
-function labelOf({ reason, count }) {
+function labelOf({ reason, count, code }) {
+  if (reason === "NEARLY_FULL" && code?.endsWith("PerSender")) return T.shareUsed;
   return reason === "NEARLY_FULL" && count >= 100 ? T.full : (REASONS[reason]?.label ?? stateText(reason));
 }
 

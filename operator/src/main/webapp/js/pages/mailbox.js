@@ -1,7 +1,15 @@
 import { MAILBOX_FIELDS } from "../actions/kinds.js";
-import { ENVELOPES, quarantineActions, quarantineEnvelope, shortenRetention } from "../actions/mailboxes.js";
+import {
+  discardEnvelope,
+  ENVELOPES,
+  limitLabel,
+  quarantineActions,
+  quarantineEnvelope,
+  shortenRetention,
+} from "../actions/mailboxes.js";
 import { deleteResource, editResource } from "../actions/resources.js";
-import { inDomain } from "../address.js";
+import { submitEnvelope } from "../actions/sending.js";
+import { inDomain, parameter } from "../address.js";
 import { ResourceAccess } from "../components/access.js";
 import { ResourceAudit } from "../components/audit-table.js";
 import { Badge } from "../components/badge.js";
@@ -18,11 +26,13 @@ import { Panel } from "../components/panel.js";
 import { Refusal } from "../components/refusal.js";
 import { Settings } from "../components/settings.js";
 import { actionColumn, numberColumn, textColumn, timeColumn } from "../components/table.js";
+import { Time } from "../components/time.js";
 import { SLOWLY, useData } from "../data.js";
 import { counted, numberText, sizeText } from "../format.js";
-import { html } from "../html.js";
+import { fill, html } from "../html.js";
 import { may } from "../session.js";
 import { T } from "../text.js";
+import { Senders, useSenderPath } from "./mailbox-senders.js";
 /** @import { Column } from "../components/table.js" */
 /** @import { Item } from "../types.js" */
 
@@ -32,6 +42,7 @@ const CHARTS = [
     lines: [
       { field: "sent", label: T.accepted, color: 1, rate: true },
       { field: "finished", label: T.finalized, color: 2, rate: true },
+      { field: "expired", label: T.expiredEnvelopes, color: 3, rate: true },
     ],
   },
   { title: T.backlog, lines: [{ field: "stored", label: T.envelopes, color: 1 }] },
@@ -65,6 +76,8 @@ export function MailboxPage({ name }) {
             of=${[
               [T.envelopes, numberText(mailbox.pendingCount)],
               [T.size, sizeText(mailbox.pendingBytes)],
+              [T.expiredEnvelopes, numberText(mailbox.expiredCount)],
+              [T.receiverSeen, mailbox.receiverSeenAt ? html`<${Time} of=${mailbox.receiverSeenAt} />` : T.neverSeen],
               [T.quarantined, numberText(mailbox.quarantinedCount)],
               [
                 T.quotaUsedText,
@@ -75,6 +88,7 @@ export function MailboxPage({ name }) {
             ]}
           />
           <${Charts} path=${inDomain(`${resource}/samples`)} charts=${CHARTS} />
+          <${Senders} resource=${resource} mailbox=${mailbox} />
           <${Pending} resource=${resource} />
           ${mailbox.quarantinedCount > 0 && may("admin", resource) && html`<${Quarantined} resource=${resource} />`}
           <${ResourceAccess} resource=${resource} />
@@ -93,6 +107,7 @@ export function MailboxPage({ name }) {
 function actionsOf(resource, mailbox) {
   const envelopes = mailbox.pendingCount + mailbox.quarantinedCount;
   return [
+    submitEnvelope(resource),
     editResource(resource, mailbox, MAILBOX_FIELDS),
     shortenRetention(mailbox),
     deleteResource(resource, "mailbox:manage", envelopes > 0 && counted(envelopes, ENVELOPES)),
@@ -100,7 +115,7 @@ function actionsOf(resource, mailbox) {
 }
 
 /**
- * Says that the counters are inconsistent, or that the webhook fails. Only the list shows both to a manager.
+ * Says that a limit is reached, the counters are inconsistent, or the webhook fails. Only the list shows this.
  *
  * @param {{name: string}} props
  */
@@ -113,6 +128,7 @@ function Trouble({ name }) {
     every: SLOWLY,
   }).data;
   return html`
+    ${listed?.mailbox === name && listed.nearLimit && html`<${NearLimit} mailbox=${listed} />`}
     ${marked?.mailbox === name && html`<${Inconsistent} resource=${resource} />`}
     ${
       fails &&
@@ -123,8 +139,18 @@ function Trouble({ name }) {
   `;
 }
 
+/** @param {{mailbox: Item}} props */
+function NearLimit({ mailbox }) {
+  const setting = mailbox.nearLimit;
+  const value = (setting.includes("Bytes") ? sizeText : numberText)(mailbox[setting]);
+  const isShare = setting.endsWith("PerSender");
+  const title = fill(T.limitIsNear, { limit: limitLabel(setting), value });
+  return html`<${Notice} tone=${isShare ? "warn" : "bad"} title=${title}>${isShare ? T.shareMeans : T.quotaMeans}<//>`;
+}
+
 /** @param {{resource: string}} props */
 function Pending({ resource }) {
+  const path = useSenderPath(`${resource}/envelopes`, { content: false });
   const columns = [
     ...ENVELOPE_COLUMNS,
     {
@@ -132,18 +158,18 @@ function Pending({ resource }) {
       cell: (/** @type {Item} */ { damaged }) =>
         damaged ? html`<${Badge} tone="bad">${T.cannotBeDecrypted}<//>` : T.intact,
     },
-    actionColumn((envelope) => [quarantineEnvelope(resource, envelope)]),
+    actionColumn((envelope) => [quarantineEnvelope(resource, envelope), discardEnvelope(resource, envelope)]),
   ];
   return html`
     <${Panel} title=${T.pendingEnvelopes} note=${T.withoutTheirContent}>
       <${PagedTable}
         label=${T.pendingEnvelopes}
-        path=${inDomain(`${resource}/envelopes`, { content: false })}
+        path=${path}
         field="envelopes"
         limit=${20}
         keyOf=${(/** @type {Item} */ envelope) => envelope.sequence}
         columns=${columns}
-        empty=${T.mailboxIsEmpty}
+        empty=${parameter("sender") ? T.senderHasNone : T.mailboxIsEmpty}
       />
     <//>
   `;

@@ -19,6 +19,11 @@ import io.restante.error.Ranges;
  * @param acknowledgements the acknowledgements that senders can get
  * @param encrypted whether Restante encrypts the bodies that it stores. A change applies to new
  *     envelopes
+ * @param maxPendingCountPerSender the share of each sender: the greatest number of its pending
+ *     envelopes, up to 10,000,000. A mailbox without this share has null. In a request, 0 removes
+ *     the share, and null keeps it
+ * @param maxPendingBytesPerSender the greatest total size of their bodies, up to 1 TiB. Null and 0
+ *     are as in {@code maxPendingCountPerSender}
  */
 public record MailboxSettings(
     Retention retention,
@@ -27,7 +32,9 @@ public record MailboxSettings(
     long maxPendingBytes,
     int maxEnvelopeBytes,
     Acknowledgements acknowledgements,
-    boolean encrypted) {
+    boolean encrypted,
+    Long maxPendingCountPerSender,
+    Long maxPendingBytesPerSender) {
   /** The default time to live: seven days. */
   public static final long DEFAULT_TTL_SECONDS = 604_800;
 
@@ -50,6 +57,47 @@ public record MailboxSettings(
     require("maxPendingCount", maxPendingCount, 1, 10_000_000);
     require("maxPendingBytes", maxPendingBytes, KIB, TIB);
     require("maxEnvelopeBytes", maxEnvelopeBytes, 1, MAX_ENVELOPE_BYTES);
+    if (maxPendingCountPerSender != null) {
+      require("maxPendingCountPerSender", maxPendingCountPerSender, 0, 10_000_000);
+    }
+    if (maxPendingBytesPerSender != null) {
+      require("maxPendingBytesPerSender", maxPendingBytesPerSender, 0, TIB);
+    }
+  }
+
+  /** Creates settings without the shares of senders. */
+  public MailboxSettings(
+      Retention retention,
+      Long defaultTtlSeconds,
+      long maxPendingCount,
+      long maxPendingBytes,
+      int maxEnvelopeBytes,
+      Acknowledgements acknowledgements,
+      boolean encrypted) {
+    this(
+        retention,
+        defaultTtlSeconds,
+        maxPendingCount,
+        maxPendingBytes,
+        maxEnvelopeBytes,
+        acknowledgements,
+        encrypted,
+        null,
+        null);
+  }
+
+  /** Returns these settings with a share for each sender. 0 is no limit. */
+  public MailboxSettings withSharePerSender(long envelopes, long bytes) {
+    return new MailboxSettings(
+        retention,
+        defaultTtlSeconds,
+        maxPendingCount,
+        maxPendingBytes,
+        maxEnvelopeBytes,
+        acknowledgements,
+        encrypted,
+        envelopes,
+        bytes);
   }
 
   /** Returns the settings of a mailbox that is created without any. */

@@ -12,6 +12,9 @@ import java.time.Instant;
  * @param quarantinedCount the number of envelopes that an administrator has set aside because their
  *     bodies cannot be decrypted
  * @param createdAt the time at which the mailbox was created
+ * @param expiredCount the number of envelopes that have expired so far
+ * @param receiverSeenAt when a receiver last pulled or finalized, exact to about a minute; null if
+ *     none has
  */
 public record MailboxState(
     MailboxAddress address,
@@ -19,4 +22,18 @@ public record MailboxState(
     long pendingCount,
     long pendingBytes,
     long quarantinedCount,
-    Instant createdAt) {}
+    Instant createdAt,
+    long expiredCount,
+    Instant receiverSeenAt) {
+
+  /** Creates the state of a mailbox without expired envelopes, whose receiver was not seen. */
+  public MailboxState(
+      MailboxAddress address,
+      MailboxSettings settings,
+      long pendingCount,
+      long pendingBytes,
+      long quarantinedCount,
+      Instant createdAt) {
+    this(address, settings, pendingCount, pendingBytes, quarantinedCount, createdAt, 0, null);
+  }
+}

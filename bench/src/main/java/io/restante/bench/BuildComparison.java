@@ -40,10 +40,12 @@ final class BuildComparison {
       List.of(
           "mailboxes",
           "envelopes",
+          "keyed-envelopes",
           "queues",
           "lives",
           "pages",
           "sends",
+          "keyed-sends",
           "one-client",
           "both",
           "long-stream",
@@ -139,6 +141,12 @@ final class BuildComparison {
     return switch (scenario) {
       case "mailboxes" -> envelopes(servers, form, form.connections(), 100);
       case "envelopes" -> envelopes(servers, form, form.connections(), 1);
+      case "keyed-envelopes" ->
+          Lives.of(
+              Load.closed(
+                  form.connections(),
+                  form.round(),
+                  i -> servers.rest().withKeys().life(MAILBOX + i, 1)));
       case "queues" -> queues(servers, form, form.connections());
       case "lives" ->
           Lives.of(
@@ -147,8 +155,9 @@ final class BuildComparison {
                   form.round(),
                   i -> QueueClient.life(servers.queues().openWithAcks(QUEUE + 0))));
       case "pages" -> pages(servers.queues(), form);
-      case "sends" -> sends(servers, form, form.connections());
-      case "one-client" -> sends(servers, form, 1);
+      case "sends" -> sends(servers.queues(), form, form.connections());
+      case "keyed-sends" -> sends(servers.queues().withKeys(), form, form.connections());
+      case "one-client" -> sends(servers.queues(), form, 1);
       case "long-stream" -> stream(servers, form);
       default -> {
         CompletableFuture<Lives> queues =
@@ -168,12 +177,10 @@ final class BuildComparison {
     return Lives.of(Load.closed(PAGE_CLIENTS, form.round(), i -> queues.pageLife(QUEUE + 0)));
   }
 
-  private static Lives sends(Servers servers, BenchForm form, int clients) {
+  private static Lives sends(RestQueues queues, BenchForm form, int clients) {
     return Lives.of(
         Load.closed(
-            clients,
-            form.round(),
-            i -> QueueClient.enqueuer(servers.queues().open(FILLED + i % QUEUES))));
+            clients, form.round(), i -> QueueClient.enqueuer(queues.open(FILLED + i % QUEUES))));
   }
 
   private static Lives envelopes(Servers servers, BenchForm form, int clients, int together) {

@@ -10,6 +10,7 @@ import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
+import java.util.UUID;
 
 /**
  * A persistent HTTP/1.1 connection that does as little as possible, so that the client is not the
@@ -23,6 +24,7 @@ public final class HttpConnection implements AutoCloseable {
   private final Socket socket;
   private final InputStream in;
   private final OutputStream out;
+  private boolean sendsKeys;
   private byte[] body = new byte[0];
 
   public HttpConnection(URI server, String token) {
@@ -38,6 +40,12 @@ public final class HttpConnection implements AutoCloseable {
     }
   }
 
+  /** Gives each further POST a new {@code Idempotency-Key}. */
+  public HttpConnection withKeys() {
+    sendsKeys = true;
+    return this;
+  }
+
   /** Sends a request and reads the whole response. Returns its status. */
   private int request(String method, String path, String contentType, byte[] content) {
     String head =
@@ -48,6 +56,9 @@ public final class HttpConnection implements AutoCloseable {
             + host
             + "\r\n"
             + authorization
+            + (sendsKeys && method.equals("POST")
+                ? "Idempotency-Key: " + UUID.randomUUID() + "\r\n"
+                : "")
             + (contentType == null ? "" : "Content-Type: " + contentType + "\r\n")
             + "Content-Length: "
             + content.length

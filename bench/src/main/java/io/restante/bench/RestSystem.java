@@ -20,8 +20,14 @@ public final class RestSystem {
   private final URI server;
   private final String token;
   private final String base64;
+  private final boolean sendsKeys;
 
   RestSystem(URI server, String token) {
+    this(server, token, false);
+  }
+
+  private RestSystem(URI server, String token, boolean sendsKeys) {
+    this.sendsKeys = sendsKeys;
     this.server = server;
     this.token = token;
     byte[] body = new byte[BODY_BYTES];
@@ -44,6 +50,11 @@ public final class RestSystem {
             bytes("{\"maxPendingCount\":10000000,\"maxPendingBytes\":1099511627776}"));
       }
     }
+  }
+
+  /** Returns this system with an {@code Idempotency-Key} in each POST. */
+  RestSystem withKeys() {
+    return new RestSystem(server, token, true);
   }
 
   /** Registers a webhook for each of the mailboxes. */
@@ -151,7 +162,8 @@ public final class RestSystem {
   }
 
   private HttpConnection connect() {
-    return new HttpConnection(server, token);
+    HttpConnection connection = new HttpConnection(server, token);
+    return sendsKeys ? connection.withKeys() : connection;
   }
 
   private static byte[] bytes(String text) {

@@ -6,7 +6,7 @@ package io.restante.overview;
  */
 public record Condition(
     AttentionReason reason, String holds, String count, String since, String code) {
-  private static final int NEARLY_FULL_PERCENT = 90;
+  public static final int NEARLY_FULL_PERCENT = 90;
 
   public static Condition of(AttentionReason reason, String holds) {
     return new Condition(reason, holds, "NULL", "NULL", "NULL");

@@ -22,14 +22,15 @@ public class LastSamples {
   /** Selects resources whose values have changed, or whose last growth must become zero. */
   private static final String CHANGED =
       """
-      SELECT n.id, n.sent, n.leased, n.finished, n.parked, n.stored, n.dead, n.oldest_seconds,
+      SELECT n.id, n.sent, n.leased, n.finished, n.parked, n.stored, n.dead, n.oldest_seconds, %3$s,
           s.total_sent, s.total_leased, s.total_finished, s.total_parked, s.stored, s.dead,
-          s.oldest_seconds, s.leased_at, s.parked_at
-        FROM (%s) n%s
+          s.oldest_seconds, s.total_expired, s.leased_at, s.parked_at
+        FROM (%1$s) n%2$s
         WHERE n.id > ?2 AND (s.sent + s.leased + s.finished + s.parked > 0
           OR n.sent <> COALESCE(s.total_sent, 0) OR n.leased <> COALESCE(s.total_leased, 0)
           OR n.finished <> COALESCE(s.total_finished, 0) OR n.parked <> COALESCE(s.total_parked, 0)
           OR n.stored <> COALESCE(s.stored, 0) OR n.dead <> COALESCE(s.dead, 0)
+          OR %3$s <> COALESCE(s.total_expired, 0)
           OR s.oldest_seconds IS NOT NULL OR n.oldest_seconds IS NOT NULL)
         ORDER BY n.id LIMIT ?3
       """;
@@ -43,6 +44,7 @@ public class LastSamples {
           "stored",
           "dead",
           "oldest_seconds",
+          "total_expired",
           "sent",
           "leased",
           "finished",
@@ -84,15 +86,15 @@ public class LastSamples {
       row.setInt(1, kind);
       row.setLong(2, counters.subject());
       counters.now().bindTo(row, 3);
-      row.setLong(10, step.sent());
-      row.setLong(11, step.leased());
-      row.setLong(12, step.finished());
-      row.setLong(13, step.parked());
-      row.setLong(14, minutes);
+      row.setLong(11, step.sent());
+      row.setLong(12, step.leased());
+      row.setLong(13, step.finished());
+      row.setLong(14, step.parked());
+      row.setLong(15, minutes);
       boolean leased = counters.now().leased() > counters.before().leased();
-      row.setObject(15, BulkInsert.utc(leased ? at : counters.leasedAt()), Types.TIMESTAMP);
+      row.setObject(16, BulkInsert.utc(leased ? at : counters.leasedAt()), Types.TIMESTAMP);
       row.setObject(
-          16, BulkInsert.utc(step.parked() > 0 ? at : counters.parkedAt()), Types.TIMESTAMP);
+          17, BulkInsert.utc(step.parked() > 0 ? at : counters.parkedAt()), Types.TIMESTAMP);
     }
   }
 
@@ -107,7 +109,8 @@ public class LastSamples {
 
   /** Returns resources that need a sample, by ascending id. Locks nothing. */
   List<Changed> changed(SampledKind.Source kind, Instant now, long after, int limit) {
-    return Sql.numbered(CHANGED.formatted(kind.counters(), join(kind.code(), "n.id")))
+    String expired = kind.series().contains(Series.EXPIRED) ? "n.expired" : "0";
+    return Sql.numbered(CHANGED.formatted(kind.counters(), join(kind.code(), "n.id"), expired))
         .list(
             entities,
             row ->

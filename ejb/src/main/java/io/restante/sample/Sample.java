@@ -19,7 +19,8 @@ record Sample(
     long parked,
     long stored,
     long dead,
-    Long oldestSeconds) {
+    Long oldestSeconds,
+    long expired) {
   static Sample read(Row row) throws SQLException {
     return new Sample(
         row.number(),
@@ -28,20 +29,22 @@ record Sample(
         row.number(),
         row.number(),
         row.number(),
-        row.numberOrNull());
+        row.numberOrNull(),
+        row.number());
   }
 
   /** Returns a step in which nothing happened. */
   static Sample quiet(long stored, long dead, Long oldestSeconds) {
-    return new Sample(0, 0, 0L, 0, stored, dead, oldestSeconds);
+    return new Sample(0, 0, 0L, 0, stored, dead, oldestSeconds, 0);
   }
 
   /** Returns the step from earlier counters to these. A repair may have lowered a counter. */
   Sample since(Sample before) {
     long sentSince = Math.max(0, sent - before.sent);
+    long expiredSince = Math.max(0, expired - before.expired);
     long finishedSince =
         finished == null
-            ? sentSince - (stored - before.stored)
+            ? sentSince - (stored - before.stored) - expiredSince
             : finished - Objects.requireNonNullElse(before.finished, 0L);
     return new Sample(
         sentSince,
@@ -50,15 +53,16 @@ record Sample(
         Math.max(0, parked - before.parked),
         stored,
         dead,
-        oldestSeconds);
+        oldestSeconds,
+        expiredSince);
   }
 
   /**
    * Returns this step without the counts that may be too high. The counter of parked messages began
-   * together with the samples, and no restore raises it.
+   * together with the samples, and no restore raises it or that of expired ones.
    */
   Sample onlyParked() {
-    return new Sample(0, 0, 0L, parked, stored, dead, oldestSeconds);
+    return new Sample(0, 0, 0L, parked, stored, dead, oldestSeconds, expired);
   }
 
   /** Returns a value of a step. Without a ready message, the age is 0. */
@@ -68,13 +72,14 @@ record Sample(
       case LEASED -> leased;
       case FINISHED -> finished;
       case PARKED -> parked;
+      case EXPIRED -> expired;
       case STORED -> stored;
       case DEAD -> dead;
       case OLDEST_SECONDS -> oldestSeconds == null ? 0 : oldestSeconds;
     };
   }
 
-  /** Sets seven parameters, in the order of the components. */
+  /** Sets eight parameters, in the order of the components. */
   void bindTo(PreparedStatement row, int first) throws SQLException {
     row.setLong(first, sent);
     row.setLong(first + 1, leased);
@@ -83,5 +88,6 @@ record Sample(
     row.setLong(first + 4, stored);
     row.setLong(first + 5, dead);
     row.setObject(first + 6, oldestSeconds, Types.BIGINT);
+    row.setLong(first + 7, expired);
   }
 }

@@ -26,10 +26,11 @@ class SampleStore {
       new BulkInsert<>(
           """
           INSERT INTO sample (span, at, kind, subject, sent, leased, finished, parked, stored, dead,
-              oldest_seconds, stored_before, dead_before)
-            VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
+              oldest_seconds, expired, stored_before, dead_before)
+            VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
             ON DUPLICATE KEY UPDATE sent = sent + VALUES(sent), leased = leased + VALUES(leased),
               finished = finished + VALUES(finished), parked = parked + VALUES(parked),
+              expired = expired + VALUES(expired),
               stored = VALUES(stored), dead = VALUES(dead), oldest_seconds = VALUES(oldest_seconds)
           """,
           Step::bindTo);
@@ -42,7 +43,7 @@ class SampleStore {
   private static final Sql READ =
       new Sql(
           "SELECT x.at, x.sent, x.leased, x.finished, x.parked, x.stored, x.dead, x.oldest_seconds,"
-              + " x.stored_before, x.dead_before FROM"
+              + " x.expired, x.stored_before, x.dead_before FROM"
               + AT_STEPS
               + "?");
 
@@ -68,8 +69,8 @@ class SampleStore {
       row.setInt(3, kind);
       row.setLong(4, subject);
       values.bindTo(row, 5);
-      row.setLong(12, before.stored());
-      row.setLong(13, before.dead());
+      row.setLong(13, before.stored());
+      row.setLong(14, before.dead());
     }
   }
 

@@ -23,6 +23,7 @@ public interface SampledKind<A extends Address> {
    *   <li>{@code sent}, {@code leased}, {@code finished} and {@code parked}, which only rise. If
    *       {@code finished} is NULL, it follows from {@code sent} and {@code stored}
    *   <li>{@code stored}, {@code dead} and {@code oldest_seconds}, which may be NULL
+   *   <li>{@code expired}, if the kind has this series. It only rises, and is not finished
    * </ul>
    *
    * @param code the stored number of the kind. A round stores the kinds in this order

@@ -1,11 +1,12 @@
 package io.restante.sample;
 
-/** A line of a chart. The first four count what happened in a step. */
+/** A line of a chart. The first five count what happened in a step. */
 public enum Series {
   SENT,
   LEASED,
   FINISHED,
   PARKED,
+  EXPIRED,
   STORED,
   DEAD,
   OLDEST_SECONDS

@@ -112,6 +112,14 @@ class ConsoleIT {
     takePicture("console-datasource.png");
   }
 
+  @Test
+  void consoleLinksToTheRestanteConsole() {
+    open("deployments;path=deployment~dply-restanteear");
+
+    assertThat(page.locator("a[href$='/restante/operator']")).isVisible();
+    takePicture("console-link.png");
+  }
+
   /** Opens a page of the console by its fragment, like a bookmark. */
   private static void open(String token) {
     page.navigate("about:blank");

@@ -20,12 +20,15 @@ public record ResourceRows(String table, String column, long key) {
         Rows.count(key.formatted(kind) + " WHERE d.name = ? AND r.name = ?", domain, name));
   }
 
-  /** Returns each row as a text that begins with the name of its table. */
+  /**
+   * Returns each row as a text that begins with the name of its table. Leaves out the time of the
+   * receiver, which a timer stores.
+   */
   public List<String> all() {
     List<String> all = new ArrayList<>(of(table, "id"));
     String tables =
         "SELECT table_name FROM information_schema.columns WHERE table_schema = DATABASE()"
-            + " AND column_name = ? ORDER BY table_name";
+            + " AND table_name <> 'mailbox_receiver' AND column_name = ? ORDER BY table_name";
     Rows.texts(tables, column).forEach(other -> all.addAll(of(other, column)));
     return all;
   }

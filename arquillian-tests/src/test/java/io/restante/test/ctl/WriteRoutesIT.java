@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.restante.test.encryption.StoredBodies;
 import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.group.RestGroup;
 import io.restante.test.harness.TestServer;
 import io.restante.test.inbox.InboxRows;
@@ -14,6 +15,7 @@ import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.record.RestCollection;
 import io.restante.test.request.Rows;
+import io.restante.test.retention.Changes;
 import io.restante.test.topic.RestTopic;
 import io.restante.test.webhook.WebhookReceiver;
 import java.io.IOException;
@@ -55,6 +57,7 @@ class WriteRoutesIT {
       pushes(endpoint);
       topics(endpoint);
       mailboxes(endpoint);
+      fullMailbox();
       schedulesAndSagas();
       recordsAndInboxes();
       principals();
@@ -177,6 +180,33 @@ class WriteRoutesIT {
     prints("webhook show bob", "/mail");
     ctl.ok("webhook delete bob --yes");
     ctl.ok("delete mailbox bob --yes --force");
+  }
+
+  /** A new operator finds why a friend is refused, clears a newsletter, and gives it a share. */
+  private void fullMailbox() {
+    TestPrincipal newsletter = domain.sender();
+    String name = domain.admin().get("/principals/" + newsletter.id()).text("name");
+    RestMailbox mailbox = RestMailbox.named(domain, "ann");
+    ctl.ok("create mailbox ann --set maxPendingCount=602");
+    mailbox.submitAll(List.of("friend-1", "friend-2"));
+    Changes.submit(mailbox.as(newsletter), "news", 600, Map.of());
+
+    assertThat(ctl.ok("status")).containsPattern("mailboxes/ann +100 +maxPendingCount ");
+    assertThat(ctl.ok("list senders mailboxes/ann")).containsPattern(name + " +600 +2700 ");
+    prints("list envelopes ann --limit 1 --sender " + name, "news-0");
+    assertThat(ctl.run("mailbox discard ann --sender " + name).expect(2).err())
+        .contains("600 envelopes");
+    prints("mailbox discard ann --yes --sender " + name, "Discarded 600 envelopes.");
+    prints("mailbox discard ann --yes --sender " + name, "Discarded 0 envelopes.");
+    prints("mailbox discard ann 1 --yes", "Discarded 1 envelope.");
+    ctl.run("mailbox discard ann 1 --yes").expect(4);
+    assertThat(mailbox.pendingIds()).containsExactly("friend-2");
+
+    prints("set mailbox ann maxPendingCountPerSender=1", "maxPendingCountPerSender: 0 -> 1");
+    prints("status", "maxPendingCountPerSender");
+    assertThat(ctl.ok("export -d " + domain.domain()))
+        .contains("maxPendingCountPerSender: 1")
+        .doesNotContain("maxPendingBytesPerSender");
   }
 
   private void schedulesAndSagas() {

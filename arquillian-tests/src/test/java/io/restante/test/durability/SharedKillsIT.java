@@ -5,6 +5,7 @@ import io.restante.test.harness.HeldMoment;
 import io.restante.test.harness.OnFaultServer;
 import io.restante.test.harness.OwnServer;
 import io.restante.test.inbox.InboxMoments;
+import io.restante.test.mailbox.DiscardMoment;
 import io.restante.test.outbox.OutboxMoments;
 import io.restante.test.pipeline.QueueRehearsal;
 import io.restante.test.retention.RetentionMoment;
@@ -38,7 +39,10 @@ class SharedKillsIT {
   @Test
   void committedBatchIsRepeatedAndEventsSurviveTheLossOfTheBrokersJournal() throws SQLException {
     QueueRehearsal batch = QueueRehearsal.ofBatch(own, directory);
-    HeldMoment.killAt(OutboxMoments.withLostJournal(own, directory), batch.afterCommit());
+    HeldMoment.killAt(
+        new DiscardMoment(own, directory),
+        OutboxMoments.withLostJournal(own, directory),
+        batch.afterCommit());
     batch.requireOwnQueueUnchanged();
   }
 }

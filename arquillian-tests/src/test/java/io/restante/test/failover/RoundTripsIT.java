@@ -89,6 +89,27 @@ class RoundTripsIT {
     }
   }
 
+  /** The pool prepares the statements of Hibernate in this way, which asks for generated keys. */
+  @Test
+  void insertWithTheCommentIsOneMessageAlsoAfterItsTableHasChanged() throws SQLException {
+    String executions = "SHOW SESSION STATUS LIKE 'Com_stmt_execute'";
+    try (PreparedStatement insert =
+        connection.prepareStatement(
+            "INSERT INTO round_trip (id) VALUES (?) /* bulk */",
+            ResultSet.TYPE_FORWARD_ONLY,
+            ResultSet.CONCUR_READ_ONLY)) {
+      insertAll(insert, 100, 100);
+      execute("ALTER TABLE round_trip FORCE");
+      insertAll(insert, 200, 100);
+      long before = number(executions, 2);
+
+      insertAll(insert, 300, 100);
+
+      assertThat(number(executions, 2) - before).isOne();
+    }
+    assertThat(number("SELECT COUNT(*) FROM round_trip WHERE id >= 100", 1)).isEqualTo(300);
+  }
+
   @Test
   void statementAfterAutoCommitWasSwitchedOnIsCommitted() throws SQLException {
     connection.commit();

@@ -19,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -70,6 +71,29 @@ record GuidesIT(TestDomain domain) {
         assertThat(output).as(example.commands()).isEmpty();
       }
     }
+  }
+
+  /** A comment has a part of the answer. The commands of Maven build what this test runs on. */
+  @Test
+  void commandsOfReadmeHaveTheAnswersInTheirComments(@TempDir Path directory) throws Exception {
+    List<Example> requests =
+        examples(Path.of("../README.md")).stream()
+            .filter(block -> !block.commands().startsWith("./mvnw"))
+            .toList();
+    assertThat(requests).hasSize(1);
+    List<String> shown =
+        requests
+            .get(0)
+            .commands()
+            .lines()
+            .filter(line -> line.contains(" # "))
+            .map(line -> line.substring(line.indexOf(" # ") + 3))
+            .toList();
+
+    run(directory, requests);
+
+    assertThat(shown).hasSize(4);
+    assertThat(Files.readString(output(directory, 0))).containsSubsequence(shown);
   }
 
   private static List<Example> examples(Path guide) throws IOException {

@@ -29,7 +29,9 @@ record MailboxContractsIT(TestDomain domain, TestPrincipal sender)
 
   @Override
   public ResourceUnderTest newResource() {
-    return new MailboxResource(domain.mailbox(Map.of("maxPendingCount", 50)), sender);
+    return new MailboxResource(
+        domain.mailbox(Map.of("maxPendingCount", 50, "maxPendingBytesPerSender", 1_000_000)),
+        sender);
   }
 
   @Override
@@ -140,6 +142,8 @@ record MailboxContractsIT(TestDomain domain, TestPrincipal sender)
           "UPDATE mailbox SET pending_count = pending_count + 1 WHERE id = %d",
           "UPDATE mailbox SET pending_bytes = pending_bytes - 1 WHERE id = %d",
           "UPDATE mailbox SET next_sequence = 4 WHERE id = %d",
+          "UPDATE mailbox_sender SET pending_bytes = pending_bytes + 1 WHERE mailbox_id = %d",
+          "DELETE FROM mailbox_sender WHERE mailbox_id = %d",
           "UPDATE mailbox SET first_sequence = next_sequence WHERE id = %d");
     }
 

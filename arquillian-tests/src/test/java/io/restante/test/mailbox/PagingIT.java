@@ -10,6 +10,7 @@ import io.restante.test.harness.Reply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -154,7 +155,7 @@ record PagingIT(TestDomain domain, RestMailbox mailbox) {
         .containsExactly("b1", "b2", "b3");
     assertThat(RestMailbox.ids(next(first, "&sender=" + alice.id()))).containsExactly("a2", "a3");
     assertThat(RestMailbox.ids(next(first, ""))).containsExactly("b1", "a2", "b2", "a3", "b3");
-    assertThat(RestMailbox.ids(next(first, "&sender=absent"))).isEmpty();
+    assertThat(RestMailbox.ids(next(first, "&sender=" + UUID.randomUUID()))).isEmpty();
   }
 
   @Test
@@ -169,7 +170,7 @@ record PagingIT(TestDomain domain, RestMailbox mailbox) {
     assertThat(some.path("nextAfterSequence").asLong()).isEqualTo(2);
     assertNextAfterIsNull(all);
     assertThat(count("?sender=" + alice.id())).isEqualTo(3);
-    assertThat(count("?sender=absent")).isZero();
+    assertThat(count("?sender=" + UUID.randomUUID())).isZero();
     assertThat(count("")).isEqualTo(4);
   }
 

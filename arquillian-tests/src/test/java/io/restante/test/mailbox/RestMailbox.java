@@ -1,5 +1,7 @@
 package io.restante.test.mailbox;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.restante.test.fixture.RestResource;
 import io.restante.test.fixture.TestDomain;
@@ -115,6 +117,24 @@ public final class RestMailbox extends RestResource<RestMailbox> {
   public Reply discard(String sender, String messageId, String reason) {
     return caller.post(
         path() + "/discards", Map.of("sender", sender, "messageId", messageId, "reason", reason));
+  }
+
+  /** Reads a page of the senders. The query is empty, or for instance {@code limit=3}. */
+  public Reply senders(String query) {
+    return caller.get(path() + "/senders" + (query.isEmpty() ? "" : "?" + query));
+  }
+
+  /** Discards a batch of the envelopes of a sender, as an administrator. */
+  public Reply discardOf(String sender, long after, long through) {
+    return caller.post(
+        path() + "/senders/discard",
+        Map.of("sender", sender, "afterSequence", after, "throughSequence", through));
+  }
+
+  /** Fails unless the server's check finds that all counters match the rows. */
+  public void requireConsistent() {
+    Reply check = caller.post("/admin/check", Map.of("domain", domain, "mailboxPattern", name));
+    assertThat(check.expect(200).json().required("inconsistent")).isEmpty();
   }
 
   public Reply drain(int limit) {

@@ -85,7 +85,7 @@ class SettingListsTest {
             .build();
     return Stream.of(
         Arguments.of(queue, "QueueRequest", "protected"),
-        Arguments.of(MailboxSettings.defaults(), "MailboxRequest", ""),
+        Arguments.of(MailboxSettings.defaults().withSharePerSender(1, 1), "MailboxRequest", ""),
         Arguments.of(TopicSettings.DEFAULT, "TopicRequest", "protected"),
         Arguments.of(GroupSettings.DEFAULT, "GroupRequest", "start"));
   }

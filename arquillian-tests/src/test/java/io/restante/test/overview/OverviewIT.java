@@ -61,7 +61,7 @@ record OverviewIT(TestDomain domain) {
         .containsExactly(
             "DEAD_LETTERS queues/failing 2",
             "NEARLY_FULL " + collection.resource() + " 100",
-            "NEARLY_FULL " + mailbox.resource() + " 100",
+            "NEARLY_FULL " + mailbox.resource() + " 100 maxPendingCount",
             "NEARLY_FULL queues/full 90",
             "NEARLY_FULL " + refusing.resource() + " 100");
     assertThat(get(domain.admin(), "/topics?sort=fullPercent").at("/topics/0/fullPercent").asInt())

@@ -98,7 +98,7 @@ record SamplesIT(TestDomain domain) {
     assertThat(values(samples(path(""), first), "sent")).containsExactly(0L, 5L, 1L);
     assertThat(values(samples(path(""), first), "stored")).containsExactly(0L, 5L, 3L);
     assertThat(step(mailbox.path(), first))
-        .isEqualTo(Map.of("sent", 2L, "finished", 1L, "stored", 1L));
+        .isEqualTo(Map.of("sent", 2L, "finished", 1L, "expired", 0L, "stored", 1L));
     assertThat(step(topic.path(), first))
         .isEqualTo(Map.of("sent", 4L, "finished", 0L, "stored", 4L));
     assertThat(step(group.path(), first))

@@ -56,6 +56,7 @@ class HotStatementsIT {
       List.of(
           "compare counters with rows",
           "store samples",
+          "store when receivers were seen",
           "read the gauges of resources",
           "remove stale references",
           "delete old samples",

@@ -51,6 +51,12 @@ public final class MailboxCalls {
           new Sample("DELETE", WAKE, RECEIVE, null),
           new Sample("GET", MAILBOX + "/events", RECEIVE, null),
           new Sample("POST", MAILBOX + "/envelopes/{sequence}/quarantine", ADMIN, null),
+          new Sample("GET", MAILBOX + "/senders", MANAGE, null),
+          new Sample(
+              "POST",
+              MAILBOX + "/senders/discard",
+              ADMIN,
+              "{\"sender\":\"{sender}\",\"throughSequence\":1}"),
           new Sample("GET", QUARANTINE, ADMIN, null),
           new Sample("POST", QUARANTINE + "/{sequence}/release", ADMIN, null),
           new Sample("DELETE", QUARANTINE + "/{sequence}", ADMIN, null));

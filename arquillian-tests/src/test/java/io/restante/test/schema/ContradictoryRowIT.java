@@ -40,6 +40,7 @@ class ContradictoryRowIT {
       mailbox_counters: pending_count = -1; pending_bytes = -1; next_sequence = 0
       mailbox_counters: first_sequence = 0
       mailbox_empty: pending_count = 0, pending_bytes = 1
+      mailbox_sender_counters: pending_count = 0; pending_bytes = -1
       envelope_sequence: sequence = 0; sequence = -1
       envelope_body_bytes: body_bytes = -1
       envelope_expiry: expires_at = accepted_at; expires_at = '2000-01-01'

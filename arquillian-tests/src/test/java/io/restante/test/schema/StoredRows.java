@@ -33,7 +33,7 @@ final class StoredRows {
   StoredRows() {
     TestDomain fixture = TestDomain.newDomain();
     TestPrincipal sender = fixture.sender();
-    RestMailbox mailbox = fixture.mailbox();
+    RestMailbox mailbox = fixture.mailbox(Map.of("maxPendingCountPerSender", 10));
     RestQueue queue = RestQueue.in(fixture, Map.of("ordering", "STRICT_PER_KEY", "maxAttempts", 1));
     domain = fixture.domain();
     domainId = Rows.count("SELECT id FROM domain WHERE name = ?", domain);

@@ -43,12 +43,14 @@ public final class RestQueues implements QueueSystem {
   private final URI server;
   private final String token;
   private final String domain;
+  private final boolean sendsKeys;
 
   public RestQueues(URI server, String token) {
-    this(server, token, "main");
+    this(server, token, "main", false);
   }
 
-  private RestQueues(URI server, String token, String domain) {
+  private RestQueues(URI server, String token, String domain, boolean sendsKeys) {
+    this.sendsKeys = sendsKeys;
     this.server = server;
     this.token = token;
     this.domain = domain;
@@ -59,11 +61,17 @@ public final class RestQueues implements QueueSystem {
     try (HttpConnection connection = connect()) {
       connection.expect(201, "PUT", DOMAINS + name, JSON, Texts.ascii("{}"));
     }
-    return new RestQueues(server, token, name);
+    return new RestQueues(server, token, name, sendsKeys);
+  }
+
+  /** Returns these queues with an {@code Idempotency-Key} in each POST. */
+  public RestQueues withKeys() {
+    return new RestQueues(server, token, domain, true);
   }
 
   public HttpConnection connect() {
-    return new HttpConnection(server, token);
+    HttpConnection connection = new HttpConnection(server, token);
+    return sendsKeys ? connection.withKeys() : connection;
   }
 
   /** Creates a queue without ordering keys. */

@@ -163,6 +163,18 @@ public final class Api implements AutoCloseable {
         .text("principalId");
   }
 
+  /** Returns the id of a sender of envelopes. Only an administrator may give its name. */
+  public String senderId(String sender) {
+    if (sender.matches("(?i)[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|[0-9a-f]{32}")) {
+      return sender;
+    }
+    if (!isAdministrator(whoami())) {
+      throw Failure.invalid(
+          "Only administrators can name a sender. For its id, see: restantectl list senders MAILBOX");
+    }
+    return principalId(sender);
+  }
+
   /** Returns the address that the routes take. That of a principal has its id. */
   public Address resolve(Address address) {
     return address.kind() == Kind.PRINCIPAL

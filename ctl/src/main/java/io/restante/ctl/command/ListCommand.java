@@ -28,6 +28,7 @@ import picocli.CommandLine.Parameters;
     footer = {
       "  restantectl list queues --prefix orders.",
       "  restantectl list groups prices",
+      "  restantectl list senders bob",
       "  restantectl list sagas --state TIMED_OUT --json",
       "  restantectl list tokens shop"
     })
@@ -46,6 +47,8 @@ final class ListCommand implements Action {
           "envelopes",
           Kind.MAILBOX,
           "quarantine",
+          Kind.MAILBOX,
+          "senders",
           Kind.MAILBOX,
           "records",
           Kind.COLLECTION,
@@ -77,6 +80,15 @@ final class ListCommand implements Action {
   @Option(names = "--state", paramLabel = "STATE", description = "A state, such as PAUSED.")
   String state;
 
+  @Option(
+      names = "--sender",
+      paramLabel = "SENDER",
+      description = "For envelopes and senders: an id, or for administrators a name.")
+  String sender;
+
+  @Option(names = "--by-size", description = "For senders: the most bytes first.")
+  boolean bySize;
+
   @Option(names = "--limit", paramLabel = "N", description = "The most items. Default: all.")
   int limit = Integer.MAX_VALUE;
 
@@ -98,6 +110,12 @@ final class ListCommand implements Action {
               ? "Name the %s: restantectl list %s NAME".formatted(OWNERS.get(list).word(), list)
               : "list " + list + " takes no name. Use --prefix or --domain.");
     }
+    if (sender != null && !List.of("envelopes", "senders").contains(list)) {
+      throw Failure.invalid("Only list envelopes and list senders take --sender.");
+    }
+    if (bySize && !list.equals("senders")) {
+      throw Failure.invalid("Only list senders takes --by-size.");
+    }
     List<JsonObject> items = items(list, session.api(), session.domain());
     session.table(list, COLUMNS.get(list), items.stream().limit(limit).toList());
     return ExitCode.OK;
@@ -118,6 +136,7 @@ final class ListCommand implements Action {
   }
 
   private List<JsonObject> items(String list, Api api, String domain) {
+    String senderId = sender == null ? null : api.senderId(sender);
     return switch (list) {
       case "domains" -> unfiltered(list, api, Request.get("/domains"));
       case "nodes" -> unfiltered(list, api, Request.get("/admin/nodes"));
@@ -132,7 +151,23 @@ final class ListCommand implements Action {
       case "subqueues" -> unfiltered(list, api, owner(list, domain).get("/subqueues"));
       case "redrives" -> unfiltered("jobs", api, owner(list, domain).get("/dead-letters/redrive"));
       case "envelopes" ->
-          pages(list, api, () -> owner(list, domain).get("/envelopes").query("content", false));
+          pages(
+              list,
+              api,
+              () ->
+                  owner(list, domain)
+                      .get("/envelopes")
+                      .query("content", false)
+                      .query("sender", senderId));
+      case "senders" ->
+          pages(
+              list,
+              api,
+              () ->
+                  owner(list, domain)
+                      .get("/senders")
+                      .query("sender", senderId)
+                      .query("sort", bySize ? "pendingBytes" : null));
       case "quarantine" -> pages("envelopes", api, () -> owner(list, domain).get("/quarantine"));
       case "records" ->
           pages(list, api, () -> owner(list, domain).get("/records")).stream()
@@ -208,6 +243,9 @@ final class ListCommand implements Action {
         "redrives", "ID=jobId state redriven skipped SKIPPED-FOR=skippedFor CREATED=createdAt to");
     all.put(
         "envelopes", "sequence sender ID=messageId BYTES=bodyBytes ACCEPTED=acceptedAt damaged");
+    all.put(
+        "senders",
+        "name PENDING=pendingCount BYTES=pendingBytes OLDEST=oldestAcceptedAt ID=sender");
     all.put("quarantine", "sequence sender ID=messageId BYTES=bodyBytes SINCE=quarantinedAt");
     all.put("records", "key revision CHANGED=updatedAt EXPIRES=expiresAt");
     all.put("occurrences", "DUE=dueAt outcome origin ID=messageId");

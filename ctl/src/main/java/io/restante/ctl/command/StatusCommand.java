@@ -102,6 +102,16 @@ final class StatusCommand implements Action {
               + " ENVELOPES=pendingCount LAG=groupLag",
           List.of(overview.object("totals")));
       add(lines, "ATTENTION=reason resource count code since", overview.objects("attention"));
+      overview.objects("attention").stream()
+          .filter(entry -> entry.has("code") && entry.text("code").startsWith("maxPending"))
+          .findFirst()
+          .ifPresent(
+              entry ->
+                  lines.addAll(
+                      List.of(
+                          "",
+                          "To see who fills a mailbox: restantectl list senders "
+                              + entry.text("resource"))));
     } else if (status.has("caller")) {
       lines.addAll(List.of("", "The domain does not exist, or you have no grant in it."));
     }

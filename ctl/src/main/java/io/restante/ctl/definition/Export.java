@@ -99,6 +99,14 @@ public final class Export {
       case DOMAIN ->
           Section.OF_DOMAIN.forEach(
               kind -> fields.put(kind.plural(), members(new Section(kind, names))));
+      // A release cannot read these fields, so only a mailbox with a share has them.
+      case MAILBOX ->
+          fields
+              .entrySet()
+              .removeIf(
+                  field ->
+                      field.getKey().endsWith("PerSender")
+                          && field.getValue().toString().equals("0"));
       case TOPIC -> fields.put("groups", members(new Section(Kind.GROUP, names)));
       case QUEUE, GROUP ->
           Stream.of(Kind.FORWARD, Kind.PUSH)

@@ -109,6 +109,7 @@ final class Fields {
           fields
               .add(choice(Retention.values()), "retention")
               .add(LONG, "defaultTtlSeconds maxPendingCount maxPendingBytes")
+              .add(LONG, "maxPendingCountPerSender maxPendingBytesPerSender")
               .add(INT, "maxEnvelopeBytes")
               .add(FLAG, "encrypted")
               .add(choice(Acknowledgements.values()), "acknowledgements");

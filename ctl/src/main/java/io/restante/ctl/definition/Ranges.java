@@ -86,7 +86,9 @@ final class Ranges {
             large("maxPendingBytes", usual.maxPendingBytes()),
             small("maxEnvelopeBytes", usual.maxEnvelopeBytes()),
             usual.acknowledgements(),
-            usual.encrypted());
+            usual.encrypted(),
+            values.number("maxPendingCountPerSender"),
+            values.number("maxPendingBytesPerSender"));
     // An installation may narrow this range.
     within("defaultTtlSeconds", 1, Duration.ofDays(30).toSeconds());
   }

@@ -14,8 +14,9 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     name = "mailbox",
-    description = "Set damaged envelopes aside, and remove old data of mailboxes.",
+    description = "Discard envelopes, set damaged ones aside, and remove old data of mailboxes.",
     subcommands = {
+      MailboxDiscardCommand.class,
       MailboxCommand.Quarantine.class,
       MailboxCommand.Release.class,
       MailboxCommand.Drop.class,
@@ -23,6 +24,9 @@ import picocli.CommandLine.Parameters;
       MailboxCommand.Prune.class
     },
     footer = {
+      "  restantectl list senders bob",
+      "  restantectl mailbox discard bob --sender newsletter",
+      "  restantectl set mailbox bob maxPendingCountPerSender=10",
       "  restantectl list envelopes bob",
       "  restantectl mailbox quarantine bob 17",
       "  restantectl list quarantine bob"

@@ -96,7 +96,7 @@ public class EnvelopeCutter {
     List<EnvelopeHead> cuttable = found.stream().filter(cut::shortens).toList();
     List<EnvelopeHead> removed = cuttable.stream().filter(cut::removes).toList();
     List<EnvelopeHead> shortened = cuttable.stream().filter(head -> !cut.removes(head)).toList();
-    mailboxes.remove(removed);
+    mailboxes.expire(removed);
     envelopes.shorten(shortened, cut.ttl());
     boolean complete = found.size() < limit;
     return new Batch(

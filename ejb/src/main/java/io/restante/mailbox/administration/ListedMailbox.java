@@ -8,8 +8,10 @@ import io.restante.mailbox.MailboxState;
  * @param fullPercent how much of its quotas the mailbox uses, by the quota that is used more. It is
  *     above 100 if the quota was lowered
  * @param webhook null if the mailbox has none
+ * @param nearLimit the name of a quota or share of which 90 % or more is used, or null
  */
-public record ListedMailbox(MailboxState state, long fullPercent, Webhook webhook) {
+public record ListedMailbox(
+    MailboxState state, long fullPercent, Webhook webhook, String nearLimit) {
   /** The result of the last calls of a webhook. */
   public enum Webhook {
     OK,

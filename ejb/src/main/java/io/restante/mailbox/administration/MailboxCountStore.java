@@ -5,6 +5,7 @@ import io.restante.database.Row;
 import io.restante.database.Sql;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.store.MailboxStore;
+import io.restante.mailbox.store.SenderStore;
 import io.restante.resource.ResourceKind;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -13,7 +14,8 @@ import java.util.Optional;
 
 /**
  * The comparison of the counters in table {@code mailbox} with the rows of {@code envelope}, {@code
- * tombstone} and {@code quarantined_envelope}. It reads all these rows by their primary keys.
+ * tombstone} and {@code quarantined_envelope}. It reads all these rows by their primary keys. Each
+ * sender whose counters in {@code mailbox_sender} are wrong counts as misplaced.
  */
 @ApplicationScoped
 class MailboxCountStore extends CountStore<MailboxTotals> {
@@ -24,7 +26,7 @@ class MailboxCountStore extends CountStore<MailboxTotals> {
           SELECT d.name AS domain, m.name, m.inconsistent_since, m.pending_count, m.pending_bytes,
             m.quarantined_count, m.next_sequence, e.envelopes, e.bytes, q.quarantined,
             GREATEST(e.highest, t.highest, q.highest) + 1,
-            e.misplaced, 0, 0, e.envelopes + q.quarantined + t.tombstones
+            e.misplaced + (%s), 0, 0, e.envelopes + q.quarantined + t.tombstones
             FROM mailbox m JOIN domain d ON d.id = m.domain_id,
               (SELECT COUNT(*) AS envelopes, COALESCE(SUM(body_bytes), 0) AS bytes,
                   COALESCE(MAX(sequence), 0) AS highest,
@@ -36,7 +38,8 @@ class MailboxCountStore extends CountStore<MailboxTotals> {
               (SELECT COUNT(*) AS quarantined, COALESCE(MAX(sequence), 0) AS highest
                 FROM quarantined_envelope WHERE mailbox_id = ?1) q
             WHERE m.id = ?1
-          """);
+          """
+              .formatted(SenderStore.MISCOUNTED));
 
   private static final Sql REPAIR =
       Sql.numbered(
@@ -50,6 +53,7 @@ class MailboxCountStore extends CountStore<MailboxTotals> {
   private static final Sql SKIP = new Sql("UPDATE mailbox SET next_sequence = next_sequence + ?");
 
   @Inject private MailboxStore store;
+  @Inject private SenderStore senders;
 
   @Override
   protected Tables tables() {
@@ -70,6 +74,7 @@ class MailboxCountStore extends CountStore<MailboxTotals> {
   public void repair(long id, MailboxTotals totals) {
     REPAIR.execute(
         entities, id, totals.count(), totals.bytes(), totals.quarantined(), totals.nextSequence());
+    senders.recount(id);
   }
 
   @Override

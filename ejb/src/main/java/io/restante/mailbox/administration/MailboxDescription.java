@@ -10,6 +10,7 @@ import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.MailboxSettings;
 import io.restante.mailbox.MailboxState;
 import io.restante.mailbox.Retention;
+import io.restante.mailbox.service.SeenReceivers;
 import io.restante.mailbox.store.MailboxStore;
 import io.restante.overview.AttentionReason;
 import io.restante.overview.Condition;
@@ -36,18 +37,16 @@ public class MailboxDescription
   private static final String PENDING = "r.pending_count";
   private static final String QUARANTINED = "r.quarantined_count";
 
-  private static final String FULL_PERCENT =
-      "GREATEST(100 * r.pending_count DIV r.max_pending_count,"
-          + " 100 * r.pending_bytes DIV r.max_pending_bytes)";
-
+  private static final String FULL_PERCENT = MailboxLimits.FULL_PERCENT;
   private static final String COUNTERS =
       """
       SELECT m.id, m.next_sequence - 1 AS sent, 0 AS leased, NULL AS finished, 0 AS parked,
-          m.pending_count AS stored, 0 AS dead, NULL AS oldest_seconds
+          m.pending_count AS stored, 0 AS dead, NULL AS oldest_seconds, m.expired_count AS expired
         FROM mailbox m FORCE INDEX (PRIMARY)
       """;
 
   @Inject private MailboxStore mailboxes;
+  @Inject private SeenReceivers receivers;
 
   @Override
   public String collection() {
@@ -62,16 +61,19 @@ public class MailboxDescription
   @Override
   public String tables() {
     return "mailbox r FORCE INDEX (mailbox_name)"
-        + " LEFT JOIN mailbox_webhook w ON w.mailbox_id = r.id";
+        + " LEFT JOIN mailbox_webhook w ON w.mailbox_id = r.id"
+        + " LEFT JOIN mailbox_receiver v ON v.mailbox_id = r.id";
   }
 
   @Override
   public String columns() {
     return "r.retention, r.default_ttl_seconds, r.max_pending_count, r.max_pending_bytes,"
-        + " r.max_envelope_bytes, r.acknowledgements, r.encrypted, r.pending_count,"
-        + " r.pending_bytes, r.quarantined_count, r.created_at, "
+        + " r.max_envelope_bytes, r.acknowledgements, r.encrypted,"
+        + " r.max_pending_count_per_sender, r.max_pending_bytes_per_sender, r.pending_count,"
+        + " r.pending_bytes, r.quarantined_count, r.created_at, r.expired_count, r.id, v.seen_at, "
         + FULL_PERCENT
-        + ", w.mailbox_id, w.failing_since";
+        + ", w.mailbox_id, w.failing_since, "
+        + MailboxLimits.NEAR_LIMIT;
   }
 
   @Override
@@ -97,7 +99,9 @@ public class MailboxDescription
             row.number(),
             row.integer(),
             Acknowledgements.valueOf(row.text()),
-            row.flag());
+            row.flag(),
+            row.numberOrNull(),
+            row.numberOrNull());
     MailboxState state =
         new MailboxState(
             new MailboxAddress(domain, name),
@@ -105,8 +109,11 @@ public class MailboxDescription
             row.number(),
             row.number(),
             row.number(),
-            row.instant());
-    return new ListedMailbox(state, row.number(), webhook(row.numberOrNull(), row.instant()));
+            row.instant(),
+            row.number(),
+            receivers.lastSeen(row.number(), row.instant()));
+    return new ListedMailbox(
+        state, row.number(), webhook(row.numberOrNull(), row.instant()), row.text());
   }
 
   private static ListedMailbox.Webhook webhook(Long present, Instant failingSince) {
@@ -119,7 +126,10 @@ public class MailboxDescription
   @Override
   public Source source() {
     return new Source(
-        SAMPLE_CODE, "mailbox", COUNTERS, EnumSet.of(Series.SENT, Series.FINISHED, Series.STORED));
+        SAMPLE_CODE,
+        "mailbox",
+        COUNTERS,
+        EnumSet.of(Series.SENT, Series.FINISHED, Series.EXPIRED, Series.STORED));
   }
 
   @Override
@@ -148,6 +158,6 @@ public class MailboxDescription
         .check(
             Condition.since(AttentionReason.INCONSISTENT, inconsistentSince()),
             Condition.since(AttentionReason.FAILING, "w.failing_since").withCode("w.last_error"),
-            Condition.nearlyFull(FULL_PERCENT));
+            Condition.nearlyFull(MailboxLimits.NEAR_PERCENT).withCode(MailboxLimits.NEAR_LIMIT));
   }
 }

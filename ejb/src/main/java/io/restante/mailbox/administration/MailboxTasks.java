@@ -1,6 +1,8 @@
 package io.restante.mailbox.administration;
 
+import io.restante.database.BoundedSweep;
 import io.restante.job.MaintenanceTask;
+import io.restante.mailbox.service.SeenReceivers;
 import io.restante.notification.ArrivalNumber;
 import io.restante.resource.ResourceKind;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -8,6 +10,8 @@ import jakarta.enterprise.inject.Produces;
 
 @ApplicationScoped
 class MailboxTasks {
+  private static final int RECEIVER_BATCHES = 100;
+
   @Produces
   ArrivalNumber arrivals() {
     return new ArrivalNumber(ResourceKind.MAILBOX, "mailbox", "id", "next_sequence");
@@ -22,5 +26,13 @@ class MailboxTasks {
   MaintenanceTask prune(TombstoneService tombstones) {
     return MaintenanceTask.deleting(
         "*/10", "delete old tombstones", tombstones::pruneByConfiguration);
+  }
+
+  @Produces
+  MaintenanceTask saveReceivers(SeenReceivers receivers) {
+    return MaintenanceTask.at(
+        "8/10",
+        "store when receivers were seen",
+        () -> BoundedSweep.run(receivers::save, RECEIVER_BATCHES));
   }
 }

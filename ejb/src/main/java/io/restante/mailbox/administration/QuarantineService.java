@@ -72,7 +72,7 @@ public class QuarantineService {
           if (present.isEmpty() || present.get(0).sequence() != sequence) {
             EnvelopeHead envelope = damaged(address, id, sequence, now);
             quarantine.add(envelope, now);
-            mailboxes.remove(List.of(envelope));
+            mailboxes.removePending(envelope);
             record(caller, address, "envelope.quarantine", sequence);
           }
         });

@@ -52,7 +52,7 @@ record DeliverAcknowledgementCommand(long eventId, Acknowledgement acknowledgeme
     if (mailboxes.pending(identity).isPresent() || mailboxes.quarantined(identity).isPresent()) {
       return false;
     }
-    mailboxes.requireRoom(target, 0);
+    mailboxes.requireRoom(target, acknowledgement.draft());
     mailboxes.tombstone(identity).ifPresent(mailboxes::forget);
     mailboxes.accept(target, acknowledgement.draft());
     return true;

@@ -15,6 +15,7 @@ import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.Submission;
 import io.restante.mailbox.SubmitReceipt;
 import io.restante.mailbox.store.EnvelopeEncryption;
+import io.restante.mailbox.store.Mailbox;
 import io.restante.mailbox.store.MailboxConfig;
 import io.restante.mailbox.store.MailboxEntry;
 import io.restante.mailbox.store.MailboxStore;
@@ -40,6 +41,7 @@ public class EnvelopeCommands {
   @Inject private MailboxDirectory directory;
   @Inject private EnvelopeEncryption encryption;
   @Inject private MailboxStore store;
+  @Inject private SeenReceivers receivers;
   @Inject private MailboxConfig config;
 
   /** Returns a command that submits envelopes. */
@@ -82,16 +84,22 @@ public class EnvelopeCommands {
     if (item.refusal() != null) {
       throw item.refusal();
     }
-    store
-        .read(item.mailboxId())
-        .orElseThrow(NotFoundException::new)
-        .requireAcceptable(submission, config);
+    Mailbox mailbox = store.read(item.mailboxId()).orElseThrow(NotFoundException::new);
+    mailbox.requireAcceptable(submission, config);
+    mailbox.requireCanFit(item.body().length());
   }
 
   /** Requires that the caller may receive from the mailbox. Returns the id of the mailbox. */
   long requireReceiver(Caller caller, MailboxAddress mailbox) {
     access.require(caller, Capability.MAILBOX_RECEIVE, mailbox);
     return directory.require(mailbox).id();
+  }
+
+  /** Does the same for a request that finalizes, and notes that the receiver is alive. */
+  long admitReceiver(Caller caller, MailboxAddress mailbox) {
+    long id = requireReceiver(caller, mailbox);
+    receivers.note(id);
+    return id;
   }
 
   <T> List<T> requireItems(List<T> items) {

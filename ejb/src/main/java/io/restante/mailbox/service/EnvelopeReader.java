@@ -3,7 +3,6 @@ package io.restante.mailbox.service;
 import io.restante.body.PageMemory;
 import io.restante.database.Sql;
 import io.restante.error.NotFoundException;
-import io.restante.identifier.Identifiers;
 import io.restante.mailbox.EnvelopePage;
 import io.restante.mailbox.PendingEnvelope;
 import io.restante.mailbox.PullQuery;
@@ -46,6 +45,7 @@ public class EnvelopeReader {
   @Inject private EnvelopeDecryption decryption;
   @Inject private PendingStore pending;
   @Inject private PageMemory memory;
+  @Inject private SeenReceivers receivers;
   @Inject private Clock clock;
 
   /** Returns a page of the pending envelopes. */
@@ -61,6 +61,7 @@ public class EnvelopeReader {
    */
   public EnvelopePage page(long mailboxId, PullQuery query, SequenceRange range) {
     List<StoredEnvelope> found = stored(mailboxId, query, range);
+    receivers.note(mailboxId);
     List<StoredEnvelope> taken =
         PageBytes.PULL.cut(found.subList(0, Math.min(found.size(), query.limit())));
     if (taken.isEmpty()) {
@@ -85,7 +86,7 @@ public class EnvelopeReader {
             mailboxId,
             Math.max(query.after(), range.first() - 1),
             range.end(),
-            query.sender(),
+            SenderIds.optional(query.sender()),
             rows,
             PageMemory.FREE / rows),
         clock.instant());
@@ -101,8 +102,7 @@ public class EnvelopeReader {
     if (sender == null) {
       return pending.count(mailboxId, now);
     }
-    Identifiers.requireConfidential("sender", sender);
-    return pending.count(mailboxId, sender, now);
+    return pending.count(mailboxId, SenderIds.require(sender), now);
   }
 
   public Set<Long> mailboxesWithExpired(int limit) {

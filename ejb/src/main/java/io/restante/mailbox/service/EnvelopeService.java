@@ -161,7 +161,7 @@ public class EnvelopeService {
 
   private <T> CompletionStage<Answer<T>> onMailbox(
       Caller caller, MailboxAddress mailbox, LongFunction<Command<T>> command) {
-    return bus.run(command.apply(commands.requireReceiver(caller, mailbox)));
+    return bus.run(command.apply(commands.admitReceiver(caller, mailbox)));
   }
 
   private static String resource(List<Decision<Submission>> submissions) {

@@ -6,6 +6,7 @@ import io.restante.command.UnitOfWork;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
+import io.restante.mailbox.EnvelopeKind;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.PendingEnvelope;
 import io.restante.mailbox.store.EnvelopeDraft;
@@ -17,6 +18,7 @@ import io.restante.mailbox.store.MailboxConfig;
 import io.restante.mailbox.store.MailboxEntry;
 import io.restante.mailbox.store.PageBytes;
 import io.restante.mailbox.store.PendingStore;
+import io.restante.mailbox.store.Room;
 import io.restante.mailbox.store.StoredEnvelope;
 import io.restante.mailbox.store.Tombstone;
 import io.restante.resource.ResourceKind;
@@ -47,6 +49,7 @@ public final class LockedMailboxes implements Participant {
 
   private final MailboxStores stores;
   private final UnitOfWork work;
+  private final SenderCounters senders;
   private final Set<Identity> expected = new HashSet<>();
   private final Map<Identity, MailboxAddress> finalizing = new HashMap<>();
   private final Map<Long, Room> neededRooms = new HashMap<>();
@@ -67,13 +70,7 @@ public final class LockedMailboxes implements Participant {
   LockedMailboxes(MailboxStores stores, UnitOfWork work) {
     this.stores = stores;
     this.work = work;
-  }
-
-  /** The room that the new envelopes of a transaction need in a mailbox. */
-  private record Room(long envelopes, long bytes) {
-    Room plus(Room other) {
-      return new Room(envelopes + other.envelopes, bytes + other.bytes);
-    }
+    this.senders = new SenderCounters(stores.senders());
   }
 
   /** Returns the mailboxes of a unit of work. */
@@ -84,6 +81,17 @@ public final class LockedMailboxes implements Participant {
   void expectNew(Identity identity, long bytes) {
     expected.add(identity);
     neededRooms.merge(identity.mailboxId(), new Room(1, bytes), Room::plus);
+  }
+
+  /** Announces a new envelope that counts for the share of its sender. */
+  void expectSubmitted(Identity identity, long bytes) {
+    expectNew(identity, bytes);
+    senders.expect(identity, bytes);
+  }
+
+  /** Announces an envelope whose body no command needs. */
+  void expect(Identity identity) {
+    expected.add(identity);
   }
 
   /** Announces envelopes that a command may finalize. Their bodies must not be damaged. */
@@ -112,6 +120,7 @@ public final class LockedMailboxes implements Participant {
     if (mailboxes.values().stream().anyMatch(Mailbox::hasQuarantined)) {
       stores.quarantine().heads(expected).forEach(head -> quarantined.put(head.identity(), head));
     }
+    senders.read(mailboxes.values());
     removeExpired();
     neededRooms.forEach(this::makeRoom);
   }
@@ -126,13 +135,13 @@ public final class LockedMailboxes implements Participant {
 
   /** Removes expired envelopes whose identities the commands name. */
   private void removeExpired() {
-    heads.values().stream()
-        .filter(head -> head.isExpired(now()) && isConsistent(head.mailboxId()))
-        .toList()
-        .forEach(this::removePending);
+    expire(
+        heads.values().stream()
+            .filter(head -> head.isExpired(now()) && isConsistent(head.mailboxId()))
+            .toList());
   }
 
-  /** Removes expired envelopes if a mailbox has no room for the new ones. */
+  /** Removes expired envelopes if a mailbox or a share has no room for the new ones. */
   private void makeRoom(long mailboxId, Room needed) {
     if (!isConsistent(mailboxId)) {
       return;
@@ -140,7 +149,8 @@ public final class LockedMailboxes implements Participant {
     Mailbox mailbox = mailboxes.get(mailboxId);
     int sweeps = 0;
     while (sweeps < MAX_SWEEPS
-        && !mailbox.hasRoomFor(needed.envelopes(), needed.bytes())
+        && !(mailbox.hasRoomFor(needed.envelopes(), needed.bytes())
+            && senders.haveRoomForAll(mailbox))
         && sweepExpired(mailbox, SWEEP) > 0) {
       sweeps++;
     }
@@ -191,12 +201,16 @@ public final class LockedMailboxes implements Participant {
   }
 
   /**
-   * Requires that the mailbox has room for an envelope.
+   * Requires that the mailbox, and the share of the sender, have room for an envelope.
    *
-   * @throws RestanteException MAILBOX_FULL if it has none
+   * @throws RestanteException MAILBOX_FULL if one has none. The error does not say which
    */
-  void requireRoom(Mailbox mailbox, long bytes) {
-    if (!mailbox.hasRoomFor(bytes)) {
+  void requireRoom(Mailbox mailbox, EnvelopeDraft draft) {
+    long bytes = draft.body().length();
+    boolean isWithinShare =
+        draft.kind() == EnvelopeKind.ACK
+            || senders.hasRoom(mailbox, draft.sender(), new Room(1, bytes));
+    if (!isWithinShare || !mailbox.hasRoomFor(bytes)) {
       throw new RestanteException(
           ErrorCode.MAILBOX_FULL,
           "The mailbox is full. Repeat the request later.",
@@ -208,7 +222,7 @@ public final class LockedMailboxes implements Participant {
   public int sweepExpired(Mailbox mailbox, int limit) {
     writeEnvelopes();
     List<EnvelopeHead> expired = stores.pending().expired(mailbox.id(), now(), limit);
-    expired.forEach(this::removePending);
+    expire(expired);
     writeEnvelopes();
     return expired.size();
   }
@@ -220,18 +234,20 @@ public final class LockedMailboxes implements Participant {
     }
     int removed = stores.quarantine().removeExpired(mailbox.id(), now(), limit);
     mailbox.leftQuarantine(removed);
+    countExpired(mailbox, removed);
     return removed;
   }
 
   /** Stores a new envelope. The caller has checked that the mailbox allows it and has room. */
   EnvelopeHead accept(Mailbox mailbox, EnvelopeDraft draft) {
     StoredEnvelope envelope = mailbox.accept(draft, now(), config().maxTtl());
-    Identity identity = envelope.head().identity();
-    accepted.put(identity, envelope);
-    heads.put(identity, envelope.head());
+    EnvelopeHead head = envelope.head();
+    accepted.put(head.identity(), envelope);
+    heads.put(head.identity(), head);
+    senders.add(mailbox, head);
     changed.add(mailbox.id());
     withNewEnvelopes.add(mailbox.id());
-    return envelope.head();
+    return head;
   }
 
   /**
@@ -272,14 +288,26 @@ public final class LockedMailboxes implements Participant {
     }
   }
 
-  /** Removes pending envelopes without tombstones, as expiry does. */
-  public void remove(List<EnvelopeHead> envelopes) {
-    envelopes.forEach(this::removePending);
+  /** Removes pending envelopes without tombstones, and counts them as expired. */
+  public void expire(List<EnvelopeHead> envelopes) {
+    for (EnvelopeHead envelope : envelopes) {
+      removePending(envelope);
+      countExpired(mailbox(envelope.mailboxId()), 1);
+    }
+  }
+
+  private void countExpired(Mailbox mailbox, int envelopes) {
+    if (envelopes > 0) {
+      mailbox.countExpired(envelopes);
+      changed.add(mailbox.id());
+      work.afterCommit(() -> stores.expired().increment(envelopes));
+    }
   }
 
   /** Counts an envelope that was released from quarantine. */
   public void readmit(EnvelopeHead envelope) {
     mailbox(envelope.mailboxId()).readmit(envelope);
+    senders.add(mailbox(envelope.mailboxId()), envelope);
     changed.add(envelope.mailboxId());
   }
 
@@ -328,6 +356,7 @@ public final class LockedMailboxes implements Participant {
   @Override
   public void mark(Mark mark, Set<Long> ids) {
     ids.stream().filter(this::exists).forEach(id -> mailboxes.get(id).mark(mark));
+    senders.mark(mark);
     mark.keep(heads);
     mark.keep(tombstones);
     mark.keep(withNewEnvelopes);
@@ -345,6 +374,7 @@ public final class LockedMailboxes implements Participant {
     if (contradiction != null) {
       throw contradiction;
     }
+    senders.write();
     writeEnvelopes();
     stores.envelopes().deleteTombstones(forgotten);
     forgotten.clear();
@@ -363,7 +393,8 @@ public final class LockedMailboxes implements Participant {
     }
   }
 
-  private void removePending(EnvelopeHead envelope) {
+  /** Removes a pending envelope without a tombstone. */
+  public void removePending(EnvelopeHead envelope) {
     Mailbox mailbox = mailbox(envelope.mailboxId());
     try {
       mailbox.release(envelope);
@@ -372,6 +403,7 @@ public final class LockedMailboxes implements Participant {
       throw refusal;
     }
     changed.add(mailbox.id());
+    senders.subtract(mailbox, envelope);
     heads.remove(envelope.identity());
     unchecked.remove(envelope.identity());
     if (accepted.remove(envelope.identity()) == null) {

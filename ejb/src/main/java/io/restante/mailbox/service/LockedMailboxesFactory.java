@@ -8,6 +8,9 @@ import io.restante.mailbox.store.MailboxConfig;
 import io.restante.mailbox.store.MailboxStore;
 import io.restante.mailbox.store.PendingStore;
 import io.restante.mailbox.store.QuarantineStore;
+import io.restante.mailbox.store.SenderStore;
+import io.restante.metrics.Meters;
+import io.restante.metrics.Metric;
 import io.restante.resource.ResourceKind;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -20,17 +23,33 @@ class LockedMailboxesFactory implements ParticipantFactory {
   // The category is released, so it differs from the name of the class.
   private static final Logger LOG = Logger.getLogger("io.restante.mailbox.LockedMailboxesFactory");
 
+  private static final Metric EXPIRED =
+      new Metric(
+          "restante_mailbox_expired_envelopes_total",
+          "Envelopes that expired before they were finalized");
+
   @Inject private MailboxStore mailboxes;
   @Inject private EnvelopeStore envelopes;
   @Inject private PendingStore pending;
   @Inject private QuarantineStore quarantine;
   @Inject private EnvelopeDecryption decryption;
+  @Inject private SenderStore senders;
   @Inject private MailboxConfig config;
+  @Inject private Meters meters;
   private MailboxStores stores;
 
   @PostConstruct
   void start() {
-    stores = new MailboxStores(mailboxes, envelopes, pending, quarantine, decryption, config);
+    stores =
+        new MailboxStores(
+            mailboxes,
+            envelopes,
+            pending,
+            quarantine,
+            decryption,
+            senders,
+            config,
+            meters.counter(EXPIRED));
     LOG.infof("Settings of mailboxes: %s.", config);
   }
 

@@ -6,6 +6,7 @@ import io.restante.access.service.AccessControl;
 import io.restante.audit.AuditEntry;
 import io.restante.audit.AuditTrail;
 import io.restante.command.CommandTransaction;
+import io.restante.database.MixedVersions;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
@@ -17,6 +18,7 @@ import io.restante.mailbox.store.Mailbox;
 import io.restante.mailbox.store.MailboxConfig;
 import io.restante.mailbox.store.MailboxEntry;
 import io.restante.mailbox.store.MailboxStore;
+import io.restante.mailbox.store.SenderStore;
 import io.restante.resource.Change;
 import io.restante.resource.DomainService;
 import jakarta.ejb.Stateless;
@@ -28,6 +30,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The administration of mailboxes. Each change locks the row of the mailbox. If two requests create
@@ -37,8 +40,12 @@ import java.util.function.Function;
 @Stateless
 public class MailboxService {
   private static final int SWEEP = 500;
+  private static final int WITH_SHARES = 31;
 
   @Inject private MailboxStore store;
+  @Inject private SenderStore senders;
+  @Inject private SeenReceivers receivers;
+  @Inject private MixedVersions versions;
   @Inject private DomainService domains;
   @Inject private AccessControl access;
   @Inject private AuditTrail audit;
@@ -48,7 +55,8 @@ public class MailboxService {
   @Inject private Clock clock;
 
   /**
-   * Creates or changes a mailbox.
+   * Creates or changes a mailbox. If it gets its first share, it stays locked while its envelopes
+   * are counted.
    *
    * @param settings returns the new settings for the present ones, or for the defaults
    */
@@ -59,14 +67,22 @@ public class MailboxService {
     MailboxSettings base = present.map(Mailbox::settings).orElseGet(MailboxSettings::defaults);
     MailboxSettings wanted = settings.apply(config.within(base));
     config.requireAllowed(wanted);
+    if (Stream.of(wanted.maxPendingCountPerSender(), wanted.maxPendingBytesPerSender())
+        .anyMatch(share -> share != null && share > 0)) {
+      versions.require(WITH_SHARES, "The shares of senders");
+    }
     if (present.isPresent()) {
       Mailbox mailbox = present.get();
       mailbox.requireConsistent();
       sweepExpired(mailbox);
+      boolean hadShare = mailbox.hasShare();
       mailbox.change(wanted);
+      if (mailbox.hasShare() != hadShare) {
+        senders.recount(mailbox.id());
+      }
       directory.forget(address);
       audit.record(entry(caller, "mailbox.change", address));
-      return Change.existing(mailbox.state(address));
+      return Change.existing(mailbox.state(address, receivers.lastSeen(mailbox.id())));
     }
     Identifiers.requireNewName("mailbox", address.mailbox());
     Mailbox mailbox =
@@ -75,7 +91,7 @@ public class MailboxService {
     store.add(mailbox);
     directory.forget(address);
     audit.record(entry(caller, "mailbox.create", address));
-    return Change.created(mailbox.state(address));
+    return Change.created(mailbox.state(address, null));
   }
 
   /** Returns the committed state of a mailbox. Reads outside the caller's transaction. */
@@ -85,7 +101,7 @@ public class MailboxService {
     return store
         .findId(address)
         .flatMap(store::read)
-        .map(mailbox -> mailbox.state(address))
+        .map(mailbox -> mailbox.state(address, receivers.lastSeen(mailbox.id())))
         .orElseThrow(NotFoundException::new);
   }
 
@@ -108,6 +124,7 @@ public class MailboxService {
       }
     }
     store.deleteWithContent(mailbox);
+    receivers.forget(mailbox.id());
     directory.forget(address);
     audit.record(entry(caller, force ? "mailbox.delete.force" : "mailbox.delete", address));
   }

@@ -1,11 +1,13 @@
 package io.restante.mailbox.service;
 
+import io.micrometer.core.instrument.Counter;
 import io.restante.mailbox.store.EnvelopeDecryption;
 import io.restante.mailbox.store.EnvelopeStore;
 import io.restante.mailbox.store.MailboxConfig;
 import io.restante.mailbox.store.MailboxStore;
 import io.restante.mailbox.store.PendingStore;
 import io.restante.mailbox.store.QuarantineStore;
+import io.restante.mailbox.store.SenderStore;
 
 /** The stores and other beans that a transaction needs for its mailboxes. */
 record MailboxStores(
@@ -14,4 +16,6 @@ record MailboxStores(
     PendingStore pending,
     QuarantineStore quarantine,
     EnvelopeDecryption decryption,
-    MailboxConfig config) {}
+    SenderStore senders,
+    MailboxConfig config,
+    Counter expired) {}

@@ -73,7 +73,7 @@ public class MailboxesBean implements Mailboxes {
     return run(
         new AcknowledgeCommand(
             mailbox,
-            commands.requireReceiver(caller, mailbox),
+            commands.admitReceiver(caller, mailbox),
             commands.requireItems(identities),
             Optional.empty()));
   }
@@ -83,11 +83,7 @@ public class MailboxesBean implements Mailboxes {
       Caller caller, MailboxAddress mailbox, EnvelopeIdentity identity, DiscardReason reason) {
     return run(
         new DiscardCommand(
-            mailbox,
-            commands.requireReceiver(caller, mailbox),
-            identity,
-            reason,
-            Optional.empty()));
+            mailbox, commands.admitReceiver(caller, mailbox), identity, reason, Optional.empty()));
   }
 
   @Override
@@ -95,7 +91,7 @@ public class MailboxesBean implements Mailboxes {
     return run(
         new DrainCommand(
             mailbox,
-            commands.requireReceiver(caller, mailbox),
+            commands.admitReceiver(caller, mailbox),
             PullQuery.requireLimit(limit),
             Optional.empty()));
   }

@@ -83,7 +83,7 @@ record SubmitCommand(
     LockedMailboxes mailboxes = LockedMailboxes.of(work);
     items.stream()
         .filter(Item::isUndecided)
-        .forEach(item -> mailboxes.expectNew(identity(item), item.body().length()));
+        .forEach(item -> mailboxes.expectSubmitted(identity(item), item.body().length()));
   }
 
   @Override
@@ -146,13 +146,11 @@ record SubmitCommand(
       mailboxes.acknowledge(tombstone.get());
       return receipt(mailbox, tombstone.get());
     }
-    mailboxes.requireRoom(mailbox, item.body().length());
-    return receipt(
-        mailbox,
-        mailboxes.accept(
-            mailbox,
-            EnvelopeDraft.of(sender, item.submission(), item.body(), item.acknowledgeTo())),
-        false);
+    mailbox.requireCanFit(item.body().length());
+    EnvelopeDraft draft =
+        EnvelopeDraft.of(sender, item.submission(), item.body(), item.acknowledgeTo());
+    mailboxes.requireRoom(mailbox, draft);
+    return receipt(mailbox, mailboxes.accept(mailbox, draft), false);
   }
 
   private Identity identity(Item item) {

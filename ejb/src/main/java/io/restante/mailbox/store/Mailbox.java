@@ -73,6 +73,13 @@ public class Mailbox {
   @Column(name = "max_pending_bytes")
   private long maxPendingBytes;
 
+  /** Null if the mailbox has no such share. */
+  @Column(name = "max_pending_count_per_sender")
+  private Long maxPendingCountPerSender;
+
+  @Column(name = "max_pending_bytes_per_sender")
+  private Long maxPendingBytesPerSender;
+
   @Column(name = "max_envelope_bytes")
   private int maxEnvelopeBytes;
 
@@ -99,6 +106,9 @@ public class Mailbox {
 
   @Column(name = "pending_bytes", updatable = false)
   private long pendingBytes;
+
+  @Column(name = "expired_count", updatable = false)
+  private long expiredCount;
 
   /** The random part of {@link #acknowledgerTo}. */
   @Column(name = "opaque_id", updatable = false)
@@ -203,12 +213,6 @@ public class Mailbox {
           ErrorCode.ENVELOPE_TOO_LARGE,
           "The body is larger than the limit of the mailbox: " + maxEnvelopeBytes + " bytes.");
     }
-    if (submission.body().length > maxPendingBytes) {
-      throw new RestanteException(
-          ErrorCode.ENVELOPE_TOO_LARGE,
-          "The body is larger than the whole mailbox: its maxPendingBytes is %d."
-              .formatted(maxPendingBytes));
-    }
     if (submission.ttlSeconds() != null && retention == Retention.UNTIL_FINALIZED) {
       throw new ValidationFailedException(
           "ttlSeconds", "must be absent, because envelopes of this mailbox do not expire");
@@ -218,6 +222,37 @@ public class Mailbox {
           ErrorCode.UNSUPPORTED_CAPABILITY,
           "The mailbox sends no acknowledgements. Submit without acknowledgeTo.");
     }
+  }
+
+  /**
+   * Requires that a new envelope would fit if the mailbox were empty. A duplicate needs no room.
+   *
+   * @throws RestanteException ENVELOPE_TOO_LARGE if it would not
+   */
+  public void requireCanFit(long bytes) {
+    if (bytes > maxPendingBytes) {
+      throw new RestanteException(
+          ErrorCode.ENVELOPE_TOO_LARGE,
+          "The body is larger than the whole mailbox: its maxPendingBytes is %d."
+              .formatted(maxPendingBytes));
+    }
+    if (!isWithinShare(new Room(1, bytes))) {
+      throw new RestanteException(
+          ErrorCode.ENVELOPE_TOO_LARGE,
+          "The body is larger than your whole share: maxPendingBytesPerSender is %d."
+              .formatted(maxPendingBytesPerSender));
+    }
+  }
+
+  /** Returns true if {@link SenderStore} counts the envelopes of each sender. */
+  public boolean hasShare() {
+    return maxPendingCountPerSender != null || maxPendingBytesPerSender != null;
+  }
+
+  /** Returns true if one sender may take this room. */
+  public boolean isWithinShare(Room taken) {
+    return (maxPendingCountPerSender == null || taken.envelopes() <= maxPendingCountPerSender)
+        && (maxPendingBytesPerSender == null || taken.bytes() <= maxPendingBytesPerSender);
   }
 
   /** Returns true if the mailbox has room for one more envelope of this size. */
@@ -253,7 +288,7 @@ public class Mailbox {
   public void release(EnvelopeHead envelope) {
     long count = pendingCount - 1;
     long bytes = pendingBytes - envelope.bodyBytes();
-    if (count < 0 || bytes < 0 || (count == 0 && bytes > 0)) {
+    if (!new Room(count, bytes).isPossible()) {
       throw recoveryRequired();
     }
     pendingCount = count;
@@ -262,6 +297,10 @@ public class Mailbox {
     if (count == 0) {
       setFirstSequence(nextSequence);
     }
+  }
+
+  public void countExpired(int envelopes) {
+    expiredCount += envelopes;
   }
 
   public long firstSequence() {
@@ -306,6 +345,7 @@ public class Mailbox {
     Instant lastAccepted = lastAcceptedAt;
     long count = pendingCount;
     long bytes = pendingBytes;
+    long expired = expiredCount;
     mark.restore(
         () -> {
           nextSequence = sequence;
@@ -314,6 +354,7 @@ public class Mailbox {
           lastAcceptedAt = lastAccepted;
           pendingCount = count;
           pendingBytes = bytes;
+          expiredCount = expired;
         });
   }
 
@@ -339,7 +380,7 @@ public class Mailbox {
   /** Writes the values for {@link MailboxStore#saveCounters}. */
   List<?> counterValues() {
     return Arrays.asList(
-        id, nextSequence, pendingCount, pendingBytes, lastAcceptedAt, firstSequence);
+        id, nextSequence, pendingCount, pendingBytes, lastAcceptedAt, firstSequence, expiredCount);
   }
 
   public MailboxSettings settings() {
@@ -350,15 +391,24 @@ public class Mailbox {
         maxPendingBytes,
         maxEnvelopeBytes,
         acknowledgements,
-        encrypted);
+        encrypted,
+        maxPendingCountPerSender,
+        maxPendingBytesPerSender);
   }
 
-  public MailboxState state(MailboxAddress address) {
+  public MailboxState state(MailboxAddress address, Instant receiverSeenAt) {
     return new MailboxState(
-        address, settings(), pendingCount, pendingBytes, quarantinedCount, createdAt);
+        address,
+        settings(),
+        pendingCount,
+        pendingBytes,
+        quarantinedCount,
+        createdAt,
+        expiredCount,
+        receiverSeenAt);
   }
 
-  private static RestanteException recoveryRequired() {
+  public static RestanteException recoveryRequired() {
     return new RestanteException(
         ErrorCode.RECOVERY_REQUIRED,
         "The counters of the mailbox are inconsistent. An administrator must repair the mailbox.",
@@ -381,5 +431,11 @@ public class Mailbox {
     maxEnvelopeBytes = settings.maxEnvelopeBytes();
     acknowledgements = settings.acknowledgements();
     encrypted = settings.encrypted();
+    maxPendingCountPerSender = unlessZero(settings.maxPendingCountPerSender());
+    maxPendingBytesPerSender = unlessZero(settings.maxPendingBytesPerSender());
+  }
+
+  private static Long unlessZero(Long share) {
+    return share == null || share == 0 ? null : share;
   }
 }

@@ -90,7 +90,9 @@ public record MailboxConfig(
         settings.maxPendingBytes(),
         settings.maxEnvelopeBytes(),
         settings.acknowledgements(),
-        settings.encrypted());
+        settings.encrypted(),
+        settings.maxPendingCountPerSender(),
+        settings.maxPendingBytesPerSender());
   }
 
   /**

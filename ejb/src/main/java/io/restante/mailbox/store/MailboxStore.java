@@ -48,6 +48,7 @@ public class MailboxStore {
           pending_bytes BIGINT
           last_accepted_at DATETIME(3)
           first_sequence BIGINT
+          expired_count BIGINT
           """);
 
   @PersistenceContext private EntityManager entities;

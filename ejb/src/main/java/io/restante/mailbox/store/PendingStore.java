@@ -54,6 +54,11 @@ public class PendingStore {
           + " AND e.sequence <= ? AND e.accepted_at <= ? AND e.expires_at > ?"
           + " ORDER BY e.sequence LIMIT ?";
 
+  private static final String HEADS_OF_SENDER =
+      HEADS
+          + " FROM envelope e FORCE INDEX (PRIMARY) WHERE e.mailbox_id = ? AND e.sequence > ?"
+          + " AND e.sequence < ? AND e.sender = ? ORDER BY e.sequence LIMIT ?";
+
   private static final Sql FIRST =
       new Sql(
           "SELECT e.sequence FROM envelope e FORCE INDEX (PRIMARY) WHERE e.mailbox_id = ?"
@@ -138,6 +143,21 @@ public class PendingStore {
             now,
             sender,
             range.limit());
+  }
+
+  /**
+   * Returns the envelopes of the sender of a range, also expired ones. It reads by sequence, so all
+   * batches of a large range together pass each envelope once.
+   */
+  public List<EnvelopeHead> headsOfSender(Range range) {
+    return StoredEnvelope.heads(
+        entities,
+        HEADS_OF_SENDER,
+        range.mailboxId(),
+        range.after(),
+        range.before(),
+        range.sender(),
+        range.limit());
   }
 
   /** Returns a pending envelope by its sequence. */

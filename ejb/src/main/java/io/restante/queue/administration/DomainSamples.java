@@ -60,7 +60,7 @@ public class DomainSamples implements SampledKind<DomainSamples.AllQueues> {
 
   @Override
   public Source source() {
-    return new Source(CODE, "domain", COUNTERS, EnumSet.allOf(Series.class));
+    return new Source(CODE, "domain", COUNTERS, EnumSet.complementOf(EnumSet.of(Series.EXPIRED)));
   }
 
   @Override

@@ -174,7 +174,8 @@ public class QueueDescription
 
   @Override
   public Source source() {
-    return new Source(SAMPLE_CODE, "queue", COUNTERS, EnumSet.allOf(Series.class));
+    return new Source(
+        SAMPLE_CODE, "queue", COUNTERS, EnumSet.complementOf(EnumSet.of(Series.EXPIRED)));
   }
 
   @Override

@@ -18,7 +18,9 @@ public record MailboxRequest(
     Integer maxEnvelopeBytes,
     Acknowledgements acknowledgements,
     Boolean encrypted,
-    @Schema(deprecated = true, description = "The same as `encrypted`") Boolean sealed) {
+    @Schema(deprecated = true, description = "The same as `encrypted`") Boolean sealed,
+    Long maxPendingCountPerSender,
+    Long maxPendingBytesPerSender) {
   public MailboxRequest {
     if (encrypted != null && sealed != null && !encrypted.equals(sealed)) {
       throw new ValidationFailedException("sealed", "must be absent, or the same as encrypted");
@@ -40,7 +42,9 @@ public record MailboxRequest(
         or(maxPendingBytes, present.maxPendingBytes()),
         or(maxEnvelopeBytes, present.maxEnvelopeBytes()),
         or(acknowledgements, present.acknowledgements()),
-        or(or(encrypted, sealed), present.encrypted()));
+        or(or(encrypted, sealed), present.encrypted()),
+        or(maxPendingCountPerSender, present.maxPendingCountPerSender()),
+        or(maxPendingBytesPerSender, present.maxPendingBytesPerSender()));
   }
 
   private static <T> T or(T wanted, T present) {

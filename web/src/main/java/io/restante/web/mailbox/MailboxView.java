@@ -8,6 +8,7 @@ import io.restante.mailbox.administration.ListedMailbox;
 import io.restante.resource.ResourcePage;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /**
@@ -15,6 +16,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
  *
  * @param fullPercent only in lists: the used percentage of the quota that is used more
  * @param webhook only in lists: the result of the last call; absent if there is no webhook
+ * @param nearLimit only in lists: the quota or share of which 90 % or more is used
  */
 @Schema(name = "Mailbox")
 public record MailboxView(
@@ -24,21 +26,26 @@ public record MailboxView(
     Long defaultTtlSeconds,
     long maxPendingCount,
     long maxPendingBytes,
+    long maxPendingCountPerSender,
+    long maxPendingBytesPerSender,
     int maxEnvelopeBytes,
     Acknowledgements acknowledgements,
     boolean encrypted,
     long pendingCount,
     long pendingBytes,
     long quarantinedCount,
+    long expiredCount,
+    Instant receiverSeenAt,
     Instant createdAt,
     Long fullPercent,
-    ListedMailbox.Webhook webhook) {
+    ListedMailbox.Webhook webhook,
+    String nearLimit) {
   static MailboxView of(MailboxState state) {
-    return of(state, null, null);
+    return of(state, null, null, null);
   }
 
   private static MailboxView of(
-      MailboxState state, Long fullPercent, ListedMailbox.Webhook webhook) {
+      MailboxState state, Long fullPercent, ListedMailbox.Webhook webhook, String nearLimit) {
     MailboxSettings settings = state.settings();
     return new MailboxView(
         state.address().domain(),
@@ -47,15 +54,20 @@ public record MailboxView(
         settings.defaultTtlSeconds(),
         settings.maxPendingCount(),
         settings.maxPendingBytes(),
+        Objects.requireNonNullElse(settings.maxPendingCountPerSender(), 0L),
+        Objects.requireNonNullElse(settings.maxPendingBytesPerSender(), 0L),
         settings.maxEnvelopeBytes(),
         settings.acknowledgements(),
         settings.encrypted(),
         state.pendingCount(),
         state.pendingBytes(),
         state.quarantinedCount(),
+        state.expiredCount(),
+        state.receiverSeenAt(),
         state.createdAt(),
         fullPercent,
-        webhook);
+        webhook,
+        nearLimit);
   }
 
   @Schema(deprecated = true, description = "The same as `encrypted`")
@@ -69,7 +81,10 @@ public record MailboxView(
     static Page of(ResourcePage<ListedMailbox> page) {
       return new Page(
           page.items().stream()
-              .map(item -> MailboxView.of(item.state(), item.fullPercent(), item.webhook()))
+              .map(
+                  item ->
+                      MailboxView.of(
+                          item.state(), item.fullPercent(), item.webhook(), item.nearLimit()))
               .toList(),
           page.total(),
           page.hasMore(),

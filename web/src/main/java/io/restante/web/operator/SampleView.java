@@ -21,7 +21,8 @@ public record SampleView(
     List<Long> parked,
     List<Long> stored,
     List<Long> dead,
-    List<Long> oldestSeconds) {
+    List<Long> oldestSeconds,
+    List<Long> expired) {
   static SampleView of(History history) {
     Map<Series, List<Long>> values = history.values();
     return new SampleView(
@@ -33,6 +34,7 @@ public record SampleView(
         values.get(Series.PARKED),
         values.get(Series.STORED),
         values.get(Series.DEAD),
-        values.get(Series.OLDEST_SECONDS));
+        values.get(Series.OLDEST_SECONDS),
+        values.get(Series.EXPIRED));
   }
 }

@@ -3,6 +3,7 @@ package io.restante.test.client.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.client.RestanteClient;
+import io.restante.client.json.JsonObject;
 import io.restante.client.request.MailboxRequests;
 import io.restante.mailbox.AcknowledgeResult;
 import io.restante.mailbox.Acknowledgements;
@@ -27,7 +28,7 @@ import org.junit.jupiter.api.function.Executable;
 /** Calls each route of mailboxes, for {@link EveryRouteIT}. */
 record MailboxScenarios(RestanteClient client, TestDomain fixture) {
   Stream<Executable> all() {
-    return Stream.of(this::manage, this::submitAndFinalize, this::quarantine);
+    return Stream.of(this::manage, this::submitAndFinalize, this::quarantine, this::clear);
   }
 
   private void manage() {
@@ -66,6 +67,23 @@ record MailboxScenarios(RestanteClient client, TestDomain fixture) {
     assertThat(mailboxes.drain(mailbox, 10))
         .extracting(PendingEnvelope::messageId)
         .containsExactly("m3");
+  }
+
+  private void clear() {
+    MailboxRequests mailboxes = client.mailboxes();
+    MailboxAddress mailbox = new MailboxAddress(fixture.domain(), "cleared");
+    MailboxSettings settings = MailboxSettings.defaults().withSharePerSender(5, 5_000);
+    assertThat(mailboxes.put(mailbox, settings).settings()).isEqualTo(settings);
+    mailboxes.submit(Submission.of(mailbox, "m1", new byte[3]));
+
+    JsonObject largest = mailboxes.senders(mailbox).iterator().next();
+    JsonObject selection =
+        JsonObject.of("sender", largest.text("sender"))
+            .with("throughSequence", largest.number("lastSequence"));
+
+    assertThat(mailboxes.discardOfSender(mailbox, selection).number("discarded")).isOne();
+    assertThat(mailboxes.drain(mailbox, 1)).isEmpty();
+    assertThat(mailboxes.find(mailbox).orElseThrow().receiverSeenAt()).isNotNull();
   }
 
   private void quarantine() {

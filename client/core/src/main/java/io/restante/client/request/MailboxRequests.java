@@ -182,6 +182,23 @@ public final class MailboxRequests {
         .where("content", false);
   }
 
+  /**
+   * Lists the senders of the pending envelopes, the largest first, with {@code pendingCount},
+   * {@code pendingBytes} and {@code lastSequence}. Parameters: {@code sender}, {@code sort}.
+   */
+  public Listing<JsonObject> senders(MailboxAddress mailbox) {
+    return Listing.of(transport, path(mailbox).below("/senders"), "senders", Function.identity());
+  }
+
+  /**
+   * Discards up to 500 envelopes of a sender for good, as an administrator. The selection has
+   * {@code sender} and {@code throughSequence}, and may have {@code afterSequence} and {@code
+   * reason}. While the answer says {@code hasMore}, continue after its {@code nextAfterSequence}.
+   */
+  public JsonObject discardOfSender(MailboxAddress mailbox, JsonObject selection) {
+    return transport.send(path(mailbox).post("/senders/discard").body(selection)).body();
+  }
+
   /** Quarantines an envelope whose body cannot be decrypted. */
   public JsonObject quarantine(MailboxAddress mailbox, long sequence) {
     return transport

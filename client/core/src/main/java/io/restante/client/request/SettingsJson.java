@@ -63,6 +63,8 @@ final class SettingsJson {
         .with("defaultTtlSeconds", settings.defaultTtlSeconds())
         .with("maxPendingCount", settings.maxPendingCount())
         .with("maxPendingBytes", settings.maxPendingBytes())
+        .with("maxPendingCountPerSender", settings.maxPendingCountPerSender())
+        .with("maxPendingBytesPerSender", settings.maxPendingBytesPerSender())
         .with("maxEnvelopeBytes", settings.maxEnvelopeBytes())
         .with("acknowledgements", settings.acknowledgements())
         .with("encrypted", settings.encrypted());
@@ -154,7 +156,9 @@ final class SettingsJson {
                 json.number("maxPendingBytes"),
                 json.integer("maxEnvelopeBytes"),
                 json.constant("acknowledgements", Acknowledgements.class),
-                json.flag("encrypted")));
+                json.flag("encrypted"),
+                unlessZero(json.number("maxPendingCountPerSender")),
+                unlessZero(json.number("maxPendingBytesPerSender"))));
   }
 
   static GroupSettings group(JsonObject json) {

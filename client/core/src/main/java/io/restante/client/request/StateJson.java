@@ -16,6 +16,7 @@ import io.restante.topic.Idle;
 import io.restante.topic.NeededBy;
 import io.restante.topic.TopicAddress;
 import io.restante.topic.TopicState;
+import java.util.Objects;
 
 /** Reads the states of resources. */
 final class StateJson {
@@ -62,7 +63,9 @@ final class StateJson {
         json.number("pendingCount"),
         json.number("pendingBytes"),
         json.number("quarantinedCount"),
-        json.instant("createdAt"));
+        json.instant("createdAt"),
+        Objects.requireNonNullElse(json.number("expiredCount"), 0L),
+        json.instant("receiverSeenAt"));
   }
 
   static GroupState group(JsonObject json) {

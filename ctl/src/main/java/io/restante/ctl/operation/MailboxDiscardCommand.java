@@ -1,0 +1,117 @@
+package io.restante.ctl.operation;
+
+import io.restante.client.http.Request;
+import io.restante.client.json.JsonObject;
+import io.restante.ctl.api.Address;
+import io.restante.ctl.api.Api;
+import io.restante.ctl.api.Kind;
+import io.restante.ctl.session.Action;
+import io.restante.ctl.session.Session;
+import io.restante.ctl.terminal.ExitCode;
+import io.restante.ctl.terminal.Failure;
+import io.restante.ctl.terminal.Texts;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    name = "discard",
+    description = "Discard one envelope, or all of a sender. Without --yes, it only counts them.",
+    footer = {
+      "  restantectl mailbox discard bob 17 --yes",
+      "  restantectl mailbox discard bob --sender newsletter --yes"
+    })
+final class MailboxDiscardCommand implements Action {
+  @Parameters(index = "0", paramLabel = "MAILBOX", description = "The mailbox.")
+  String name;
+
+  @Parameters(
+      index = "1",
+      arity = "0..1",
+      paramLabel = "SEQUENCE",
+      description = "The sequence of one envelope.")
+  Long sequence;
+
+  @Option(
+      names = "--sender",
+      paramLabel = "SENDER",
+      description = "An id, or for administrators a name. Envelopes that arrive later stay.")
+  String sender;
+
+  @Option(names = "--yes", description = "Confirm it.")
+  boolean yes;
+
+  @Override
+  public ExitCode run(Session session) {
+    if ((sequence == null) == (sender == null)) {
+      throw Failure.invalid("Name either the sequence of an envelope, or a sender with --sender.");
+    }
+    Address mailbox = session.address(name, Kind.MAILBOX);
+    Optional<JsonObject> selection =
+        sender == null ? Optional.of(one(session.api(), mailbox)) : all(session.api(), mailbox);
+    long discarded = selection.map(found -> discard(session, mailbox, found)).orElse(0L);
+    session.result(
+        JsonObject.of("discarded", discarded),
+        "Discarded " + Texts.count(discarded, "envelope") + ".");
+    return ExitCode.OK;
+  }
+
+  private JsonObject one(Api api, Address mailbox) {
+    Session.requireRange("SEQUENCE", sequence, 1, Long.MAX_VALUE);
+    Request next =
+        mailbox
+            .get("/envelopes")
+            .query("content", false)
+            .query("after", sequence - 1)
+            .query("limit", 1);
+    JsonObject envelope =
+        api.call(next).objects("envelopes").stream()
+            .filter(found -> sequence.equals(found.number("sequence")))
+            .findFirst()
+            .orElseThrow(
+                () ->
+                    new Failure(
+                        ExitCode.REFUSED,
+                        "No envelope with the sequence %d is pending. See: restantectl list envelopes %s"
+                            .formatted(sequence, name)));
+    Session.requireYes(
+        yes,
+        "This discards the envelope " + Texts.visible(envelope.text("messageId")) + " for good.");
+    return JsonObject.of("sender", envelope.text("sender"))
+        .with("afterSequence", sequence - 1)
+        .with("throughSequence", sequence);
+  }
+
+  /** Returns nothing if the sender has no envelopes, so that a repetition succeeds. */
+  private Optional<JsonObject> all(Api api, Address mailbox) {
+    List<JsonObject> found =
+        api.call(mailbox.get("/senders").query("sender", api.senderId(sender))).objects("senders");
+    if (found.isEmpty()) {
+      return Optional.empty();
+    }
+    JsonObject sums = found.get(0);
+    Session.requireYes(
+        yes,
+        "This discards %s of %s for good."
+            .formatted(Texts.count(sums.number("pendingCount"), "envelope"), sender));
+    return Optional.of(
+        JsonObject.of("sender", sums.text("sender"))
+            .with("throughSequence", sums.number("lastSequence")));
+  }
+
+  private static long discard(Session session, Address mailbox, JsonObject selection) {
+    long discarded = 0;
+    JsonObject next = selection;
+    while (true) {
+      JsonObject batch = session.api().call(mailbox.post("/senders/discard").body(next));
+      discarded += batch.number("discarded");
+      if (!batch.flag("hasMore")) {
+        return discarded;
+      }
+      session.terminal().progress("Discarded " + discarded + " envelopes so far.");
+      next = selection.with("afterSequence", batch.number("nextAfterSequence"));
+    }
+  }
+}

@@ -1,0 +1,105 @@
+package io.restante.mailbox.administration;
+
+import io.restante.access.Caller;
+import io.restante.access.Capability;
+import io.restante.access.service.AccessControl;
+import io.restante.audit.AuditEntry;
+import io.restante.audit.AuditTrail;
+import io.restante.command.CommandTransaction;
+import io.restante.error.ValidationFailedException;
+import io.restante.mailbox.DiscardReason;
+import io.restante.mailbox.MailboxAddress;
+import io.restante.mailbox.service.DiscardFoundCommand;
+import io.restante.mailbox.service.EnvelopeReader;
+import io.restante.mailbox.service.SenderIds;
+import io.restante.mailbox.service.SequenceRange;
+import io.restante.mailbox.store.EnvelopeHead;
+import io.restante.mailbox.store.MailboxStore;
+import io.restante.mailbox.store.PendingStore;
+import jakarta.ejb.Stateless;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * Lets an administrator discard the envelopes of a sender, one batch in each call.
+ *
+ * <p>The search takes no lock. Then the order of locks is: the row of the mailbox, the counters of
+ * the sender, envelopes and tombstones, outbox, audit. A crash leaves a whole batch or nothing of
+ * it. A repetition finds only the envelopes that are still pending.
+ */
+@Stateless
+public class SenderDiscard {
+  private static final int BATCH = 500;
+
+  @Inject private MailboxStore mailboxes;
+  @Inject private PendingStore pending;
+  @Inject private EnvelopeReader reader;
+  @Inject private AccessControl access;
+  @Inject private AuditTrail audit;
+  @Inject private CommandTransaction transaction;
+
+  /**
+   * The envelopes of a sender with a sequence above {@code after}, up to and with {@code through}.
+   */
+  public record Selection(String sender, long after, long through) {
+    public Selection {
+      sender = SenderIds.require(sender);
+      if (through < 1) {
+        throw new ValidationFailedException(
+            "throughSequence", "must be the sequence of the last envelope to discard");
+      }
+      if (after < 0 || after >= through) {
+        throw new ValidationFailedException(
+            "afterSequence", "must be 0 or more, and less than throughSequence");
+      }
+    }
+  }
+
+  /**
+   * The result of a call.
+   *
+   * @param nextAfter where the next batch begins, or null after the last one
+   */
+  public record Batch(int discarded, Long nextAfter) {}
+
+  /** Discards the oldest envelopes of a selection. */
+  public Batch discard(
+      Caller caller, MailboxAddress address, Selection selection, DiscardReason reason) {
+    access.require(caller, Capability.ADMIN, address);
+    long id = mailboxes.requireId(address);
+    List<EnvelopeHead> found = search(id, selection);
+    List<EnvelopeHead> batch = found.subList(0, Math.min(BATCH, found.size()));
+    int discarded = transaction.runWithCaller(new DiscardFoundCommand(id, batch, reason));
+    Long nextAfter = found.size() > BATCH ? Long.valueOf(batch.get(BATCH - 1).sequence()) : null;
+    String detail =
+        "sender %s, discarded %d, sequences %d to %d, reason %s"
+            .formatted(
+                selection.sender(),
+                discarded,
+                selection.after() + 1,
+                Objects.requireNonNullElse(nextAfter, selection.through()),
+                reason);
+    audit.record(
+        AuditEntry.of(caller.principalId(), "envelope.discard").on(address).withDetail(detail));
+    return new Batch(discarded, nextAfter);
+  }
+
+  /** Returns a batch and one more envelope. {@link EnvelopeReader} says why it misses none. */
+  private List<EnvelopeHead> search(long mailboxId, Selection selection) {
+    SequenceRange range = reader.range(mailboxId);
+    if (selection.through() >= range.end()) {
+      throw new ValidationFailedException(
+          "throughSequence",
+          "must be at most %d, so that later envelopes stay".formatted(range.end() - 1));
+    }
+    return pending.headsOfSender(
+        new PendingStore.Range(
+            mailboxId,
+            Math.max(selection.after(), range.first() - 1),
+            selection.through() + 1,
+            selection.sender(),
+            BATCH + 1,
+            0));
+  }
+}

@@ -1,0 +1,110 @@
+package io.restante.mailbox.service;
+
+import io.restante.command.Mark;
+import io.restante.mailbox.EnvelopeKind;
+import io.restante.mailbox.store.EnvelopeHead;
+import io.restante.mailbox.store.Identity;
+import io.restante.mailbox.store.Mailbox;
+import io.restante.mailbox.store.Room;
+import io.restante.mailbox.store.SenderStore;
+import io.restante.mailbox.store.SenderStore.Key;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The room that senders take in the locked mailboxes of a transaction. For a mailbox without a
+ * share, nothing is read or written.
+ */
+final class SenderCounters {
+  private final SenderStore store;
+
+  /** The room that the announced envelopes need, by mailbox and sender. */
+  private final Map<Long, Map<Key, Room>> needed = new HashMap<>();
+
+  private final Map<Key, Room> stored = new HashMap<>();
+  private final Map<Key, Room> changes = new HashMap<>();
+
+  SenderCounters(SenderStore store) {
+    this.store = store;
+  }
+
+  void expect(Identity envelope, long bytes) {
+    needed
+        .computeIfAbsent(envelope.mailboxId(), id -> new HashMap<>())
+        .merge(new Key(envelope.mailboxId(), envelope.sender()), new Room(1, bytes), Room::plus);
+  }
+
+  /** Reads the counters of the announced senders. */
+  void read(Collection<Mailbox> locked) {
+    load(
+        locked.stream()
+            .filter(Mailbox::hasShare)
+            .flatMap(mailbox -> neededIn(mailbox).keySet().stream()));
+  }
+
+  /** Returns true if all announced envelopes are within the shares of their senders. */
+  boolean haveRoomForAll(Mailbox mailbox) {
+    return neededIn(mailbox).entrySet().stream()
+        .allMatch(need -> hasRoom(mailbox, need.getKey().sender(), need.getValue()));
+  }
+
+  /** Returns true if an announced sender may take more room. */
+  boolean hasRoom(Mailbox mailbox, String sender, Room more) {
+    return !mailbox.hasShare()
+        || mailbox.isWithinShare(taken(new Key(mailbox.id(), sender)).plus(more));
+  }
+
+  void add(Mailbox mailbox, EnvelopeHead envelope) {
+    change(mailbox, envelope, new Room(1, envelope.bodyBytes()));
+  }
+
+  void subtract(Mailbox mailbox, EnvelopeHead envelope) {
+    change(mailbox, envelope, new Room(-1, -envelope.bodyBytes()));
+  }
+
+  void mark(Mark mark) {
+    mark.keep(changes);
+  }
+
+  /**
+   * Writes the changed counters.
+   *
+   * @throws io.restante.error.RestanteException RECOVERY_REQUIRED if one is too low for the removed
+   *     envelopes
+   */
+  void write() {
+    if (changes.isEmpty()) {
+      return;
+    }
+    load(changes.keySet().stream());
+    Map<Key, Room> next =
+        changes.keySet().stream().collect(Collectors.toMap(key -> key, this::taken));
+    if (!next.values().stream().allMatch(Room::isPossible)) {
+      throw Mailbox.recoveryRequired();
+    }
+    store.save(next);
+    stored.putAll(next);
+    changes.clear();
+  }
+
+  private void change(Mailbox mailbox, EnvelopeHead envelope, Room change) {
+    if (mailbox.hasShare() && envelope.kind() == EnvelopeKind.MESSAGE) {
+      changes.merge(new Key(mailbox.id(), envelope.sender()), change, Room::plus);
+    }
+  }
+
+  private Map<Key, Room> neededIn(Mailbox mailbox) {
+    return needed.getOrDefault(mailbox.id(), Map.of());
+  }
+
+  private Room taken(Key sender) {
+    return stored.get(sender).plus(changes.getOrDefault(sender, Room.NONE));
+  }
+
+  private void load(Stream<Key> senders) {
+    stored.putAll(store.read(senders.filter(sender -> !stored.containsKey(sender)).toList()));
+  }
+}

@@ -1,0 +1,58 @@
+package io.restante.mailbox.store;
+
+import io.restante.database.BulkInsert;
+import io.restante.database.Row;
+import io.restante.database.Sql;
+import jakarta.ejb.Stateless;
+import jakarta.ejb.TransactionAttribute;
+import jakarta.ejb.TransactionAttributeType;
+import jakarta.inject.Inject;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.PersistenceContext;
+import jakarta.ws.rs.DELETE;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Table {@code mailbox_receiver}: when the receiver of each mailbox was last seen. A write locks
+ * only these rows, by ascending id, and no mailbox. If a mailbox is deleted in that moment, its row
+ * can stay. No later mailbox gets its id.
+ */
+@Stateless
+@TransactionAttribute(TransactionAttributeType.SUPPORTS)
+public class ReceiverStore {
+  private static final Sql READ =
+      new Sql("SELECT seen_at FROM mailbox_receiver WHERE mailbox_id = ?");
+  private static final Sql DELETE = new Sql("DELETE FROM mailbox_receiver WHERE mailbox_id = ?");
+  private static final BulkInsert<Map.Entry<Long, Instant>> SAVE =
+      BulkInsert.<Map.Entry<Long, Instant>>into(
+              "mailbox_receiver",
+              List.of("mailbox_id", "seen_at"),
+              (seen, row) -> Sql.bound(row, seen.getKey(), seen.getValue()))
+          .orUpdate("seen_at");
+
+  @PersistenceContext private EntityManager entities;
+  @Inject private MailboxStore mailboxes;
+
+  /** Returns null if no receiver was seen. */
+  public Instant read(long mailboxId) {
+    return READ.list(entities, Row::instant, mailboxId).stream().findFirst().orElse(null);
+  }
+
+  /** Stores the times of those mailboxes that still exist. */
+  @TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
+  public void save(Map<Long, Instant> times) {
+    SAVE.run(
+        entities,
+        mailboxes.entries(times.keySet()).stream()
+            .map(MailboxEntry::id)
+            .sorted()
+            .map(id -> Map.entry(id, times.get(id)))
+            .toList());
+  }
+
+  public void delete(long mailboxId) {
+    DELETE.execute(entities, mailboxId);
+  }
+}

@@ -1,0 +1,118 @@
+package io.restante.mailbox.store;
+
+import io.restante.database.BulkInsert;
+import io.restante.database.JsonList;
+import io.restante.database.Row;
+import io.restante.database.Sql;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.json.stream.JsonGenerator;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.PersistenceContext;
+import jakarta.ws.rs.DELETE;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Table {@code mailbox_sender}: the counters of each sender, in the mailboxes that have a share.
+ * Acknowledgement envelopes do not count. A transaction reads and writes these rows after it has
+ * locked their mailbox, so a crash leaves them together with their envelopes.
+ */
+@ApplicationScoped
+public class SenderStore {
+  /** The envelopes of the mailbox {@code ?1} that count. Without a share, this reads none. */
+  private static final String COUNTED =
+      """
+      mailbox m STRAIGHT_JOIN envelope e FORCE INDEX (PRIMARY) ON e.mailbox_id = m.id
+        WHERE m.id = ?1 AND e.kind = 0
+          AND COALESCE(m.max_pending_count_per_sender, m.max_pending_bytes_per_sender) IS NOT NULL
+      """;
+
+  /** Selects the number of senders in the mailbox {@code ?1} whose counters are wrong. */
+  public static final String MISCOUNTED =
+      """
+      SELECT COUNT(*) FROM (SELECT u.sender
+        FROM (SELECT e.sender, COUNT(*) AS n, SUM(e.body_bytes) AS bytes FROM %s GROUP BY e.sender
+          UNION ALL SELECT sender, -pending_count, -pending_bytes FROM mailbox_sender
+            WHERE mailbox_id = ?1) u
+        GROUP BY u.sender HAVING SUM(u.n) <> 0 OR SUM(u.bytes) <> 0) wrong
+      """
+          .formatted(COUNTED);
+
+  private static final List<String> COLUMNS =
+      List.of("mailbox_id", "sender", "pending_count", "pending_bytes");
+
+  private static final String OF_KEYS =
+      """
+       FROM JSON_TABLE(?, '$[*]' COLUMNS (mailbox_id BIGINT PATH '$[0]',
+          sender VARCHAR(36) CHARACTER SET ascii COLLATE ascii_nopad_bin PATH '$[1]')) k
+        STRAIGHT_JOIN mailbox_sender s FORCE INDEX (PRIMARY)
+          ON s.mailbox_id = k.mailbox_id AND s.sender = k.sender
+      """;
+  private static final Sql READ = new Sql("SELECT " + Sql.columns("s", COLUMNS) + OF_KEYS);
+  private static final Sql DELETE = new Sql("DELETE s" + OF_KEYS);
+  private static final BulkInsert<Map.Entry<Key, Room>> SAVE =
+      BulkInsert.into("mailbox_sender", COLUMNS, SenderStore::bind)
+          .orUpdate("pending_count", "pending_bytes");
+
+  private static final Sql DELETE_ALL = new Sql("DELETE FROM mailbox_sender WHERE mailbox_id = ?");
+  private static final Sql COUNT_ALL =
+      Sql.numbered(
+          ("INSERT INTO mailbox_sender (%s) SELECT m.id, e.sender, COUNT(*), SUM(e.body_bytes)"
+                  + " FROM %s GROUP BY m.id, e.sender")
+              .formatted(String.join(", ", COLUMNS), COUNTED));
+
+  @PersistenceContext private EntityManager entities;
+
+  /** A sender in a mailbox. */
+  public record Key(long mailboxId, String sender) {
+    private void writeTo(JsonGenerator json) {
+      json.writeStartArray().write(mailboxId).write(sender).writeEnd();
+    }
+  }
+
+  /** Returns the counters of each of the senders. */
+  public Map<Key, Room> read(Collection<Key> senders) {
+    Map<Key, Room> counters = new HashMap<>();
+    if (!senders.isEmpty()) {
+      senders.forEach(sender -> counters.put(sender, Room.NONE));
+      READ.list(entities, SenderStore::entry, JsonList.of(senders, Key::writeTo))
+          .forEach(row -> counters.put(row.getKey(), row.getValue()));
+    }
+    return counters;
+  }
+
+  /** Stores counters. A sender without envelopes loses its row. */
+  public void save(Map<Key, Room> counters) {
+    List<Key> empty =
+        counters.keySet().stream().filter(key -> counters.get(key).envelopes() == 0).toList();
+    if (!empty.isEmpty()) {
+      DELETE.execute(entities, JsonList.of(empty, Key::writeTo));
+    }
+    SAVE.run(
+        entities,
+        counters.entrySet().stream().filter(row -> row.getValue().envelopes() > 0).toList());
+  }
+
+  /** Replaces the counters of a locked mailbox. If it has a share, this reads all its envelopes. */
+  public void recount(long mailboxId) {
+    // The statement reads the settings, which this transaction may have changed.
+    entities.flush();
+    DELETE_ALL.execute(entities, mailboxId);
+    COUNT_ALL.execute(entities, mailboxId);
+  }
+
+  private static Map.Entry<Key, Room> entry(Row row) throws SQLException {
+    return Map.entry(new Key(row.number(), row.text()), new Room(row.number(), row.number()));
+  }
+
+  private static void bind(Map.Entry<Key, Room> counters, PreparedStatement row)
+      throws SQLException {
+    Key key = counters.getKey();
+    Room room = counters.getValue();
+    Sql.bound(row, key.mailboxId(), key.sender(), room.envelopes(), room.bytes());
+  }
+}
