@@ -16,13 +16,12 @@ export const PRINCIPAL_ID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
 /**
  * A principal: a link with its name for administrators, and its id for others.
  *
- * @param {{id?: string, name?: string}} props a known name saves a request
+ * @param {{id?: string}} props
  */
-export function Who({ id, name }) {
+export function Who({ id }) {
   const names = NAMES.use();
   if (id === undefined) return NONE;
   if (!isAdministrator() || !PRINCIPAL_ID.test(id)) return html`<span class="id">${id}</span>`;
-  if (name) names.set(id, name);
   if (!names.has(id)) {
     names.set(id, id);
     send({ method: "GET", path: `/principals/${id}` }).then(

@@ -3,7 +3,7 @@ import { inDomain, parameter } from "../address.js";
 import { Actions } from "../components/actions.js";
 import { Filters } from "../components/filters.js";
 import { Fullness } from "../components/fullness.js";
-import { usePrincipalId, Who } from "../components/links.js";
+import { Link, usePrincipalId, Who } from "../components/links.js";
 import { PagedTable } from "../components/paged-table.js";
 import { Panel } from "../components/panel.js";
 import { actionColumn, numberColumn, timeColumn } from "../components/table.js";
@@ -56,7 +56,7 @@ export function Senders({ resource, mailbox }) {
   const path = useSenderPath(`${resource}/senders`, { sort: parameter(SORT.name) });
   /** @type {Column[]} */
   const columns = [
-    { label: T.sender, style: "wide", cell: ({ sender, name }) => html`<${Who} id=${sender} name=${name} />` },
+    { label: T.sender, style: "wide", cell: senderOf },
     numberColumn(T.envelopes, "pendingCount"),
     numberColumn(T.size, "pendingBytes", { format: sizeText }),
     { label: T.shareUsed, cell: (row) => shareOf(row, mailbox) },
@@ -80,6 +80,11 @@ export function Senders({ resource, mailbox }) {
       />
     <//>
   `;
+}
+
+/** @param {Item} row */
+function senderOf({ sender, name }) {
+  return name ? html`<${Link} to=${`principals/${sender}`} text=${name} />` : html`<${Who} id=${sender} />`;
 }
 
 /**

@@ -25,6 +25,7 @@ final class PoolMember {
   private enum State {
     NEW,
     IN_USE,
+    REFUSED,
     IDLE
   }
 
@@ -53,7 +54,7 @@ final class PoolMember {
 
   /** Notes a commit that was rolled back. The pool then closes a connection that is healthy. */
   void commitRefused() {
-    state = State.NEW;
+    state = State.REFUSED;
   }
 
   /** The pool closes a connection that is in use only after a fatal error. */
@@ -67,11 +68,13 @@ final class PoolMember {
    * Answers {@code isValid}. Only the pool can ask an idle connection, and all others get a ping.
    */
   boolean isValid(Ping ping) throws SQLException {
-    if (state != State.IDLE) {
+    if (state == State.IN_USE || state == State.REFUSED) {
       return ping.isAnswered();
     }
-    if (generation == currentGeneration.get()
-        && nanos.getAsLong() - lastPing >= BETWEEN_PINGS.toNanos()) {
+    // A new connection waits in a pool that fills itself, or belongs to no pool.
+    boolean needsPing =
+        state == State.NEW || nanos.getAsLong() - lastPing >= BETWEEN_PINGS.toNanos();
+    if (needsPing && generation == currentGeneration.get()) {
       lastPing = nanos.getAsLong();
       if (!ping.isAnswered()) {
         // So the user waits for one silent connection, and not for each.

@@ -28,9 +28,11 @@ class PoolMemberTest {
   void fatalErrorReplacesEachOtherConnectionWhenItIsIdle() throws SQLException {
     PoolMember idle = idle();
     PoolMember busy = inUse();
+    PoolMember neverTaken = new PoolMember(generation, nanos::get);
 
     inUse().closed();
 
+    assertThat(neverTaken.isValid(this::ping)).isFalse();
     assertThat(idle.isValid(this::ping)).isFalse();
     assertThat(busy.isValid(this::ping)).isTrue();
     busy.returned();

@@ -27,7 +27,16 @@ public final class InsideMailboxArchive {
             "domain=" + domain.domain(),
             "receiver=" + domain.receiver().id(),
             "mailboxes="
-                + Stream.generate(() -> domain.mailbox(Map.of("maxPendingCount", 10_000)).name())
+                + Stream.generate(
+                        () ->
+                            domain
+                                .mailbox(
+                                    Map.of(
+                                        "maxPendingCount",
+                                        10_000,
+                                        "maxPendingCountPerSender",
+                                        10_000))
+                                .name())
                     .limit(mailboxes)
                     .collect(Collectors.joining(",")),
             "senders="

@@ -43,7 +43,7 @@ class FullMailboxIT extends BrowserCase {
     tab.begin(tab.main(), "Limit each sender")
         .fill("Envelope limit per sender", "1")
         .confirm("Save");
-    tab.shows("Envelope limit per sender of 1 is reached");
+    tab.shows("Envelope limit per sender of 1: 90 % or more is used");
     mailbox.as(newsletter).submit("again").expect(429);
 
     tab.begin(tab.row("later"), "Discard")

@@ -14,6 +14,7 @@ class TimersIT {
     "expire envelopes, */5",
     "delete expired records, 4/10",
     "delete old tombstones, */10",
+    "store when receivers were seen, 8/10",
     "delete expired answers, 5/10",
     "delete old audit records, 30",
     "refresh known resources, */2",

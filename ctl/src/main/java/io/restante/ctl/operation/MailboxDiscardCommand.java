@@ -37,8 +37,14 @@ final class MailboxDiscardCommand implements Action {
   @Option(
       names = "--sender",
       paramLabel = "SENDER",
-      description = "An id, or for administrators a name. Envelopes that arrive later stay.")
+      description = "An id, or for administrators a name.")
   String sender;
+
+  @Option(
+      names = "--through",
+      paramLabel = "SEQUENCE",
+      description = "Later envelopes of the sender stay. Default: its newest one.")
+  Long through;
 
   @Option(names = "--yes", description = "Confirm it.")
   boolean yes;
@@ -47,6 +53,9 @@ final class MailboxDiscardCommand implements Action {
   public ExitCode run(Session session) {
     if ((sequence == null) == (sender == null)) {
       throw Failure.invalid("Name either the sequence of an envelope, or a sender with --sender.");
+    }
+    if (through != null && sender == null) {
+      throw Failure.invalid("--through needs --sender.");
     }
     Address mailbox = session.address(name, Kind.MAILBOX);
     Optional<JsonObject> selection =
@@ -86,6 +95,14 @@ final class MailboxDiscardCommand implements Action {
 
   /** Returns nothing if the sender has no envelopes, so that a repetition succeeds. */
   private Optional<JsonObject> all(Api api, Address mailbox) {
+    if (through != null) {
+      Session.requireYes(
+          yes,
+          "This discards the envelopes of %s up to the sequence %d for good."
+              .formatted(sender, through));
+      return Optional.of(
+          JsonObject.of("sender", api.senderId(sender)).with("throughSequence", through));
+    }
     List<JsonObject> found =
         api.call(mailbox.get("/senders").query("sender", api.senderId(sender))).objects("senders");
     if (found.isEmpty()) {
@@ -94,8 +111,11 @@ final class MailboxDiscardCommand implements Action {
     JsonObject sums = found.get(0);
     Session.requireYes(
         yes,
-        "This discards %s of %s for good."
-            .formatted(Texts.count(sums.number("pendingCount"), "envelope"), sender));
+        "This discards %s of %s for good. To keep those that arrive from now on, add --through %d."
+            .formatted(
+                Texts.count(sums.number("pendingCount"), "envelope"),
+                sender,
+                sums.number("lastSequence")));
     return Optional.of(
         JsonObject.of("sender", sums.text("sender"))
             .with("throughSequence", sums.number("lastSequence")));

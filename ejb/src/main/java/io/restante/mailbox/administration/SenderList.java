@@ -45,7 +45,7 @@ public class SenderList {
         FROM (SELECT g.*, g.%2$s AS size, COUNT(*) OVER () AS total
           FROM (SELECT e.sender, COUNT(*) AS envelopes, SUM(e.body_bytes) AS bytes,
               MIN(e.accepted_at) AS oldest, MAX(e.sequence) AS newest
-            FROM envelope e FORCE INDEX (PRIMARY)
+            FROM envelope e %3$s
             WHERE e.mailbox_id = ?1 AND e.sequence >= ?2 AND e.sequence < ?3
               AND (e.expires_at IS NULL OR e.expires_at > ?4) AND (?5 IS NULL OR e.sender = ?5)
             GROUP BY e.sender) g) s
@@ -107,9 +107,14 @@ public class SenderList {
         (query.cursor() == null ? Long.MAX_VALUE + " " : cursors.decryptText(list, query.cursor()))
             .split(" ", 2);
     SequenceRange range = reader.range(id);
+    // The index of identities finds a small sender without reading the others.
+    String index =
+        query.sender() == null
+            ? "FORCE INDEX (PRIMARY)"
+            : "FORCE INDEX (PRIMARY, envelope_identity)";
     List<Found> found =
         select(
-            size,
+            Sql.numbered(PAGE.formatted(LIMIT_SECONDS, size, index)),
             id,
             range.first(),
             range.end(),
@@ -126,10 +131,9 @@ public class SenderList {
         last == null ? null : cursors.encryptText(list, last.size() + " " + last.sender().id()));
   }
 
-  private List<Found> select(String size, Object... parameters) {
+  private List<Found> select(Sql page, Object... parameters) {
     try {
-      return Sql.numbered(PAGE.formatted(LIMIT_SECONDS, size))
-          .list(entities, Found::read, parameters);
+      return page.list(entities, Found::read, parameters);
     } catch (PersistenceException failure) {
       if (DatabaseErrors.number(failure) != STATEMENT_TIMEOUT) {
         throw failure;

@@ -234,7 +234,6 @@ public final class LockedMailboxes implements Participant {
     }
     int removed = stores.quarantine().removeExpired(mailbox.id(), now(), limit);
     mailbox.leftQuarantine(removed);
-    countExpired(mailbox, removed);
     return removed;
   }
 
@@ -292,15 +291,8 @@ public final class LockedMailboxes implements Participant {
   public void expire(List<EnvelopeHead> envelopes) {
     for (EnvelopeHead envelope : envelopes) {
       removePending(envelope);
-      countExpired(mailbox(envelope.mailboxId()), 1);
-    }
-  }
-
-  private void countExpired(Mailbox mailbox, int envelopes) {
-    if (envelopes > 0) {
-      mailbox.countExpired(envelopes);
-      changed.add(mailbox.id());
-      work.afterCommit(() -> stores.expired().increment(envelopes));
+      mailbox(envelope.mailboxId()).countExpired();
+      work.afterCommit(stores.expired()::increment);
     }
   }
 

@@ -299,8 +299,8 @@ public class Mailbox {
     }
   }
 
-  public void countExpired(int envelopes) {
-    expiredCount += envelopes;
+  public void countExpired() {
+    expiredCount++;
   }
 
   public long firstSequence() {

@@ -11,7 +11,6 @@ import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 import jakarta.ws.rs.DELETE;
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 
 /**
@@ -26,11 +25,10 @@ public class ReceiverStore {
       new Sql("SELECT seen_at FROM mailbox_receiver WHERE mailbox_id = ?");
   private static final Sql DELETE = new Sql("DELETE FROM mailbox_receiver WHERE mailbox_id = ?");
   private static final BulkInsert<Map.Entry<Long, Instant>> SAVE =
-      BulkInsert.<Map.Entry<Long, Instant>>into(
-              "mailbox_receiver",
-              List.of("mailbox_id", "seen_at"),
-              (seen, row) -> Sql.bound(row, seen.getKey(), seen.getValue()))
-          .orUpdate("seen_at");
+      new BulkInsert<>(
+          "INSERT INTO mailbox_receiver (mailbox_id, seen_at) VALUES (?, ?)"
+              + " ON DUPLICATE KEY UPDATE seen_at = GREATEST(seen_at, VALUES(seen_at))",
+          (seen, row) -> Sql.bound(row, seen.getKey(), seen.getValue()));
 
   @PersistenceContext private EntityManager entities;
   @Inject private MailboxStore mailboxes;
