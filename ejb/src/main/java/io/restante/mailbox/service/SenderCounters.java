@@ -7,7 +7,7 @@ import io.restante.mailbox.store.Identity;
 import io.restante.mailbox.store.Mailbox;
 import io.restante.mailbox.store.Room;
 import io.restante.mailbox.store.SenderStore;
-import io.restante.mailbox.store.SenderStore.Key;
+import io.restante.mailbox.store.SenderStore.SenderKey;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
@@ -22,10 +22,10 @@ final class SenderCounters {
   private final SenderStore store;
 
   /** The room that the announced envelopes need, by mailbox and sender. */
-  private final Map<Long, Map<Key, Room>> needed = new HashMap<>();
+  private final Map<Long, Map<SenderKey, Room>> needed = new HashMap<>();
 
-  private final Map<Key, Room> stored = new HashMap<>();
-  private final Map<Key, Room> changes = new HashMap<>();
+  private final Map<SenderKey, Room> stored = new HashMap<>();
+  private final Map<SenderKey, Room> changes = new HashMap<>();
 
   SenderCounters(SenderStore store) {
     this.store = store;
@@ -34,7 +34,8 @@ final class SenderCounters {
   void expect(Identity envelope, long bytes) {
     needed
         .computeIfAbsent(envelope.mailboxId(), id -> new HashMap<>())
-        .merge(new Key(envelope.mailboxId(), envelope.sender()), new Room(1, bytes), Room::plus);
+        .merge(
+            new SenderKey(envelope.mailboxId(), envelope.sender()), new Room(1, bytes), Room::plus);
   }
 
   /** Reads the counters of the announced senders. */
@@ -54,7 +55,7 @@ final class SenderCounters {
   /** Returns true if an announced sender may take more room. */
   boolean hasRoom(Mailbox mailbox, String sender, Room more) {
     return !mailbox.hasShare()
-        || mailbox.isWithinShare(taken(new Key(mailbox.id(), sender)).plus(more));
+        || mailbox.isWithinShare(taken(new SenderKey(mailbox.id(), sender)).plus(more));
   }
 
   void add(Mailbox mailbox, EnvelopeHead envelope) {
@@ -80,7 +81,7 @@ final class SenderCounters {
       return;
     }
     load(changes.keySet().stream());
-    Map<Key, Room> next =
+    Map<SenderKey, Room> next =
         changes.keySet().stream().collect(Collectors.toMap(key -> key, this::taken));
     if (!next.values().stream().allMatch(Room::isPossible)) {
       throw Mailbox.recoveryRequired();
@@ -92,19 +93,19 @@ final class SenderCounters {
 
   private void change(Mailbox mailbox, EnvelopeHead envelope, Room change) {
     if (mailbox.hasShare() && envelope.kind() == EnvelopeKind.MESSAGE) {
-      changes.merge(new Key(mailbox.id(), envelope.sender()), change, Room::plus);
+      changes.merge(new SenderKey(mailbox.id(), envelope.sender()), change, Room::plus);
     }
   }
 
-  private Map<Key, Room> neededIn(Mailbox mailbox) {
+  private Map<SenderKey, Room> neededIn(Mailbox mailbox) {
     return needed.getOrDefault(mailbox.id(), Map.of());
   }
 
-  private Room taken(Key sender) {
+  private Room taken(SenderKey sender) {
     return stored.get(sender).plus(changes.getOrDefault(sender, Room.NONE));
   }
 
-  private void load(Stream<Key> senders) {
+  private void load(Stream<SenderKey> senders) {
     stored.putAll(store.read(senders.filter(sender -> !stored.containsKey(sender)).toList()));
   }
 }

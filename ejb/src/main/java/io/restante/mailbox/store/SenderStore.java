@@ -54,7 +54,7 @@ public class SenderStore {
       """;
   private static final Sql READ = new Sql("SELECT " + Sql.columns("s", COLUMNS) + OF_KEYS);
   private static final Sql DELETE = new Sql("DELETE s" + OF_KEYS);
-  private static final BulkInsert<Map.Entry<Key, Room>> SAVE =
+  private static final BulkInsert<Map.Entry<SenderKey, Room>> SAVE =
       BulkInsert.into("mailbox_sender", COLUMNS, SenderStore::bind)
           .orUpdate("pending_count", "pending_bytes");
 
@@ -68,29 +68,29 @@ public class SenderStore {
   @PersistenceContext private EntityManager entities;
 
   /** A sender in a mailbox. */
-  public record Key(long mailboxId, String sender) {
+  public record SenderKey(long mailboxId, String sender) {
     private void writeTo(JsonGenerator json) {
       json.writeStartArray().write(mailboxId).write(sender).writeEnd();
     }
   }
 
   /** Returns the counters of each of the senders. */
-  public Map<Key, Room> read(Collection<Key> senders) {
-    Map<Key, Room> counters = new HashMap<>();
+  public Map<SenderKey, Room> read(Collection<SenderKey> senders) {
+    Map<SenderKey, Room> counters = new HashMap<>();
     if (!senders.isEmpty()) {
       senders.forEach(sender -> counters.put(sender, Room.NONE));
-      READ.list(entities, SenderStore::entry, JsonList.of(senders, Key::writeTo))
+      READ.list(entities, SenderStore::entry, JsonList.of(senders, SenderKey::writeTo))
           .forEach(row -> counters.put(row.getKey(), row.getValue()));
     }
     return counters;
   }
 
   /** Stores counters. A sender without envelopes loses its row. */
-  public void save(Map<Key, Room> counters) {
-    List<Key> empty =
+  public void save(Map<SenderKey, Room> counters) {
+    List<SenderKey> empty =
         counters.keySet().stream().filter(key -> counters.get(key).envelopes() == 0).toList();
     if (!empty.isEmpty()) {
-      DELETE.execute(entities, JsonList.of(empty, Key::writeTo));
+      DELETE.execute(entities, JsonList.of(empty, SenderKey::writeTo));
     }
     SAVE.run(
         entities,
@@ -105,13 +105,13 @@ public class SenderStore {
     COUNT_ALL.execute(entities, mailboxId);
   }
 
-  private static Map.Entry<Key, Room> entry(Row row) throws SQLException {
-    return Map.entry(new Key(row.number(), row.text()), new Room(row.number(), row.number()));
+  private static Map.Entry<SenderKey, Room> entry(Row row) throws SQLException {
+    return Map.entry(new SenderKey(row.number(), row.text()), new Room(row.number(), row.number()));
   }
 
-  private static void bind(Map.Entry<Key, Room> counters, PreparedStatement row)
+  private static void bind(Map.Entry<SenderKey, Room> counters, PreparedStatement row)
       throws SQLException {
-    Key key = counters.getKey();
+    SenderKey key = counters.getKey();
     Room room = counters.getValue();
     Sql.bound(row, key.mailboxId(), key.sender(), room.envelopes(), room.bytes());
   }
