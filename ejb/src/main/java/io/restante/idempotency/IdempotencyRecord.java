@@ -21,6 +21,8 @@ class IdempotencyRecord {
   private short status;
   @Immutable private byte[] response;
   private boolean encrypted;
+
+  @Column(name = "resource")
   private String resource;
 
   @Column(name = "created_at")
