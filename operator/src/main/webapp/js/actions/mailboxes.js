@@ -1,7 +1,9 @@
 /** The actions for mailboxes and their envelopes. */
 
+import { Who } from "../components/links.js";
+import { UserText } from "../components/user-text.js";
 import { counted, numberText, sizeText } from "../format.js";
-import { fill } from "../html.js";
+import { fill, html, rich } from "../html.js";
 import { isAdministrator, may } from "../session.js";
 import { T } from "../text.js";
 import { MAILBOX_FIELDS, numberField } from "./kinds.js";
@@ -26,7 +28,7 @@ export function limitLabel(setting) {
  */
 export function limitSenders(resource, mailbox) {
   const shares = MAILBOX_FIELDS.filter(({ name }) => name.endsWith("PerSender"));
-  const fields = shares.map((field, index) => (index === 0 ? { ...field, hint: T.limitSendersHint } : field));
+  const fields = shares.map((field) => ({ ...field, hint: T.limitSendersHint }));
   return { ...editResource(resource, mailbox, fields), label: T.limitSenders };
 }
 
@@ -35,14 +37,18 @@ export function limitSenders(resource, mailbox) {
  * @param {Item} envelope
  * @returns {Action | false}
  */
-export function discardEnvelope(resource, { sender, sequence }) {
+export function discardEnvelope(resource, { sender, sequence, messageId }) {
   const selection = { sender, afterSequence: sequence - 1, throughSequence: sequence };
   return (
     may("admin", resource) && {
       label: T.discard,
       title: fill(T.discardEnvelope, { sequence }),
       danger: true,
-      describe: () => T.discardEnvelopeMeans,
+      describe: () =>
+        rich(T.discardEnvelopeMeans, {
+          id: html`<${UserText} text=${messageId} />`,
+          sender: html`<${Who} id=${sender} />`,
+        }),
       call: () => callOf("POST", `${resource}/senders/discard`, selection),
       result: discardResult,
     }

@@ -26,9 +26,8 @@ import { Panel } from "../components/panel.js";
 import { Refusal } from "../components/refusal.js";
 import { Settings } from "../components/settings.js";
 import { actionColumn, numberColumn, textColumn, timeColumn } from "../components/table.js";
-import { Time } from "../components/time.js";
 import { SLOWLY, useData } from "../data.js";
-import { counted, numberText, sizeText } from "../format.js";
+import { counted, durationText, numberText, sizeText } from "../format.js";
 import { fill, html } from "../html.js";
 import { may } from "../session.js";
 import { T } from "../text.js";
@@ -77,7 +76,7 @@ export function MailboxPage({ name }) {
               [T.envelopes, numberText(mailbox.pendingCount)],
               [T.size, sizeText(mailbox.pendingBytes)],
               [T.expiredEnvelopes, numberText(mailbox.expiredCount)],
-              [T.receiverSeen, mailbox.receiverSeenAt ? html`<${Time} of=${mailbox.receiverSeenAt} />` : T.neverSeen],
+              [T.receiverSeen, mailbox.receiverSeenAt ? ageOf(mailbox.receiverSeenAt) : T.neverSeen],
               [T.quarantined, numberText(mailbox.quarantinedCount)],
               [
                 T.quotaUsedText,
@@ -137,6 +136,12 @@ function Trouble({ name }) {
       <//>`
     }
   `;
+}
+
+/** @param {string} time */
+function ageOf(time) {
+  const age = durationText(Math.max(0, Math.round((Date.now() - Date.parse(time)) / 1_000)));
+  return html`<time datetime=${time} title=${time}>${fill(T.receiverSeenAgo, { age })}</time>`;
 }
 
 /** @param {{mailbox: Item}} props */

@@ -200,11 +200,12 @@ class WriteRoutesIT {
     prints("mailbox discard ann --yes --sender " + name, "Discarded 590 envelopes.");
     prints("mailbox discard ann --yes --sender " + name, "Discarded 0 envelopes.");
     prints("mailbox discard ann 1 --yes", "Discarded 1 envelope.");
+    assertThat(ctl.run("mailbox discard ann " + name).expect(2).err()).contains("--sender");
     ctl.run("mailbox discard ann 1 --yes").expect(4);
     assertThat(mailbox.pendingIds()).containsExactly("friend-2");
 
     prints("set mailbox ann maxPendingCountPerSender=1", "maxPendingCountPerSender: 0 -> 1");
-    prints("status", "maxPendingCountPerSender");
+    prints("status", "A sender in mailboxes/ann uses 100 % of maxPendingCountPerSender.");
     assertThat(ctl.ok("export -d " + domain.domain()))
         .contains("maxPendingCountPerSender: 1")
         .doesNotContain("maxPendingBytesPerSender");

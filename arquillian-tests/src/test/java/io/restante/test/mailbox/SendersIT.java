@@ -105,7 +105,7 @@ record SendersIT(TestDomain domain, RestMailbox mailbox, TestPrincipal sender) {
     assertThat(domain.audit("envelope.discard").findValuesAsText("detail"))
         .hasSize(2)
         .contains(
-            "sender %s, discarded 100, sequences 502 to 601, reason POLICY_REJECTED"
+            "sender %s, discarded 100 among the sequences 502 to 601, reason POLICY_REJECTED"
                 .formatted(sender.id()));
   }
 

@@ -28,7 +28,10 @@ class FullMailboxIT extends BrowserCase {
     mailbox.as(friend).submitAll(List.of("hello", "photo"));
     Changes.submit(mailbox.as(newsletter), "news", 600, Map.of());
 
+    mailbox.pull("limit=1").expect(200);
+
     open("mailboxes/bob")
+        .shows(" ago")
         .shows("Envelope limit of 602 is reached")
         .shows("2 senders")
         .inspect("mailbox-full");

@@ -223,7 +223,8 @@ final class ListCommand implements Action {
     all.put("pushes", "resource url concurrency ACCEPTED=lastAcceptedAt FAILING=failing.code");
     all.put(
         "mailboxes",
-        "mailbox PENDING=pendingCount BYTES=pendingBytes FULL%=fullPercent retention webhook");
+        "mailbox PENDING=pendingCount BYTES=pendingBytes FULL%=fullPercent retention webhook"
+            + " EXPIRED=expiredCount");
     all.put(
         "topics",
         "topic EVENTS=storedEvents BYTES=storedBytes"

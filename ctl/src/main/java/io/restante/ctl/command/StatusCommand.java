@@ -104,18 +104,21 @@ final class StatusCommand implements Action {
       add(lines, "ATTENTION=reason resource count code since", overview.objects("attention"));
       overview.objects("attention").stream()
           .filter(entry -> entry.has("code") && entry.text("code").startsWith("maxPending"))
-          .findFirst()
-          .ifPresent(
-              entry ->
-                  lines.addAll(
-                      List.of(
-                          "",
-                          "To see who fills a mailbox: restantectl list senders "
-                              + entry.text("resource"))));
+          .forEach(entry -> lines.addAll(List.of("", limitOfMailbox(entry))));
     } else if (status.has("caller")) {
       lines.addAll(List.of("", "The domain does not exist, or you have no grant in it."));
     }
     return lines;
+  }
+
+  private static String limitOfMailbox(JsonObject entry) {
+    String limit = entry.text("code");
+    return "%s%s uses %d %% of %s. See: restantectl list senders %2$s"
+        .formatted(
+            limit.endsWith("PerSender") ? "A sender in " : "",
+            entry.text("resource"),
+            entry.number("count"),
+            limit);
   }
 
   private static void add(List<String> lines, String columns, List<JsonObject> rows) {

@@ -18,7 +18,8 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     name = "discard",
-    description = "Discard one envelope, or all of a sender. Without --yes, it only counts them.",
+    description =
+        "Discard one envelope, or all of a sender. Needs admin. Without --yes, it only counts them.",
     footer = {
       "  restantectl mailbox discard bob 17 --yes",
       "  restantectl mailbox discard bob --sender newsletter --yes"
@@ -32,7 +33,7 @@ final class MailboxDiscardCommand implements Action {
       arity = "0..1",
       paramLabel = "SEQUENCE",
       description = "The sequence of one envelope.")
-  Long sequence;
+  String envelopeNumber;
 
   @Option(
       names = "--sender",
@@ -51,7 +52,9 @@ final class MailboxDiscardCommand implements Action {
 
   @Override
   public ExitCode run(Session session) {
-    if ((sequence == null) == (sender == null)) {
+    if (sender == null
+        ? !String.valueOf(envelopeNumber).matches("[0-9]{1,18}")
+        : envelopeNumber != null) {
       throw Failure.invalid("Name either the sequence of an envelope, or a sender with --sender.");
     }
     if (through != null && sender == null) {
@@ -68,6 +71,7 @@ final class MailboxDiscardCommand implements Action {
   }
 
   private JsonObject one(Api api, Address mailbox) {
+    long sequence = Long.parseLong(envelopeNumber);
     Session.requireRange("SEQUENCE", sequence, 1, Long.MAX_VALUE);
     Request next =
         mailbox
@@ -77,7 +81,7 @@ final class MailboxDiscardCommand implements Action {
             .query("limit", 1);
     JsonObject envelope =
         api.call(next).objects("envelopes").stream()
-            .filter(found -> sequence.equals(found.number("sequence")))
+            .filter(found -> found.number("sequence") == sequence)
             .findFirst()
             .orElseThrow(
                 () ->
@@ -87,7 +91,8 @@ final class MailboxDiscardCommand implements Action {
                             .formatted(sequence, name)));
     Session.requireYes(
         yes,
-        "This discards the envelope " + Texts.visible(envelope.text("messageId")) + " for good.");
+        "This discards the envelope %s of the sender %s for good."
+            .formatted(Texts.visible(envelope.text("messageId")), envelope.text("sender")));
     return JsonObject.of("sender", envelope.text("sender"))
         .with("afterSequence", sequence - 1)
         .with("throughSequence", sequence);

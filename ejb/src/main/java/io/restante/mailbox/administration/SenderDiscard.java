@@ -73,7 +73,7 @@ public class SenderDiscard {
     int discarded = transaction.runWithCaller(new DiscardFoundCommand(id, batch, reason));
     Long nextAfter = found.size() > BATCH ? Long.valueOf(batch.get(BATCH - 1).sequence()) : null;
     String detail =
-        "sender %s, discarded %d, sequences %d to %d, reason %s"
+        "sender %s, discarded %d among the sequences %d to %d, reason %s"
             .formatted(
                 selection.sender(),
                 discarded,

@@ -18,7 +18,10 @@ public final class SenderIds {
    * @throws ValidationFailedException if the text is no id. The error does not quote it
    */
   public static String require(String sender) {
-    if (sender == null || !ID.matcher(sender).matches()) {
+    if (sender == null) {
+      throw new ValidationFailedException("sender", "is required");
+    }
+    if (!ID.matcher(sender).matches()) {
       throw new ValidationFailedException(
           "sender", "must be an id, as in the field sender of an envelope, and not a name");
     }
