@@ -24,7 +24,7 @@
       <property name="hibernate.jdbc.batch_size" value="256"/>
       <property name="hibernate.order_inserts" value="true"/>
       <property name="hibernate.order_updates" value="true"/>
-      <property name="hibernate.session_factory.statement_inspector" value="io.restante.database.BulkMarks"/>
+      <property name="hibernate.session_factory.statement_inspector" value="io.restante.database.entity.BulkMarks"/>
       <!-- One connection from a transaction's first statement to its last, instead of one from the pool for each. -->
       <property name="hibernate.connection.handling_mode" value="DELAYED_ACQUISITION_AND_RELEASE_BEFORE_TRANSACTION_COMPLETION"/>
       <!-- Few lengths of IN lists, so that prepared statements are found again. -->

@@ -23,7 +23,7 @@ import org.hibernate.Session;
  */
 public record BulkInsert<T>(String sql, Binder<T> binder) {
   /** Without this comment, the driver {@code restante} sends only plain inserts in bulk. */
-  static final String BULK = " /* bulk */";
+  public static final String BULK = " /* bulk */";
 
   /** Returns an insert of these columns, with a parameter for each. */
   public static <T> BulkInsert<T> into(String table, List<String> columns, Binder<T> binder) {

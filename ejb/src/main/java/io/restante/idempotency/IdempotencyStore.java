@@ -1,9 +1,9 @@
 package io.restante.idempotency;
 
 import io.restante.database.DatabaseErrors;
-import io.restante.database.EntityRows;
 import io.restante.database.FirstEntries;
 import io.restante.database.TimeIndex;
+import io.restante.database.entity.EntityRows;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.keys.Keys;

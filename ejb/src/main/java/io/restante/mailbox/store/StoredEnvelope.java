@@ -1,7 +1,7 @@
 package io.restante.mailbox.store;
 
-import io.restante.database.EntityRows;
 import io.restante.database.Sql;
+import io.restante.database.entity.EntityRows;
 import io.restante.mailbox.EnvelopeKind;
 import io.restante.mailbox.PendingEnvelope;
 import jakarta.persistence.Column;

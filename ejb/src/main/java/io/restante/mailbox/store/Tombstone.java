@@ -1,6 +1,6 @@
 package io.restante.mailbox.store;
 
-import io.restante.database.EntityRows;
+import io.restante.database.entity.EntityRows;
 import io.restante.mailbox.DiscardReason;
 import jakarta.persistence.Column;
 import jakarta.persistence.EmbeddedId;

@@ -1,5 +1,6 @@
-package io.restante.database;
+package io.restante.database.entity;
 
+import io.restante.database.BulkInsert;
 import java.util.List;
 import org.hibernate.resource.jdbc.spi.StatementInspector;
 
