@@ -149,7 +149,8 @@ function NearLimit({ mailbox }) {
   const setting = mailbox.nearLimit;
   const value = (setting.includes("Bytes") ? sizeText : numberText)(mailbox[setting]);
   const isShare = setting.endsWith("PerSender");
-  const title = fill(mailbox.fullPercent >= 100 ? T.limitIsReached : T.limitIsNear, { limit: limitLabel(setting), value });
+  const text = mailbox.fullPercent >= 100 ? T.limitIsReached : T.limitIsNear;
+  const title = fill(text, { limit: limitLabel(setting), value });
   return html`<${Notice} tone=${isShare ? "warn" : "bad"} title=${title}>${isShare ? T.shareMeans : T.quotaMeans}<//>`;
 }
 
