@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.jboss.dmr.ModelNode;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +43,12 @@ class SharedPoolIT {
       """;
 
   private final OwnServer own = FaultServer.running();
+
+  /** The rule would hold the flush with which another class begins. */
+  @AfterEach
+  void removeRules() {
+    FaultServer.rules().removeAll();
+  }
 
   @Test
   void brokenConnectionFailsNoOtherTransaction(@TempDir Path directory) {
