@@ -20,15 +20,15 @@
     <module>api</module>
     <module>db</module>
     <module>ejb</module>
-    <module>adapter</module>
-    <module>amqp</module>
+    <module>wildfly/jms-adapter</module>
+    <module>protocols</module>
     <module>web</module>
-    <module>operator</module>
-    <module>commit</module>
+    <module>console</module>
+    <module>tools/build-info</module>
     <module>ear</module>
-    <module>driver</module>
+    <module>wildfly/jdbc-driver</module>
     <module>jms-config</module>
-    <module>server</module>
+    <module>tools/launcher</module>
     <!-- The clients come after server, so that ./mvnw -Prun starts Restante without building them. -->
     <module>client/inbox-guard</module>
     <module>client</module>

@@ -34,7 +34,7 @@ class Advisories {
   private static final Path BOM = Path.of("ear/target/bom.json");
   private static final List<Path> JARS =
       List.of(
-          Path.of("jms-config/target/cli"), Path.of("server/target/server/wildfly/modules"));
+          Path.of("jms-config/target/cli"), Path.of("tools/launcher/target/server/wildfly/modules"));
   private static final Pattern LIBRARY = Pattern.compile("\"(pkg:maven/[^?\"]+)");
   private static final Pattern ID = Pattern.compile("\"id\"\\s*:\\s*\"([^\"]+)\"");
 

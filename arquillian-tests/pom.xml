@@ -13,7 +13,7 @@
   <description>Deploys the EAR on a real WildFly with a real MariaDB, and tests it as a client.</description>
 
   <properties>
-    <restante.distribution>${maven.multiModuleProjectDirectory}/server/target/server</restante.distribution>
+    <restante.distribution>${maven.multiModuleProjectDirectory}/tools/launcher/target/server</restante.distribution>
     <restante.ear>${project.build.directory}/restante.ear</restante.ear>
   </properties>
 

@@ -12,7 +12,7 @@
   <description>The benchmark of Restante, which compares it with a plain JDBC program and other systems.</description>
 
   <properties>
-    <restante.distribution>${maven.multiModuleProjectDirectory}/server/target/server</restante.distribution>
+    <restante.distribution>${maven.multiModuleProjectDirectory}/tools/launcher/target/server</restante.distribution>
     <!-- ElasticMQ and Kafka depend on different versions of the same libraries. They run in processes of their own. -->
     <enforcer.skipRules>DependencyConvergence</enforcer.skipRules>
   </properties>

@@ -66,7 +66,7 @@
     </fileSet>
     <!-- Tests share this WildFly and may leave files in it, so the list names what belongs to the zip. -->
     <fileSet>
-      <directory>${restante.project}/server/target/server/wildfly</directory>
+      <directory>${restante.project}/tools/launcher/target/server/wildfly</directory>
       <outputDirectory>wildfly</outputDirectory>
       <includes>
         <include>*.txt</include>
@@ -92,7 +92,7 @@
       <directoryMode>0755</directoryMode>
     </fileSet>
     <fileSet>
-      <directory>${restante.project}/server/target/server/wildfly/bin</directory>
+      <directory>${restante.project}/tools/launcher/target/server/wildfly/bin</directory>
       <outputDirectory>wildfly/bin</outputDirectory>
       <includes>
         <include>*.sh</include>
@@ -101,7 +101,7 @@
       <directoryMode>0755</directoryMode>
     </fileSet>
     <fileSet>
-      <directory>${restante.project}/server/target/server/mariadb/bin</directory>
+      <directory>${restante.project}/tools/launcher/target/server/mariadb/bin</directory>
       <outputDirectory>mariadb/bin</outputDirectory>
       <includes>
         <include>mariadb</include>
@@ -112,7 +112,7 @@
       <directoryMode>0755</directoryMode>
     </fileSet>
     <fileSet>
-      <directory>${restante.project}/server/target/server/mariadb/share</directory>
+      <directory>${restante.project}/tools/launcher/target/server/mariadb/share</directory>
       <outputDirectory>mariadb/share</outputDirectory>
       <includes>
         <include>charsets/**</include>

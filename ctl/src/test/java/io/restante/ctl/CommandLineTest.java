@@ -51,7 +51,7 @@ class CommandLineTest {
 
   @Test
   void versionShowsTheCommitOfTheBuildWithoutAServer() throws IOException {
-    String commit = Files.readString(Path.of("../commit/target/classes/META-INF/restante-commit"));
+    String commit = Files.readString(Path.of("../tools/build-info/target/classes/META-INF/restante-commit"));
 
     assertThat(run("version --client")).isZero();
 

@@ -18,7 +18,7 @@ public final class ZipContents {
     Path target = project.resolve("release/target");
     Path generated = target.resolve("generated");
     Directories.delete(generated);
-    PackedFiles.write(new Distribution(project.resolve("server/target/server")), generated);
+    PackedFiles.write(new Distribution(project.resolve("tools/launcher/target/server")), generated);
 
     Sbom sbom = Sbom.read(target.resolve("bom.json"));
     sbom.add(Component.wildFly(arguments[1]));

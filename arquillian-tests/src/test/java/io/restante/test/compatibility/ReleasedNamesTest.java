@@ -50,7 +50,7 @@ class ReleasedNamesTest {
       }
     }
     for (String module :
-        List.of("api", "ejb", "amqp", "web", "client", "jms-config", "server", "ctl")) {
+        List.of("api", "ejb", "protocols", "web", "client", "jms-config", "tools/launcher", "ctl")) {
       for (Path file : files(Path.of("..", module))) {
         if (file.toString()
             .matches(".*/src/main/.*(\\.java|/spring-configuration-metadata\\.json)")) {

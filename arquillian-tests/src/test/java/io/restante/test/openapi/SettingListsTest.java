@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * leaves out on purpose.
  */
 class SettingListsTest {
-  private static final Path CONSOLE = Path.of("../operator/src/main/webapp/js/actions/kinds.js");
+  private static final Path CONSOLE = Path.of("../console/src/main/webapp/js/actions/kinds.js");
 
   /** A former name, and two fields that control a request, but are not stored. */
   private static final Set<String> NO_SETTINGS =

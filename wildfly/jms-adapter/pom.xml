@@ -6,6 +6,7 @@
     <groupId>io.restante</groupId>
     <artifactId>restante</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>restante-adapter</artifactId>
   <name>Restante: resource adapter</name>

@@ -16,7 +16,7 @@ class JavaOptionsTest {
 
   @Test
   void guideForAnOwnWildFlyHasTheOptionsOfTheCompiler() throws IOException {
-    assertThat(Files.readString(Path.of("../docs/operations/own-wildfly.md")))
+    assertThat(Files.readString(Path.of("../../docs/operations/own-wildfly.md")))
         .contains(
             JavaOptions.longLived(2).stream()
                 .filter(option -> !option.contains("Metaspace"))

@@ -38,7 +38,7 @@ class StockServerIT {
 
   private static final Duration LIMIT = Duration.ofMinutes(6);
   private static final Path SCRIPTS =
-      Path.of("../jms-config/target/cli").toAbsolutePath().normalize();
+      Path.of("../../jms-config/target/cli").toAbsolutePath().normalize();
 
   @TempDir Path directory;
 

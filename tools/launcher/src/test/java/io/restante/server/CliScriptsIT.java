@@ -36,7 +36,7 @@ class CliScriptsIT {
   };
 
   /** All scripts of the release, with the one that connected the brokers. */
-  private static final Path FORMAT_1 = Path.of("../compatibility/453e5d3/configuration.cli");
+  private static final Path FORMAT_1 = Path.of("../../compatibility/453e5d3/configuration.cli");
 
   @TempDir private static Path base;
 
@@ -137,7 +137,7 @@ class CliScriptsIT {
 
   @Test
   void everyScriptIsListedAndHasAnUndoScript() throws IOException {
-    try (var files = Files.list(Path.of("../jms-config/src/main/cli"))) {
+    try (var files = Files.list(Path.of("../../jms-config/src/main/cli"))) {
       var names =
           files
               .map(file -> file.getFileName().toString())

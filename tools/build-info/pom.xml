@@ -6,6 +6,7 @@
     <groupId>io.restante</groupId>
     <artifactId>restante</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <!-- Depend on this jar only with the scope "runtime". Otherwise each commit would compile the module again. -->
@@ -41,7 +42,7 @@
             <configuration>
               <mainClass>io.restante.commit.CommitFile</mainClass>
               <arguments>
-                <argument>${project.basedir}/..</argument>
+                <argument>${project.basedir}/../..</argument>
                 <argument>${project.build.outputDirectory}/META-INF/restante-commit</argument>
               </arguments>
             </configuration>
