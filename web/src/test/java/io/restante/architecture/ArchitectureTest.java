@@ -78,7 +78,7 @@ class ArchitectureTest {
           "edges",
           "atomic due health inbox node push saga schedule transfer webhook",
           "web",
-          "amqp web");
+          "adapter amqp protocol web");
 
   private static final Set<Class<?>> DATES =
       Set.of(

@@ -2,9 +2,7 @@ package io.restante.amqp.connection;
 
 import io.restante.access.Caller;
 import io.restante.amqp.AmqpConfig;
-import io.restante.amqp.Conditions;
 import io.restante.amqp.Memory;
-import io.restante.amqp.Strand;
 import io.restante.amqp.link.Ending;
 import io.restante.amqp.link.Links;
 import io.restante.amqp.link.Peer;
@@ -12,6 +10,8 @@ import io.restante.amqp.link.Shared;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.pipeline.Decision;
+import io.restante.protocol.Conditions;
+import io.restante.protocol.Strand;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,10 +1,10 @@
 package io.restante.amqp.connection;
 
-import io.restante.amqp.Conditions;
 import io.restante.database.FailureLog;
 import io.restante.database.TransactionRetry;
 import io.restante.keys.Sha256;
 import io.restante.node.ClientClaims;
+import io.restante.protocol.Conditions;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.restante.amqp.connection;
 
-import io.restante.amqp.Conditions;
+import io.restante.protocol.Conditions;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;

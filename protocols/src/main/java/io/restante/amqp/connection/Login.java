@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.restante.access.Caller;
 import io.restante.access.service.Logins;
-import io.restante.amqp.Conditions;
 import io.restante.amqp.link.Shared;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
+import io.restante.protocol.Conditions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.restante.amqp.connection;
 
-import io.restante.amqp.Conditions;
+import io.restante.protocol.Conditions;
 import java.util.Objects;
 import org.apache.qpid.proton.amqp.UnsignedInteger;
 import org.apache.qpid.proton.amqp.transport.AmqpError;

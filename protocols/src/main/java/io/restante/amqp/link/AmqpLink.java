@@ -1,8 +1,8 @@
 package io.restante.amqp.link;
 
-import io.restante.amqp.Conditions;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
+import io.restante.protocol.Conditions;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;

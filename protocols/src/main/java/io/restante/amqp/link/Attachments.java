@@ -1,13 +1,13 @@
 package io.restante.amqp.link;
 
 import io.restante.access.Capability;
-import io.restante.amqp.Conditions;
-import io.restante.amqp.resource.Addresses;
-import io.restante.amqp.resource.Feed;
-import io.restante.amqp.resource.FeedRequest;
-import io.restante.amqp.resource.Targets;
 import io.restante.error.RestanteException;
 import io.restante.identifier.Address;
+import io.restante.protocol.Conditions;
+import io.restante.protocol.resource.Addresses;
+import io.restante.protocol.resource.Feed;
+import io.restante.protocol.resource.FeedRequest;
+import io.restante.protocol.resource.Targets;
 import io.restante.queue.QueueAddress;
 import io.restante.ratelimit.RateLimit;
 import io.restante.selector.Selector;

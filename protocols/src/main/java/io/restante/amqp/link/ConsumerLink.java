@@ -1,15 +1,15 @@
 package io.restante.amqp.link;
 
-import io.restante.amqp.Conditions;
 import io.restante.amqp.Memory;
-import io.restante.amqp.lease.Leases;
-import io.restante.amqp.resource.Addresses;
-import io.restante.amqp.resource.Feed;
-import io.restante.amqp.resource.Outgoing;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.notification.WaitingClient;
 import io.restante.pipeline.Decision;
+import io.restante.protocol.Conditions;
+import io.restante.protocol.lease.Leases;
+import io.restante.protocol.resource.Addresses;
+import io.restante.protocol.resource.Feed;
+import io.restante.protocol.resource.Outgoing;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.ReceiveRequest;
 import java.nio.ByteBuffer;

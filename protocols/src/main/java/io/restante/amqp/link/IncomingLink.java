@@ -1,12 +1,12 @@
 package io.restante.amqp.link;
 
-import io.restante.amqp.Conditions;
-import io.restante.amqp.resource.Targets;
 import io.restante.body.Allowance;
 import io.restante.body.AmqpMessage;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
 import io.restante.pipeline.Decision;
+import io.restante.protocol.Conditions;
+import io.restante.protocol.resource.Targets;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import org.apache.qpid.proton.amqp.messaging.Rejected;

@@ -1,8 +1,8 @@
 package io.restante.amqp.link;
 
-import io.restante.amqp.Conditions;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
+import io.restante.protocol.Conditions;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;

@@ -1,11 +1,11 @@
 package io.restante.amqp.link;
 
 import io.restante.access.Caller;
-import io.restante.amqp.resource.TemporaryResources;
 import io.restante.database.FailureLog;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.identifier.Address;
+import io.restante.protocol.resource.TemporaryResources;
 import io.restante.ratelimit.RateLimit;
 import io.restante.resource.Temporary;
 import io.restante.topic.group.administration.Subscription;

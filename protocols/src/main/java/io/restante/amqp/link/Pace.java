@@ -1,6 +1,6 @@
 package io.restante.amqp.link;
 
-import io.restante.amqp.lease.Holder;
+import io.restante.protocol.lease.Holder;
 import java.time.Duration;
 
 /** How often something has happened on a link in its last whole periods. */

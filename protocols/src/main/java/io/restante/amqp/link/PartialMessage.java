@@ -1,11 +1,11 @@
 package io.restante.amqp.link;
 
-import io.restante.amqp.Conditions;
 import io.restante.amqp.Memory;
-import io.restante.amqp.resource.Targets;
 import io.restante.body.Allowance;
 import io.restante.body.LargeMessages;
 import io.restante.pipeline.Decision;
+import io.restante.protocol.Conditions;
+import io.restante.protocol.resource.Targets;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.time.Duration;

@@ -3,8 +3,8 @@ package io.restante.amqp.link;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
 import io.restante.amqp.Memory;
-import io.restante.amqp.lease.Holder;
 import io.restante.identifier.Address;
+import io.restante.protocol.lease.Holder;
 import io.restante.ratelimit.RateLimit;
 import org.apache.qpid.proton.amqp.transport.ErrorCondition;
 

@@ -1,12 +1,7 @@
 package io.restante.amqp.link;
 
 import io.restante.amqp.AmqpMetrics;
-import io.restante.amqp.Conditions;
 import io.restante.amqp.Memory;
-import io.restante.amqp.lease.Holder;
-import io.restante.amqp.resource.Addresses;
-import io.restante.amqp.resource.Item;
-import io.restante.amqp.resource.Targets;
 import io.restante.body.Allowance;
 import io.restante.body.AmqpMessage;
 import io.restante.body.LargeMessages;
@@ -16,6 +11,11 @@ import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Address;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.pipeline.Decision;
+import io.restante.protocol.Conditions;
+import io.restante.protocol.lease.Holder;
+import io.restante.protocol.resource.Addresses;
+import io.restante.protocol.resource.Item;
+import io.restante.protocol.resource.Targets;
 import io.restante.ratelimit.RateLimit;
 import java.time.Duration;
 import java.util.ArrayDeque;

@@ -1,7 +1,7 @@
 package io.restante.amqp.link;
 
 import io.restante.amqp.Memory;
-import io.restante.amqp.resource.Outgoing;
+import io.restante.protocol.resource.Outgoing;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;

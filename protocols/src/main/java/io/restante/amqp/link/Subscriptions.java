@@ -1,13 +1,13 @@
 package io.restante.amqp.link;
 
-import io.restante.amqp.resource.Addresses;
-import io.restante.amqp.resource.Feed;
-import io.restante.amqp.resource.FeedRequest;
-import io.restante.amqp.resource.JmsPolicies;
-import io.restante.amqp.resource.Subscribers;
-import io.restante.amqp.resource.Unsubscribes;
 import io.restante.identifier.Address;
 import io.restante.identifier.Identifiers;
+import io.restante.protocol.resource.Addresses;
+import io.restante.protocol.resource.Feed;
+import io.restante.protocol.resource.FeedRequest;
+import io.restante.protocol.resource.JmsPolicies;
+import io.restante.protocol.resource.Subscribers;
+import io.restante.protocol.resource.Unsubscribes;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.GroupSettings;
 import io.restante.topic.TopicAddress;

@@ -1,7 +1,7 @@
 package io.restante.amqp.link;
 
-import io.restante.amqp.Conditions;
 import io.restante.error.ValidationFailedException;
+import io.restante.protocol.Conditions;
 import io.restante.selector.Selector;
 import java.util.ArrayList;
 import java.util.Arrays;

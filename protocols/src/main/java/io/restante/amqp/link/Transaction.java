@@ -1,15 +1,15 @@
 package io.restante.amqp.link;
 
 import io.restante.amqp.AmqpMetrics;
-import io.restante.amqp.Conditions;
-import io.restante.amqp.lease.Holder;
-import io.restante.amqp.lease.Leases;
-import io.restante.amqp.resource.Addresses;
-import io.restante.amqp.resource.Item;
-import io.restante.amqp.resource.Targets;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.pipeline.Decision;
+import io.restante.protocol.Conditions;
+import io.restante.protocol.lease.Holder;
+import io.restante.protocol.lease.Leases;
+import io.restante.protocol.resource.Addresses;
+import io.restante.protocol.resource.Item;
+import io.restante.protocol.resource.Targets;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package io.restante.amqp.link;
 
-import io.restante.amqp.Conditions;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
+import io.restante.protocol.Conditions;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;

@@ -1,8 +1,8 @@
 package io.restante.amqp.link;
 
-import io.restante.amqp.Conditions;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
+import io.restante.protocol.Conditions;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

@@ -1,12 +1,12 @@
 package io.restante.amqp.link;
 
-import io.restante.amqp.lease.Leases;
-import io.restante.amqp.resource.Feed;
-import io.restante.amqp.resource.Outgoing;
-import io.restante.amqp.resource.Targets;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.mailbox.MailboxAddress;
+import io.restante.protocol.lease.Leases;
+import io.restante.protocol.resource.Feed;
+import io.restante.protocol.resource.Outgoing;
+import io.restante.protocol.resource.Targets;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.Settlement;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.restante.amqp.link;
 
-import io.restante.amqp.resource.Feed;
 import io.restante.config.WarningOnce;
+import io.restante.protocol.resource.Feed;
 import java.time.Duration;
 
 /**

@@ -1,8 +1,8 @@
 package io.restante.amqp.link;
 
-import io.restante.amqp.Conditions;
-import io.restante.amqp.resource.Addresses;
-import io.restante.amqp.resource.Unsubscribes;
+import io.restante.protocol.Conditions;
+import io.restante.protocol.resource.Addresses;
+import io.restante.protocol.resource.Unsubscribes;
 import io.restante.topic.GroupAddress;
 import org.apache.qpid.proton.engine.Delivery;
 import org.apache.qpid.proton.engine.EndpointState;

@@ -9,12 +9,12 @@ import static io.restante.amqp.peer.Frames.header;
 import static io.restante.amqp.peer.Frames.id;
 import static io.restante.amqp.peer.Frames.opening;
 import static io.restante.amqp.peer.Frames.transfer;
-import static io.restante.amqp.resource.Commands.Kind.RELEASE;
+import static io.restante.protocol.resource.Commands.Kind.RELEASE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.amqp.peer.Frames;
-import io.restante.amqp.resource.FakeQueue;
 import io.restante.error.ErrorCode;
+import io.restante.protocol.resource.FakeQueue;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.apache.qpid.proton.amqp.UnsignedInteger;

@@ -5,7 +5,7 @@ import static io.restante.amqp.peer.Frames.flow;
 import static io.restante.amqp.peer.Frames.frame;
 import static io.restante.amqp.peer.Frames.opening;
 import static io.restante.amqp.peer.Frames.transfer;
-import static io.restante.amqp.resource.Commands.Kind.SEND;
+import static io.restante.protocol.resource.Commands.Kind.SEND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;

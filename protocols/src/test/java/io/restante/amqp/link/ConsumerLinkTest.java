@@ -2,13 +2,13 @@ package io.restante.amqp.link;
 
 import static io.restante.amqp.peer.Frames.attach;
 import static io.restante.amqp.peer.Frames.flow;
-import static io.restante.amqp.resource.Commands.Kind.RECEIVE;
-import static io.restante.amqp.resource.Commands.Kind.RELEASE;
+import static io.restante.protocol.resource.Commands.Kind.RECEIVE;
+import static io.restante.protocol.resource.Commands.Kind.RELEASE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.amqp.connection.Farewell;
-import io.restante.amqp.resource.Commands.Command;
 import io.restante.error.ErrorCode;
+import io.restante.protocol.resource.Commands.Command;
 import java.time.Duration;
 import java.util.List;
 import org.apache.qpid.proton.amqp.UnsignedInteger;

@@ -2,7 +2,7 @@ package io.restante.amqp.link;
 
 import static io.restante.amqp.peer.Frames.id;
 import static io.restante.amqp.peer.Frames.nested;
-import static io.restante.amqp.resource.Commands.Kind.SEND;
+import static io.restante.protocol.resource.Commands.Kind.SEND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.amqp.connection.Farewell;

@@ -3,8 +3,8 @@ package io.restante.amqp.link;
 import static io.restante.amqp.peer.Frames.attach;
 import static io.restante.amqp.peer.Frames.disposition;
 import static io.restante.amqp.peer.Frames.flow;
-import static io.restante.amqp.resource.Commands.Kind.ACK;
-import static io.restante.amqp.resource.Commands.Kind.RENEW;
+import static io.restante.protocol.resource.Commands.Kind.ACK;
+import static io.restante.protocol.resource.Commands.Kind.RENEW;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.error.ErrorCode;

@@ -1,7 +1,7 @@
 package io.restante.web.amqp;
 
-import io.restante.amqp.adapter.AdapterNode;
-import io.restante.amqp.adapter.BeanReport;
+import io.restante.adapter.AdapterNode;
+import io.restante.adapter.BeanReport;
 import io.restante.node.ThisNode;
 import io.restante.ratelimit.RateLimit;
 import io.restante.web.request.Limited;

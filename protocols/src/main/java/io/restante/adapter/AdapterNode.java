@@ -1,0 +1,78 @@
+package io.restante.adapter;
+
+import io.restante.access.Caller;
+import io.restante.access.service.AccessControl;
+import io.restante.body.LargeMessages;
+import io.restante.node.LeaseHolders;
+import io.restante.protocol.resource.TemporaryResources;
+import io.restante.time.Ticker;
+import jakarta.annotation.Resource;
+import jakarta.enterprise.concurrent.ManagedThreadFactory;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+
+/** The engine of this node, if the server has the module of the adapter. */
+@ApplicationScoped
+public class AdapterNode {
+
+  @Inject private AccessControl access;
+  @Inject private Applications applications;
+  @Inject private Sends sends;
+  @Inject private Sources sources;
+  @Inject private CallersTransaction transaction;
+  @Inject private TemporaryResources temporary;
+  @Inject private LeaseHolders holders;
+  @Inject private LargeMessages large;
+  @Inject private Ticker ticker;
+  @Resource private ManagedThreadFactory threads;
+
+  private volatile Running running;
+
+  /** An engine, without the types of the module. */
+  interface Running {
+    List<BeanReport> beans();
+
+    void stop();
+  }
+
+  void start() {
+    if (hasModule()) {
+      // The threads of applications call these two beans directly, and must not create them.
+      applications.prepare();
+      transaction.prepare();
+      running =
+          LocalEngine.start(
+              new Services(
+                  applications,
+                  sends,
+                  sources,
+                  transaction,
+                  temporary,
+                  holders,
+                  large.incoming(),
+                  ticker),
+              threads);
+    }
+  }
+
+  void stop() {
+    if (running != null) {
+      running.stop();
+    }
+  }
+
+  public boolean isInstalled() {
+    return running != null;
+  }
+
+  /** Returns the active beans, by application and name. */
+  public List<BeanReport> beans(Caller caller) {
+    access.requireAdministrator(caller, "bean.list");
+    return running == null ? List.of() : running.beans();
+  }
+
+  private static boolean hasModule() {
+    return AdapterNode.class.getResource("/io/restante/jms/spi/Registry.class") != null;
+  }
+}

@@ -1,0 +1,20 @@
+package io.restante.adapter;
+
+import java.time.Instant;
+
+/**
+ * A message-driven bean that is active on this node.
+ *
+ * @param source the address of its queue or group, or null while it has none open
+ * @param lastError null if it has had none
+ * @param stuckDeliveries the deliveries that still run although their transaction has timed out
+ */
+public record BeanReport(
+    String application,
+    String bean,
+    String source,
+    int slots,
+    int slotsInUse,
+    String lastError,
+    Instant lastErrorAt,
+    int stuckDeliveries) {}

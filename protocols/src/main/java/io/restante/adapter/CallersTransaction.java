@@ -1,0 +1,192 @@
+package io.restante.adapter;
+
+import io.restante.command.DeferredCommands;
+import io.restante.config.Budget;
+import io.restante.config.HeapShare;
+import io.restante.database.pool.CallersConnection;
+import io.restante.database.pool.Pools;
+import io.restante.error.ErrorCode;
+import io.restante.error.RestanteException;
+import io.restante.identifier.Address;
+import io.restante.queue.commit.QueuesAtCommit;
+import io.restante.time.Deadline;
+import jakarta.annotation.Resource;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.transaction.Status;
+import jakarta.transaction.Synchronization;
+import jakarta.transaction.TransactionSynchronizationRegistry;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+
+/**
+ * The sends and acknowledgements in the transaction of an application. All of them pass this class.
+ *
+ * <p>They are only in memory until the commit. After the flush of JPA, {@link QueuesAtCommit} and
+ * {@link DeferredCommands} write them on the application's connection. So a crash leaves the
+ * application's rows, the sends and the acknowledgements, or nothing of them.
+ */
+@ApplicationScoped
+class CallersTransaction {
+
+  /** How long the end of a transaction waits for its nacks, so that the next receive finds them. */
+  static final Duration NACKS = Duration.ofSeconds(5);
+
+  /** The state of the thread's transaction. */
+  enum State {
+    /** There is none, or it is committed, and its observers run. */
+    NONE,
+    ACTIVE,
+    /** The application has asked for a rollback. */
+    MARKED,
+    /** It is rolled back, for example after a timeout. */
+    ENDED
+  }
+
+  /** What follows the end of a transaction. */
+  interface Completion {
+    /**
+     * @param isCommitted false also if the outcome is unknown
+     * @param sent what the transaction has sent to each target
+     */
+    CompletableFuture<?> after(boolean isCommitted, Map<Address, Amount> sent);
+  }
+
+  record Amount(long messages, long bytes) {
+    Amount plus(Amount more) {
+      return new Amount(messages + more.messages, bytes + more.bytes);
+    }
+  }
+
+  @Inject private DeferredCommands deferred;
+  @Inject private QueuesAtCommit queues;
+
+  @Resource(lookup = "java:comp/TransactionSynchronizationRegistry")
+  private TransactionSynchronizationRegistry registry;
+
+  private final Budget memory = HeapShare.waitingWrites();
+
+  /** Creates this bean, and those that it calls. */
+  void prepare() {
+    queues.prepare();
+  }
+
+  State state() {
+    return switch (registry.getTransactionStatus()) {
+      case Status.STATUS_NO_TRANSACTION, Status.STATUS_COMMITTED -> State.NONE;
+      case Status.STATUS_ACTIVE -> State.ACTIVE;
+      case Status.STATUS_MARKED_ROLLBACK -> State.MARKED;
+      default -> State.ENDED;
+    };
+  }
+
+  /**
+   * Adds a send to the thread's transaction. Returns false if the transaction can only roll back.
+   *
+   * @throws RestanteException if the transaction or the node has no room for it
+   */
+  boolean send(OneItem command, Amount size) {
+    return add(command, work -> work.tally(command.resource(), size));
+  }
+
+  /** Adds an acknowledgement, as {@link #send} adds a send. */
+  boolean acknowledge(OneItem command, Completion then) {
+    return add(command, work -> work.add(then));
+  }
+
+  private boolean add(OneItem command, Predicate<Work> lastStep) {
+    try {
+      Work work = work();
+      work.count(command);
+      if (command.atCommit() == null) {
+        deferred.join(command);
+      } else {
+        queues.add(command.atCommit(), command);
+      }
+      // WildFly drops a synchronization without a word if the transaction was marked before.
+      if (state() != State.ACTIVE) {
+        work.freeMemory();
+        return false;
+      }
+      return lastStep.test(work);
+    } catch (IllegalStateException ended) {
+      return false;
+    }
+  }
+
+  private Work work() {
+    Work work = (Work) registry.getResource(Work.class);
+    if (work == null) {
+      work = new Work(Pools.joinCaller());
+      registry.registerInterposedSynchronization(work);
+      registry.putResource(Work.class, work);
+    }
+    return work;
+  }
+
+  /** After a timeout, another thread ends the transaction. */
+  private final class Work implements Synchronization {
+    private final List<Completion> completions = new ArrayList<>();
+    private final Map<Address, Amount> sent = new HashMap<>();
+    private final CallersConnection connection;
+    private long bytes;
+    private boolean ended;
+
+    Work(CallersConnection connection) {
+      this.connection = connection;
+    }
+
+    synchronized boolean tally(Address target, Amount more) {
+      if (!ended) {
+        sent.merge(target, more, Amount::plus);
+      }
+      return !ended;
+    }
+
+    synchronized void count(OneItem command) {
+      long more = command.size().bytes();
+      if (ended) {
+        throw new IllegalStateException("The transaction has ended.");
+      }
+      if (bytes + more > QueuesAtCommit.MOST_BYTES) {
+        throw QueuesAtCommit.tooLarge();
+      }
+      if (!memory.take(more)) {
+        throw new RestanteException(
+            ErrorCode.OVERLOADED,
+            "The open transactions on this node have too many bytes. Try again.");
+      }
+      bytes += more;
+    }
+
+    synchronized boolean add(Completion completion) {
+      return !ended && completions.add(completion);
+    }
+
+    synchronized void freeMemory() {
+      memory.add(-bytes);
+      bytes = 0;
+    }
+
+    @Override
+    public void beforeCompletion() {}
+
+    @Override
+    public void afterCompletion(int status) {
+      synchronized (this) {
+        ended = true;
+        freeMemory();
+      }
+      CompletableFuture<?>[] settlements =
+          completions.stream()
+              .map(completion -> completion.after(connection.isCommitted(status), sent))
+              .toArray(CompletableFuture<?>[]::new);
+      Waits.decision(CompletableFuture.allOf(settlements), Deadline.in(NACKS));
+    }
+  }
+}

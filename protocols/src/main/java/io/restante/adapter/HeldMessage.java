@@ -1,0 +1,203 @@
+package io.restante.adapter;
+
+import io.restante.adapter.CallersTransaction.Amount;
+import io.restante.error.ErrorCode;
+import io.restante.error.RestanteException;
+import io.restante.identifier.Address;
+import io.restante.jms.spi.Delivery;
+import io.restante.pipeline.Decision;
+import io.restante.protocol.lease.Leases;
+import io.restante.queue.DeliverySettlement;
+import io.restante.queue.Settlement;
+import io.restante.time.Deadline;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+
+/** A message that a source has leased, until it is settled. */
+final class HeldMessage implements Delivery {
+
+  private static final Duration ACKNOWLEDGEMENT = Duration.ofSeconds(30);
+
+  /** How long a message waits after its target has refused for now. */
+  private static final Duration POSTPONEMENT = Duration.ofSeconds(2);
+
+  private final OpenSource source;
+  private final CallersTransaction transaction;
+  private final Leases.Lease lease;
+  private final byte[] message;
+  private final AtomicBoolean settled = new AtomicBoolean();
+  private final CompletableFuture<Void> done = new CompletableFuture<>();
+  private volatile boolean joined;
+  private volatile boolean committed;
+  private volatile Map<Address, Amount> sent = Map.of();
+  private volatile OneItem acknowledgement;
+
+  HeldMessage(
+      OpenSource source, CallersTransaction transaction, Leases.Lease lease, byte[] message) {
+    this.source = source;
+    this.transaction = transaction;
+    this.lease = lease;
+    this.message = message;
+  }
+
+  /** Returns a stage that completes when the message is settled, or that has failed. */
+  CompletableFuture<Void> done() {
+    return done;
+  }
+
+  /** Keeps the acknowledgement of this message for its transaction. */
+  void prepare(Function<String, OneItem> ofToken) {
+    acknowledgement = ofToken.apply(lease.token());
+  }
+
+  @Override
+  public byte[] message() {
+    return message;
+  }
+
+  @Override
+  public void acknowledge() {
+    Refusals.translated(
+        () ->
+            transaction.state() == CallersTransaction.State.NONE
+                ? acknowledgeNow().require()
+                : addToTransaction(
+                    (isCommitted, sends) ->
+                        isCommitted ? forget() : nack(FailedDelivery.ROLLBACK, null)));
+  }
+
+  @Override
+  public void join() {
+    join(() -> {});
+  }
+
+  /** After a timeout, the message comes again at once, however long the bean still works. */
+  @Override
+  public void join(Runnable onTimeout) {
+    if (settled.get()) {
+      // The engine has released the message at its stop.
+      throw Refusals.of(Applications.stopping());
+    }
+    if (transaction.state() != CallersTransaction.State.NONE) {
+      joined = true;
+      Thread ofBean = Thread.currentThread();
+      Refusals.translated(
+          () ->
+              addToTransaction(
+                  (isCommitted, sends) -> {
+                    committed = isCommitted;
+                    sent = sends;
+                    if (!isCommitted && !Thread.currentThread().equals(ofBean)) {
+                      onTimeout.run();
+                      var unused = nack(FailedDelivery.ROLLBACK, FailedDelivery.TIMED_OUT);
+                    }
+                    return CompletableFuture.completedFuture(null);
+                  }));
+    }
+  }
+
+  @Override
+  public Optional<Delivery.Failure> finish(Throwable ofBean, Throwable ofCommit) {
+    return finish(ofBean, ofCommit, false);
+  }
+
+  @Override
+  public Optional<Delivery.Failure> finishInAnyOrder(Throwable ofBean, Throwable ofCommit) {
+    return finish(ofBean, ofCommit, true);
+  }
+
+  private Optional<Delivery.Failure> finish(
+      Throwable ofBean, Throwable ofCommit, boolean mayPostpone) {
+    if (committed) {
+      var unused = forget();
+      return Optional.empty();
+    }
+    if (!joined && ofBean == null && ofCommit == null) {
+      return Optional.ofNullable(acknowledgeNow().refusal())
+          .map(
+              refusal ->
+                  new Delivery.Failure(
+                      "The acknowledgement has failed. " + refusal.getMessage(), false));
+    }
+    FailedDelivery failure =
+        FailedDelivery.of(
+            ofBean,
+            ofCommit,
+            target -> !sent.containsKey(target) || source.couldTake(target, sent.get(target)));
+    return Optional.of(settleFailed(failure, mayPostpone));
+  }
+
+  private Delivery.Failure settleFailed(FailedDelivery failure, boolean mayPostpone) {
+    if (failure.fault() == FailedDelivery.Fault.DELIVERY) {
+      // If the commit has succeeded after all, the nack is stale and changes nothing.
+      Waits.decision(
+          nack(failure.reason(), failure.detail()), Deadline.in(CallersTransaction.NACKS));
+      return new Delivery.Failure(failure.shown(), false);
+    }
+    if (failure.fault() == FailedDelivery.Fault.OUTAGE || !mayPostpone) {
+      release();
+      return new Delivery.Failure(failure.shown(), true);
+    }
+    if (settled.compareAndSet(false, true)) {
+      source.postpone(
+          lease,
+          new DeliverySettlement(lease.token(), null, failure.reason()).withDelay(POSTPONEMENT),
+          done);
+    }
+    return new Delivery.Failure(failure.shown(), false, true);
+  }
+
+  @Override
+  public void release() {
+    if (!settled.get()) {
+      var unused = settle(Settlement.RELEASE, DeliverySettlement.of(lease.token()));
+    }
+  }
+
+  /** If this fails, the application does not get the message. So the message is released. */
+  private Void addToTransaction(CallersTransaction.Completion then) {
+    try {
+      OneItem command =
+          acknowledgement == null ? source.acknowledgement(lease.token()) : acknowledgement;
+      if (!transaction.acknowledge(command, then)) {
+        throw Refusals.rolledBack();
+      }
+      return null;
+    } catch (RuntimeException refused) {
+      release();
+      throw refused;
+    }
+  }
+
+  private Decision<Void> acknowledgeNow() {
+    return Waits.decision(
+        settle(Settlement.ACK, DeliverySettlement.of(lease.token())), Deadline.in(ACKNOWLEDGEMENT));
+  }
+
+  private CompletableFuture<Void> nack(String reason, String detail) {
+    return settle(
+        Settlement.NACK, new DeliverySettlement(lease.token(), null, reason, false, null, detail));
+  }
+
+  private CompletableFuture<Void> settle(Settlement how, DeliverySettlement delivery) {
+    if (!settled.compareAndSet(false, true)) {
+      return CompletableFuture.failedFuture(
+          new RestanteException(
+              ErrorCode.STALE_LEASE, "Restante has stopped, and has released the message."));
+    }
+    source.settle(lease, how, delivery, done);
+    return done;
+  }
+
+  private CompletableFuture<Void> forget() {
+    if (settled.compareAndSet(false, true)) {
+      source.forget(lease);
+      done.complete(null);
+    }
+    return done;
+  }
+}

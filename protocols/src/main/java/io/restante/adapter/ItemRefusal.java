@@ -1,0 +1,45 @@
+package io.restante.adapter;
+
+import io.restante.error.ErrorCode;
+import io.restante.error.RestanteException;
+import io.restante.identifier.Address;
+import io.restante.protocol.resource.Addresses;
+import io.restante.protocol.resource.TemporaryResources;
+import java.util.Set;
+
+/** The refusal of a send or an acknowledgement by its resource. */
+final class ItemRefusal extends RestanteException {
+  private static final long serialVersionUID = 1L;
+
+  /** An administrator ends these, and no change of the message would. */
+  private static final Set<ErrorCode> OF_A_STOPPED_TARGET =
+      Set.of(ErrorCode.DISPATCH_PAUSED, ErrorCode.RECOVERY_REQUIRED);
+
+  private final transient Address resource;
+
+  /** A full temporary resource gets no retry delay, because its only consumer may never come. */
+  ItemRefusal(Address resource, RestanteException refusal) {
+    super(
+        refusal.code(),
+        Addresses.of(resource)
+            + " has refused the message or its acknowledgement. "
+            + refusal.getMessage(),
+        TemporaryResources.hasTemporaryName(resource) ? null : refusal.retryAfter().orElse(null));
+    this.resource = resource;
+  }
+
+  Address resource() {
+    return resource;
+  }
+
+  /**
+   * Returns true if the target will take the same message later: it is paused, waits for a repair,
+   * or is full. A full mailbox does not count, because its receiver may be away for weeks.
+   *
+   * @param isForNow whether a lack of room has a retry delay. That of a transaction has none
+   */
+  static boolean passes(String code, boolean isForNow) {
+    return OF_A_STOPPED_TARGET.stream().anyMatch(stopped -> stopped.name().equals(code))
+        || (code.equals(ErrorCode.RESOURCE_EXHAUSTED.name()) && isForNow);
+  }
+}

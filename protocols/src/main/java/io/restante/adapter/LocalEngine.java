@@ -1,0 +1,328 @@
+package io.restante.adapter;
+
+import io.restante.access.Caller;
+import io.restante.body.Allowance;
+import io.restante.body.LargeMessages;
+import io.restante.database.FailureLog;
+import io.restante.error.RestanteException;
+import io.restante.identifier.Address;
+import io.restante.identifier.Identifiers;
+import io.restante.jms.spi.BeanState;
+import io.restante.jms.spi.Engine;
+import io.restante.jms.spi.OwnResource;
+import io.restante.jms.spi.Place;
+import io.restante.jms.spi.Refusal;
+import io.restante.jms.spi.Registry;
+import io.restante.jms.spi.Source;
+import io.restante.jms.spi.SourceRequest;
+import io.restante.protocol.lease.Holder;
+import io.restante.protocol.resource.Addresses;
+import io.restante.protocol.resource.Feed;
+import io.restante.protocol.resource.FeedRequest;
+import io.restante.protocol.resource.TemporaryResources;
+import io.restante.resource.Temporary;
+import io.restante.selector.Selector;
+import io.restante.topic.GroupAddress;
+import io.restante.topic.TopicAddress;
+import io.restante.topic.group.administration.Subscription;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ThreadFactory;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jboss.logging.Logger;
+
+/** The engine that the adapter calls, on the threads of applications. */
+final class LocalEngine implements Engine, AdapterNode.Running {
+
+  // The category is released, so it differs from the name of the class.
+  private static final Logger LOG = Logger.getLogger("io.restante.amqp.adapter.LocalEngine");
+
+  /** How often the engine looks for messages that were sent to Artemis by mistake. */
+  private static final Duration LOOK_AT_ARTEMIS = Duration.ofSeconds(10);
+
+  private static final Duration NEXT_ATTEMPT = Duration.ofSeconds(2);
+
+  /** The slots of all beans together, until the size of the pool is known. */
+  private static final int FIRST_SLOTS = 8;
+
+  private final Services services;
+  private final EngineThreads threads;
+
+  /** The size of the pool of {@code RestanteDS}, or 0 until the server shows it. */
+  private volatile int connections;
+
+  /** The queues of Artemis that had messages at the last look. */
+  private volatile Set<String> filled = Set.of();
+
+  private LocalEngine(Services services, ThreadFactory factory) {
+    this.services = services;
+    this.threads = new EngineThreads(factory);
+  }
+
+  static AdapterNode.Running start(Services services, ThreadFactory factory) {
+    LocalEngine engine = new LocalEngine(services, factory);
+    engine.repeat(Temporary.EXTENSION, engine::extendTemporary);
+    engine.repeat(LOOK_AT_ARTEMIS, engine::warnOfArtemis);
+    engine.repeat(NEXT_ATTEMPT, engine::endEarlierLeases);
+    Registry.register(engine);
+    return engine;
+  }
+
+  /** The deliveries that run can still send during the stop. */
+  @Override
+  public void stop() {
+    threads.stop();
+    Registry.withdraw(this);
+  }
+
+  @Override
+  public void send(String user, Place target, byte[] message) {
+    if (!LargeMessages.isLarge(message.length)) {
+      sendNow(user, target, message);
+      return;
+    }
+    Allowance.Share memory = Refusals.translated(() -> services.largeSends().await(message.length));
+    try {
+      sendNow(user, target, message);
+    } finally {
+      memory.release();
+    }
+  }
+
+  private void sendNow(String user, Place target, byte[] message) {
+    CallersTransaction.State state = services.transaction().state();
+    OneItem command =
+        call(
+            user,
+            caller -> {
+              OneItem prepared =
+                  services
+                      .sends()
+                      .prepare(caller, addressOf(target), target.kind().isTemporary(), message);
+              if (state == CallersTransaction.State.NONE) {
+                services.sends().store(prepared);
+              }
+              return prepared;
+            });
+    // An application that has asked for a rollback expects no error, and no message.
+    if (state != CallersTransaction.State.NONE
+        && state != CallersTransaction.State.MARKED
+        && !Refusals.translated(
+            () -> services.transaction().send(command, Sends.amountOf(message)))) {
+      throw Refusals.rolledBack();
+    }
+  }
+
+  @Override
+  public Source open(SourceRequest request) {
+    return call(request.user(), caller -> open(caller, request));
+  }
+
+  @Override
+  public void requireSelector(String selector) {
+    var unused = Refusals.translated(() -> Selector.parse(selector));
+  }
+
+  @Override
+  public void unsubscribe(String user, String clientId, String name) {
+    run(user, caller -> services.sources().unsubscribe(caller, clientId, name));
+  }
+
+  @Override
+  public OwnResource createTemporary(String user, boolean isTopic) {
+    Address created = call(user, caller -> services.sources().createTemporary(caller, isTopic));
+    return new OwnResource(Addresses.of(created), null);
+  }
+
+  @Override
+  public void deleteTemporary(String user, OwnResource resource) {
+    try {
+      run(user, caller -> services.temporary().end(caller, held(resource)));
+    } catch (Refusal refusal) {
+      LOG.debugf(
+          "%s is deleted when its time is over. %s", resource.address(), refusal.getMessage());
+    }
+  }
+
+  /** Half of the connections stay for REST, and for receives and renewals. */
+  @Override
+  public int slots() {
+    if (connections == 0) {
+      connections = ServerModel.connections();
+    }
+    return connections == 0 ? FIRST_SLOTS : Math.max(1, connections / 2);
+  }
+
+  @Override
+  public List<BeanReport> beans() {
+    return Registry.beans().stream()
+        .map(
+            bean ->
+                new BeanReport(
+                    bean.application(),
+                    bean.bean(),
+                    bean.source(),
+                    bean.slots(),
+                    bean.slotsInUse(),
+                    bean.lastError(),
+                    bean.lastErrorAt(),
+                    stuckDeliveries(bean)))
+        .sorted(Comparator.comparing(BeanReport::application).thenComparing(BeanReport::bean))
+        .toList();
+  }
+
+  /** The module of {@code 915ec8f3} does not count them. */
+  private static int stuckDeliveries(BeanState bean) {
+    try {
+      return bean.stuckDeliveries();
+    } catch (NoSuchMethodError earlierModule) {
+      return 0;
+    }
+  }
+
+  private OpenSource open(Caller caller, SourceRequest request) {
+    OpenSource.Opening opening = opening(caller, request);
+    try {
+      // A temporary source and its leases end with their consumer.
+      boolean outlivesNode =
+          opening.feed().lease().isPresent()
+              && !TemporaryResources.hasTemporaryName(opening.feed().address());
+      String holder =
+          outlivesNode && !opening.isOwnGroup()
+              ? services.holders().holder(caller, opening.feed().address())
+              : null;
+      return new OpenSource(services, threads, opening, holder);
+    } catch (RuntimeException refused) {
+      opening.onClose().run();
+      throw refused;
+    }
+  }
+
+  /** Each consumer does this too. But the bean that had the leases may not be deployed again. */
+  private void endEarlierLeases() {
+    try {
+      services.applications().requireStart();
+      services.holders().endEarlierLeases();
+    } catch (RestanteException refusal) {
+      LOG.debugf("The leases of the last run are not ended yet. %s", refusal.getMessage());
+    }
+  }
+
+  private OpenSource.Opening opening(Caller caller, SourceRequest request) {
+    Sources sources = services.sources();
+    boolean isTemporary = request.place().kind().isTemporary();
+    FeedRequest wanted =
+        new FeedRequest(
+            addressOf(request.place()),
+            Selector.parse(request.selector()).orElse(null),
+            request.browses(),
+            false);
+    if (!(wanted.source() instanceof TopicAddress topic) || request.browses()) {
+      return new OpenSource.Opening(
+          request.user(), caller, sources.open(caller, wanted, isTemporary), false, () -> {});
+    }
+    sources.ensure(caller, topic, isTemporary);
+    SourceRequest.Named named = request.subscription();
+    if (named == null) {
+      GroupAddress own = new GroupAddress(topic, Temporary.PREFIX + request.consumerId());
+      Feed feed = sources.join(caller, own, wanted.selectorText(), request.consumerId());
+      return new OpenSource.Opening(request.user(), caller, feed, true, () -> {});
+    }
+    return opening(
+        caller,
+        request,
+        new Subscription(
+            topic, named.clientId(), named.name(), wanted.selectorText(), named.isDurable()));
+  }
+
+  private OpenSource.Opening opening(
+      Caller caller, SourceRequest request, Subscription subscription) {
+    Sources sources = services.sources();
+    Object consumer = new Object();
+    sources.enter(consumer, subscription, request.subscription().isShared());
+    Runnable leave = sources.leaving(consumer);
+    try {
+      Feed feed =
+          subscription.isDurable()
+              ? sources.subscribe(consumer, caller, subscription, request.isNew())
+              : sources.join(
+                  caller,
+                  subscription.temporaryGroup(),
+                  subscription.selector(),
+                  request.consumerId());
+      return new OpenSource.Opening(request.user(), caller, feed, !subscription.isDurable(), leave);
+    } catch (RuntimeException refused) {
+      leave.run();
+      throw refused;
+    }
+  }
+
+  private void run(String user, Consumer<Caller> work) {
+    call(
+        user,
+        caller -> {
+          work.accept(caller);
+          return null;
+        });
+  }
+
+  private static TemporaryResources.Held held(OwnResource resource) {
+    return new TemporaryResources.Held(
+        Addresses.parse(resource.address(), false), resource.consumerId());
+  }
+
+  private <T> T call(String user, Function<Caller, T> work) {
+    return Refusals.translated(() -> services.applications().call(user, work));
+  }
+
+  private static Address addressOf(Place place) {
+    return Resources.addressOf(place.name(), place.kind().isTopic());
+  }
+
+  /** The first run is soon, because the engine before may have stopped just before its next one. */
+  private void repeat(Duration interval, Runnable task) {
+    repeat(Holder.PAUSE, interval, task);
+  }
+
+  private void repeat(Duration delay, Duration interval, Runnable task) {
+    threads.runLater(
+        delay,
+        () -> {
+          try {
+            task.run();
+          } catch (RuntimeException failure) {
+            FailureLog.failed("A periodic task of the resource adapter", failure);
+          } finally {
+            repeat(interval, interval, task);
+          }
+        });
+  }
+
+  private void extendTemporary() {
+    Registry.temporaryResources().forEach(resource -> services.temporary().extend(held(resource)));
+  }
+
+  /** A sender that still names a factory of Artemis fills a queue that no bean reads. */
+  private void warnOfArtemis() {
+    Set<String> before = filled;
+    filled =
+        Registry.beans().stream()
+            .map(BeanState::place)
+            .filter(place -> place != null && place.kind() == Place.Kind.QUEUE)
+            .map(Place::name)
+            .distinct()
+            .filter(queue -> ServerModel.messagesInArtemis(queue) > 0)
+            .collect(Collectors.toSet());
+    for (String queue : filled) {
+      if (!before.contains(queue)) {
+        LOG.warnf(
+            "The queue %s of Artemis has messages, but its bean receives from Restante. Let all senders use java:/restante/ConnectionFactory, and drain it: see the guide \"Move from Artemis\".",
+            Identifiers.quote(queue));
+      }
+    }
+  }
+}

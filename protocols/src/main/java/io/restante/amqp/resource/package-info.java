@@ -1,2 +1,0 @@
-/** Queues, topics, groups and mailboxes as the targets and sources of links. */
-package io.restante.amqp.resource;

@@ -1,0 +1,61 @@
+package io.restante.protocol.resource;
+
+import io.restante.body.AmqpMessage;
+import io.restante.body.JmsNames;
+import io.restante.config.WarningOnce;
+import io.restante.error.ValidationFailedException;
+import io.restante.identifier.Identifiers;
+import java.util.HexFormat;
+import java.util.Map;
+import org.apache.qpid.proton.amqp.Binary;
+
+/**
+ * The properties by which programs control Artemis.
+ *
+ * @param id the message id for {@code _AMQ_DUPL_ID}, or null
+ * @param deliveryTime {@code _AMQ_SCHED_DELIVERY} in milliseconds since 1970, or 0
+ */
+record ArtemisProperties(String id, long deliveryTime) {
+
+  private static final String PREFIX = "_AMQ_";
+  private static final String DUPLICATE_ID = "_AMQ_DUPL_ID";
+  private static final String DELIVERY_TIME = "_AMQ_SCHED_DELIVERY";
+
+  /** Reads the properties, and warns once of each that has no effect. */
+  static ArtemisProperties of(AmqpMessage sent, boolean strictIds) {
+    Map<?, ?> properties = sent.applicationProperties();
+    for (Object key : properties.keySet()) {
+      if (DUPLICATE_ID.equals(key) && !strictIds) {
+        WarningOnce.log(
+            "An AMQP client sends _AMQ_DUPL_ID, which has no effect. To let it identify messages, set restante.amqp.strict-ids.");
+      } else if (key instanceof String name
+          && name.startsWith(PREFIX)
+          && !name.equals(DUPLICATE_ID)
+          && !name.equals(DELIVERY_TIME)) {
+        WarningOnce.log(
+            "A message has the property %s of Artemis. Restante stores it, but it has no effect."
+                .formatted(Identifiers.quote(name)));
+      }
+    }
+    return new ArtemisProperties(
+        strictIds ? id(properties.get(DUPLICATE_ID)) : null, time(properties.get(DELIVERY_TIME)));
+  }
+
+  private static String id(Object value) {
+    if (value instanceof Binary bytes) {
+      int start = bytes.getArrayOffset();
+      return id(HexFormat.of().formatHex(bytes.getArray(), start, start + bytes.getLength()));
+    }
+    return value == null || value.equals("") ? null : JmsNames.id(value.toString());
+  }
+
+  private static long time(Object value) {
+    if (value == null || value instanceof Number) {
+      return value == null ? 0 : ((Number) value).longValue();
+    }
+    if (value instanceof String text && text.strip().matches("[0-9]{1,18}")) {
+      return Long.parseLong(text.strip());
+    }
+    throw new ValidationFailedException(DELIVERY_TIME, "must be milliseconds since 1970");
+  }
+}

@@ -1,0 +1,118 @@
+package io.restante.protocol.resource;
+
+import io.restante.access.Caller;
+import io.restante.access.Capability;
+import io.restante.identifier.Address;
+import io.restante.notification.LargeReceives;
+import io.restante.notification.WaitingClient;
+import io.restante.pipeline.Decision;
+import io.restante.queue.DeliverySettlement;
+import io.restante.queue.ReceiveRequest;
+import io.restante.queue.Settlement;
+import io.restante.queue.message.PageLimit;
+import io.restante.queue.message.QueueMessage;
+import io.restante.queue.selection.QueueBrowsers;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The ready messages of a queue, without leases. It ends at the last message that the queue had at
+ * its start.
+ */
+final class BrowserFeed implements Feed {
+  private final Feeds.Services services;
+  private final QueueBrowsers.Browser browser;
+  private long position;
+
+  /** One read. */
+  private record Read(QueueBrowsers.Page page) implements LargeReceives.Result {
+    @Override
+    public int neededMemory() {
+      return page.neededMemory();
+    }
+
+    @Override
+    public boolean hasMessages() {
+      return !page.messages().isEmpty();
+    }
+  }
+
+  BrowserFeed(Feeds.Services services, QueueBrowsers.Browser browser) {
+    this.services = services;
+    this.browser = browser;
+  }
+
+  @Override
+  public Address address() {
+    return browser.queue().address();
+  }
+
+  @Override
+  public Capability capability() {
+    return Capability.QUEUE_READ;
+  }
+
+  /** Continues after pages without a match, because an empty one would end a drain. */
+  @Override
+  public CompletionStage<List<Outgoing>> next(Caller caller, Demand demand) {
+    WaitingClient client = demand.client();
+    if (!client.isThere()) {
+      return CompletableFuture.completedStage(List.of());
+    }
+    if (position >= browser.last()) {
+      CompletableFuture<List<Outgoing>> nothing = new CompletableFuture<>();
+      client.waits(() -> nothing.complete(List.of()));
+      return nothing.completeOnTimeout(
+          List.of(), demand.patience().toMillis(), TimeUnit.MILLISECONDS);
+    }
+    return services
+        .large()
+        .orAgain(
+            read(caller, demand, 0),
+            client,
+            memory -> CompletableFuture.completedStage(read(caller, demand, memory)))
+        .thenComposeAsync(
+            read ->
+                read.hasMessages()
+                    ? CompletableFuture.completedStage(
+                        read.page().messages().stream().map(this::outgoing).toList())
+                    : next(caller, demand),
+            client.executor(Runnable::run));
+  }
+
+  @Override
+  public void rewind(Outgoing message) {
+    position = Math.min(position, message.position() - 1);
+  }
+
+  @Override
+  public CompletionStage<List<? extends Decision<?>>> settle(
+      Caller caller, Settlement how, List<DeliverySettlement> deliveries) {
+    return CursorFeed.withoutEffect(deliveries);
+  }
+
+  private Read read(Caller caller, Demand demand, int memory) {
+    PageLimit limit = new PageLimit(ReceiveRequest.of(demand.messages()), memory);
+    QueueBrowsers.Page page =
+        services.retry().call(() -> services.browsers().page(caller, browser, position, limit));
+    position = page.position();
+    return new Read(page);
+  }
+
+  private Outgoing outgoing(QueueBrowsers.Shown shown) {
+    QueueMessage message = shown.message();
+    Outgoing.Builder copy = new Outgoing.Builder(message.messageId(), message.enqueuedAt());
+    copy.properties().setGroupId(message.orderingKey());
+    return copy.attempt(message.attempts() + 1)
+        .priority(message.subqueue().priority())
+        .expires(message.expiresAt(), services.clock().instant())
+        .annotate("generation", message.generation())
+        .annotate("redacted", shown.isRedacted() ? true : null)
+        .build(
+            QueueFeed.withFairnessKey(shown.body(), message.subqueue()),
+            message.messageId(),
+            message.sequence());
+  }
+}

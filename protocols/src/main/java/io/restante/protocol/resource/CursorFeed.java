@@ -1,0 +1,108 @@
+package io.restante.protocol.resource;
+
+import io.restante.access.Caller;
+import io.restante.error.NotFoundException;
+import io.restante.notification.Arrivals;
+import io.restante.notification.LargeReceives;
+import io.restante.pipeline.Decision;
+import io.restante.queue.DeliverySettlement;
+import io.restante.resource.ResourceId;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** A source that is read from a position on, without leases: a topic or a mailbox. */
+abstract class CursorFeed implements Feed {
+  final Feeds.Services services;
+  private final ResourceId resource;
+  private long position;
+  private Runnable endOfWait = () -> {};
+
+  /**
+   * The result of a read.
+   *
+   * @param position the next read continues after it
+   * @param sequence the sequence of the resource before the read: see {@link Arrivals.Waiter#await}
+   */
+  record Page(
+      List<Outgoing> messages, long position, boolean hasMore, long sequence, int neededMemory)
+      implements LargeReceives.Result {
+    @Override
+    public boolean hasMessages() {
+      return !messages.isEmpty();
+    }
+  }
+
+  CursorFeed(Feeds.Services services, ResourceId resource, long position) {
+    this.services = services;
+    this.resource = resource;
+    this.position = position;
+  }
+
+  /**
+   * Reads the next messages. The page may be empty although it has more.
+   *
+   * @param memory the size of the large message for which the caller has memory, or 0
+   */
+  abstract Page read(Caller caller, long after, int limit, int memory);
+
+  /** Reads the next messages, and waits for memory if the first one is large. */
+  final CompletionStage<Page> read(Caller caller, long after, Demand demand) {
+    return services
+        .large()
+        .orAgain(
+            read(caller, after, demand.messages(), 0),
+            demand.client(),
+            memory ->
+                CompletableFuture.completedStage(read(caller, after, demand.messages(), memory)));
+  }
+
+  /** Fails if the resource was deleted, and another one has its name. */
+  final void requireSame(long id) {
+    if (id != resource.id()) {
+      throw new NotFoundException();
+    }
+  }
+
+  /** After a wait, this returns nothing, and the link asks again. */
+  @Override
+  public CompletionStage<List<Outgoing>> next(Caller caller, Demand demand) {
+    Arrivals.Waiter waiter = services.arrivals().listen(resource);
+    return CompletableFuture.completedStage(position)
+        .thenCompose(after -> read(caller, after, demand))
+        .thenCompose(page -> continueAfter(caller, demand, page, waiter))
+        .whenComplete((messages, failure) -> waiter.leave());
+  }
+
+  /** Continues after an empty page that has more, because an empty result would end a drain. */
+  private CompletionStage<List<Outgoing>> continueAfter(
+      Caller caller, Demand demand, Page page, Arrivals.Waiter waiter) {
+    position = Math.max(position, page.position());
+    if (!page.hasMessages() && page.hasMore() && demand.client().isThere()) {
+      waiter.leave();
+      return CompletableFuture.completedStage(page)
+          .thenComposeAsync(same -> next(caller, demand), demand.client().executor(Runnable::run));
+    }
+    if (page.hasMessages() || page.hasMore() || demand.patience().isZero()) {
+      return CompletableFuture.completedStage(page.messages());
+    }
+    endOfWait = waiter::complete;
+    demand.client().waits(endOfWait);
+    return waiter.await(page.sequence(), demand.patience()).thenApply(nothing -> List.of());
+  }
+
+  @Override
+  public void rewind(Outgoing message) {
+    position = Math.min(position, message.position() - 1);
+  }
+
+  /** Ends the wait of the last receive. */
+  final void wake() {
+    endOfWait.run();
+  }
+
+  static CompletionStage<List<? extends Decision<?>>> withoutEffect(
+      List<DeliverySettlement> deliveries) {
+    return CompletableFuture.completedStage(deliveries.stream().map(Decision::of).toList());
+  }
+}

@@ -1,0 +1,122 @@
+package io.restante.protocol.resource;
+
+import io.restante.access.Caller;
+import io.restante.access.Capability;
+import io.restante.idempotency.Answer;
+import io.restante.identifier.Address;
+import io.restante.pipeline.Decision;
+import io.restante.queue.DeliverySettlement;
+import io.restante.queue.ReceiveRequest;
+import io.restante.queue.Settlement;
+import io.restante.topic.EventDelivery;
+import io.restante.topic.GroupAddress;
+import io.restante.topic.group.GroupService;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+
+/** The events of a consumer group. It acknowledges those whose time to live has ended. */
+final class GroupFeed extends LeasedFeed {
+  private final GroupService groups;
+  private final GroupAddress group;
+  private final Clock clock;
+
+  GroupFeed(GroupService groups, GroupAddress group, boolean showsTokens, Clock clock) {
+    super(showsTokens);
+    this.groups = groups;
+    this.group = group;
+    this.clock = clock;
+  }
+
+  @Override
+  public Address address() {
+    return group;
+  }
+
+  @Override
+  public Capability capability() {
+    return Capability.GROUP_CONSUME;
+  }
+
+  @Override
+  int maxLeaseSeconds() {
+    return groups.settings(group).maxLeaseSeconds();
+  }
+
+  @Override
+  public CompletionStage<List<Outgoing>> next(Caller caller, Demand demand) {
+    return next(caller, demand, demand.messages());
+  }
+
+  private CompletionStage<List<Outgoing>> next(Caller caller, Demand demand, int limit) {
+    return groups
+        .receive(caller, group, request(limit), demand.patience(), demand.client())
+        .thenApply(received -> received.page().deliveries().stream().map(this::outgoing).toList())
+        .thenCompose(page -> withoutExpired(caller, demand, page));
+  }
+
+  /**
+   * Continues after a page of expired events, because an empty one would end a drain. It then asks
+   * for a full page, and releases the events beyond the demand.
+   */
+  private CompletionStage<List<Outgoing>> withoutExpired(
+      Caller caller, Demand demand, List<Outgoing> page) {
+    Instant now = clock.instant();
+    List<Outgoing> expired = new ArrayList<>();
+    List<Outgoing> wanted = new ArrayList<>();
+    List<Outgoing> surplus = new ArrayList<>();
+    for (Outgoing event : page) {
+      (event.isExpired(now) ? expired : wanted.size() < demand.messages() ? wanted : surplus)
+          .add(event);
+    }
+    if (wanted.size() == page.size()) {
+      return CompletableFuture.completedStage(page);
+    }
+    Executor strand = demand.client().executor(Runnable::run);
+    CompletionStage<?> settled =
+        CompletableFuture.completedStage(page)
+            .thenComposeAsync(same -> settleAll(caller, Settlement.ACK, expired), strand)
+            .thenComposeAsync(
+                acknowledged -> settleAll(caller, Settlement.RELEASE, surplus), strand);
+    // After a failure, the leases of the other events expire.
+    return wanted.isEmpty()
+        ? settled.thenComposeAsync(
+            done -> next(caller, demand, ReceiveRequest.MAX_MESSAGES), strand)
+        : settled.handle((done, failure) -> wanted);
+  }
+
+  private CompletionStage<List<? extends Decision<?>>> settleAll(
+      Caller caller, Settlement how, List<Outgoing> events) {
+    return events.isEmpty()
+        ? CompletableFuture.completedStage(List.of())
+        : settle(
+            caller,
+            how,
+            events.stream().map(event -> DeliverySettlement.of(event.token())).toList());
+  }
+
+  @Override
+  public CompletionStage<List<? extends Decision<?>>> settle(
+      Caller caller, Settlement how, List<DeliverySettlement> deliveries) {
+    return groups
+        .settle(caller, group, how, items(deliveries), Optional.empty())
+        .thenApply(Answer::outcome);
+  }
+
+  @Override
+  public CompletionStage<Void> postpone(Caller caller, DeliverySettlement delivery) {
+    return groups.postpone(caller, group, delivery).thenApply(answer -> null);
+  }
+
+  private Outgoing outgoing(EventDelivery delivery) {
+    return Outgoing.of(delivery.event(), clock.instant())
+        .leased(delivery.attempt(), delivery.fence())
+        .annotate("token", shown(delivery.token()))
+        .build(Outgoing.content(delivery.event()), delivery.token(), 0);
+  }
+}

@@ -1,0 +1,211 @@
+package io.restante.protocol.resource;
+
+import com.github.f4b6a3.uuid.UuidCreator;
+import io.restante.body.AmqpBodies;
+import io.restante.body.AmqpMessage;
+import io.restante.body.MessageBody;
+import io.restante.error.ValidationFailedException;
+import io.restante.identifier.Address;
+import io.restante.identifier.Ids;
+import io.restante.mailbox.MailboxAddress;
+import io.restante.mailbox.Submission;
+import io.restante.pipeline.Decision;
+import io.restante.protocol.Conditions;
+import io.restante.queue.OutgoingMessage;
+import io.restante.queue.QueueAddress;
+import io.restante.queue.Subqueue;
+import io.restante.selector.MessageFields;
+import io.restante.topic.EventDetails;
+import io.restante.topic.OutgoingEvent;
+import io.restante.topic.TopicAddress;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Date;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.Function;
+import org.apache.qpid.proton.amqp.Symbol;
+import org.apache.qpid.proton.amqp.messaging.Properties;
+
+/**
+ * A transfer as its service takes it. Exactly one of message, event and envelope is present.
+ *
+ * @param to the address that the message names itself, or null
+ * @param hasDuplicateId whether the sender has chosen the id, by {@code _AMQ_DUPL_ID}
+ */
+public record Item(
+    OutgoingMessage message,
+    OutgoingEvent event,
+    Submission envelope,
+    String to,
+    boolean hasDuplicateId) {
+  private static final Symbol DELIVERY_TIME = Symbol.valueOf("x-opt-delivery-time");
+  private static final Symbol DELIVERY_DELAY = Symbol.valueOf("x-opt-delivery-delay");
+  private static final String DEFAULT_TYPE = "message";
+
+  /**
+   * Converts a message.
+   *
+   * @param now the time of its arrival
+   * @param strictIds whether {@code _AMQ_DUPL_ID} is its id
+   * @throws RestanteException if its target cannot take it
+   */
+  public static Item of(Address target, AmqpMessage sent, Instant now, boolean strictIds) {
+    ArtemisProperties artemis = ArtemisProperties.of(sent, strictIds);
+    String id = artemis.id() == null ? id(sent) : artemis.id();
+    Instant notBefore = notBefore(sent, artemis, now);
+    String to = sent.properties().getTo();
+    if (target instanceof QueueAddress queue) {
+      return new Item(
+          message(queue, id, sent, now, notBefore), null, null, to, artemis.id() != null);
+    }
+    if (notBefore != null) {
+      throw Conditions.unsupported("Only a queue delays a message. Use a queue or a schedule.");
+    }
+    if (target instanceof TopicAddress topic) {
+      return new Item(null, event(topic, id, sent), null, to, artemis.id() != null);
+    }
+    if (target instanceof MailboxAddress mailbox) {
+      return new Item(null, null, envelope(mailbox, id, sent, now), to, artemis.id() != null);
+    }
+    throw Targets.noTarget();
+  }
+
+  public Address target() {
+    if (message != null) {
+      return message.queue();
+    }
+    return event != null ? event.topic() : envelope.mailbox();
+  }
+
+  /** Returns the address for an error. */
+  public String address() {
+    return to == null ? Addresses.of(target()) : to;
+  }
+
+  /** Returns true if the time to live has ended since the arrival. */
+  public boolean isExpired(Instant now) {
+    return message != null && message.expiresAt() != null && !message.expiresAt().isAfter(now);
+  }
+
+  /** Returns true if one command can have both items. A submit refuses a repeated id. */
+  public boolean fitsWith(Item other) {
+    return target().getClass().equals(other.target().getClass())
+        && (envelope == null || !envelope.messageId().equals(other.envelope.messageId()));
+  }
+
+  /** Returns the items of one kind. */
+  static <T> List<Decision<T>> all(List<Item> items, Function<Item, T> kind) {
+    return items.stream().map(kind).filter(Objects::nonNull).map(Decision::of).toList();
+  }
+
+  private static OutgoingMessage message(
+      QueueAddress queue, String id, AmqpMessage sent, Instant now, Instant notBefore) {
+    Instant expiresAt = expiresAt(sent, now);
+    if (expiresAt != null && notBefore != null && !expiresAt.isAfter(notBefore)) {
+      throw new ValidationFailedException("ttl", "must end after the time of the delivery");
+    }
+    MessageBody content = AmqpBodies.content(sent);
+    String group = sent.properties().getGroupId();
+    return new OutgoingMessage(
+        queue,
+        id,
+        content.payload(),
+        content.headers(),
+        Ids.isValid(group) ? group : null,
+        notBefore,
+        expiresAt,
+        null,
+        content.contentType(),
+        content.amqp(),
+        subqueue(sent));
+  }
+
+  /** AMQP has priorities up to 255, of which the higher ones count as 9. */
+  private static Subqueue subqueue(AmqpMessage sent) {
+    Number priority = sent.header().getPriority();
+    Object key = sent.applicationProperties().get(MessageFields.FAIRNESS_KEY);
+    return Subqueue.of(
+        priority == null
+            ? null
+            : (Integer) Math.min(priority.intValue(), Subqueue.HIGHEST_PRIORITY),
+        key == null ? null : Ids.require(MessageFields.FAIRNESS_KEY, key.toString()));
+  }
+
+  private static OutgoingEvent event(TopicAddress topic, String id, AmqpMessage sent) {
+    MessageBody content = AmqpBodies.content(sent);
+    Properties properties = sent.properties();
+    return new OutgoingEvent(
+        topic,
+        id,
+        Ids.isValid(properties.getSubject()) ? properties.getSubject() : DEFAULT_TYPE,
+        sent.groupKey(),
+        content.payload(),
+        content.headers(),
+        EventDetails.NONE,
+        OutgoingEvent.Expected.ANYTHING,
+        null,
+        content.contentType(),
+        content.amqp());
+  }
+
+  private static Submission envelope(
+      MailboxAddress mailbox, String id, AmqpMessage sent, Instant now) {
+    byte[] body =
+        sent.data()
+            .orElseThrow(
+                () ->
+                    new ValidationFailedException(
+                        "body", "must be bytes for a mailbox: data, or a BytesMessage"));
+    Instant expiresAt = expiresAt(sent, now);
+    String type = Objects.toString(sent.properties().getContentType(), "");
+    return new Submission(
+        mailbox,
+        id,
+        body,
+        Submission.DEFAULT_PROTOCOL_VERSION,
+        type.isEmpty() ? null : type,
+        expiresAt == null ? null : Duration.between(now, expiresAt).plusMillis(999).toSeconds(),
+        null);
+  }
+
+  /** A number is no id, because programs count from 1 again after each start. */
+  private static String id(AmqpMessage sent) {
+    Object id = sent.properties().getMessageId();
+    boolean usable = id instanceof UUID || (id instanceof String text && Ids.isValid(text));
+    return usable ? id.toString() : UuidCreator.getTimeOrderedEpochFast().toString();
+  }
+
+  private static Instant expiresAt(AmqpMessage sent, Instant now) {
+    Instant time = sent.expiresAt(now);
+    if (time != null && time.toEpochMilli() <= now.toEpochMilli()) {
+      throw new ValidationFailedException("absolute-expiry-time", "must be in the future");
+    }
+    return time;
+  }
+
+  /** A message that is sent again still has its property of Artemis, so the send's delay wins. */
+  private static Instant notBefore(AmqpMessage sent, ArtemisProperties artemis, Instant now) {
+    long time = millis(sent.annotation(DELIVERY_TIME));
+    long delay = millis(sent.annotation(DELIVERY_DELAY));
+    Instant wanted = time != 0 ? Instant.ofEpochMilli(time) : now.plusMillis(delay);
+    if (!wanted.isAfter(now) && artemis.deliveryTime() != 0) {
+      wanted = Instant.ofEpochMilli(artemis.deliveryTime());
+    }
+    return wanted.isAfter(now) ? wanted : null;
+  }
+
+  /** Returns 0 for null. */
+  @SuppressWarnings("JavaUtilDate") // The decoder's type for times.
+  private static long millis(Object value) {
+    if (value instanceof Date time) {
+      return time.getTime();
+    }
+    if (value != null && !(value instanceof Number)) {
+      throw new ValidationFailedException(
+          "x-opt-delivery-time and x-opt-delivery-delay", "must be milliseconds");
+    }
+    return value == null ? 0 : ((Number) value).longValue();
+  }
+}

@@ -1,0 +1,48 @@
+package io.restante.protocol.resource;
+
+import io.restante.pipeline.Decision;
+import io.restante.queue.DeliverySettlement;
+import io.restante.queue.ReceiveRequest;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** A source whose messages are leased: a queue or a group. */
+abstract class LeasedFeed implements Feed {
+  private static final int LEASE_SECONDS = 60;
+
+  private final boolean showsTokens;
+  private Duration lease;
+
+  /**
+   * @param showsTokens whether the receiver wants the delivery tokens
+   */
+  LeasedFeed(boolean showsTokens) {
+    this.showsTokens = showsTokens;
+  }
+
+  abstract int maxLeaseSeconds();
+
+  @Override
+  public final void readSettings() {
+    lease = Duration.ofSeconds(Math.min(LEASE_SECONDS, maxLeaseSeconds()));
+  }
+
+  @Override
+  public final Optional<Duration> lease() {
+    return Optional.of(lease);
+  }
+
+  final ReceiveRequest request(int messages) {
+    return new ReceiveRequest(null, messages, PAGE_BYTES, lease).allowingLarger();
+  }
+
+  /** Returns the token for the annotation of a message, or null. */
+  final String shown(String token) {
+    return showsTokens ? token : null;
+  }
+
+  static List<Decision<DeliverySettlement>> items(List<DeliverySettlement> deliveries) {
+    return deliveries.stream().map(Decision::of).toList();
+  }
+}

@@ -1,0 +1,124 @@
+package io.restante.protocol.resource;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.restante.access.Caller;
+import io.restante.access.Capability;
+import io.restante.body.AmqpCodec;
+import io.restante.identifier.Address;
+import io.restante.mailbox.DiscardReason;
+import io.restante.mailbox.EnvelopeIdentity;
+import io.restante.mailbox.EnvelopePage;
+import io.restante.mailbox.MailboxAddress;
+import io.restante.mailbox.PendingEnvelope;
+import io.restante.mailbox.PullQuery;
+import io.restante.mailbox.service.SequenceRange;
+import io.restante.pipeline.Decision;
+import io.restante.queue.DeliverySettlement;
+import io.restante.queue.Settlement;
+import io.restante.resource.ResourceKind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.apache.qpid.proton.amqp.Binary;
+import org.apache.qpid.proton.amqp.Symbol;
+import org.apache.qpid.proton.amqp.messaging.AmqpValue;
+import org.apache.qpid.proton.amqp.messaging.Data;
+
+/** The pending envelopes of a mailbox. Each link gets each of them once. */
+final class MailboxFeed extends CursorFeed {
+  /** No identifier has this character. */
+  private static final char SEPARATOR = ' ';
+
+  private final MailboxAddress mailbox;
+
+  MailboxFeed(Feeds.Services services, MailboxAddress mailbox, long id) {
+    super(services, ResourceKind.MAILBOX.resource(id), 0);
+    this.mailbox = mailbox;
+  }
+
+  @Override
+  public Address address() {
+    return mailbox;
+  }
+
+  @Override
+  public Capability capability() {
+    return Capability.MAILBOX_RECEIVE;
+  }
+
+  @Override
+  Page read(Caller caller, long after, int limit, int memory) {
+    long id = services.envelopes().requireReceiver(caller, mailbox);
+    requireSame(id);
+    SequenceRange range = services.mail().range(id);
+    EnvelopePage page = services.mail().page(id, new PullQuery(mailbox, after, limit, null), range);
+    List<Outgoing> envelopes = new ArrayList<>();
+    long bytes = 0;
+    for (PendingEnvelope envelope : page.envelopes()) {
+      if (bytes >= PAGE_BYTES) {
+        return new Page(envelopes, envelope.sequence() - 1, true, range.end(), 0);
+      }
+      envelopes.add(outgoing(envelope));
+      bytes += envelope.body() == null ? 0 : envelope.body().length;
+    }
+    return new Page(envelopes, page.position(), page.hasMore(), range.end(), 0);
+  }
+
+  @Override
+  public CompletionStage<List<? extends Decision<?>>> settle(
+      Caller caller, Settlement how, List<DeliverySettlement> deliveries) {
+    if (how == Settlement.ACK) {
+      return services
+          .envelopes()
+          .acknowledge(
+              caller,
+              mailbox,
+              deliveries.stream().map(MailboxFeed::identity).toList(),
+              Optional.empty())
+          .thenCompose(answer -> withoutEffect(deliveries));
+    }
+    return CompletableFuture.allOf(
+            deliveries.stream()
+                .filter(delivery -> delivery.isFinal() && !UNDELIVERABLE.equals(delivery.reason()))
+                .map(
+                    delivery ->
+                        services
+                            .envelopes()
+                            .discard(
+                                caller,
+                                mailbox,
+                                identity(delivery),
+                                DiscardReason.OTHER,
+                                Optional.empty())
+                            .toCompletableFuture())
+                .toArray(CompletableFuture<?>[]::new))
+        .thenCompose(all -> withoutEffect(deliveries));
+  }
+
+  /** A damaged envelope has no body. */
+  private Outgoing outgoing(PendingEnvelope envelope) {
+    Outgoing.Builder message =
+        new Outgoing.Builder(envelope.messageId(), envelope.acceptedAt())
+            .expires(envelope.expiresAt(), services.clock().instant())
+            .annotate("kind", envelope.kind().name())
+            .annotate("protocol-version", envelope.protocolVersion())
+            .annotate("damaged", envelope.body() == null ? true : null);
+    message.properties().setUserId(new Binary(envelope.sender().getBytes(UTF_8)));
+    message.properties().setContentType(Symbol.valueOf(envelope.contentType()));
+    Object body =
+        envelope.body() == null ? new AmqpValue(null) : new Data(new Binary(envelope.body()));
+    return message.build(
+        AmqpCodec.encode(message.properties(), body),
+        envelope.sender() + SEPARATOR + envelope.messageId(),
+        envelope.sequence());
+  }
+
+  private static EnvelopeIdentity identity(DeliverySettlement delivery) {
+    String token = delivery.token();
+    int end = token.indexOf(SEPARATOR);
+    return new EnvelopeIdentity(token.substring(0, end), token.substring(end + 1));
+  }
+}

@@ -1,0 +1,162 @@
+package io.restante.protocol.resource;
+
+import io.restante.access.Caller;
+import io.restante.access.Capability;
+import io.restante.access.Protection;
+import io.restante.body.LargeMessages;
+import io.restante.body.MessageHead;
+import io.restante.identifier.Address;
+import io.restante.pipeline.Decision;
+import io.restante.queue.DeliverySettlement;
+import io.restante.queue.ReceiveRequest;
+import io.restante.queue.Settlement;
+import io.restante.selector.MessageFields;
+import io.restante.selector.Selector;
+import io.restante.topic.EventPage;
+import io.restante.topic.EventQuery;
+import io.restante.topic.PublishedEvent;
+import io.restante.topic.TopicAddress;
+import io.restante.topic.store.TopicEntry;
+import java.time.Instant;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * The events that are published while a link is attached, without those that its selector excludes,
+ * or whose time to live has ended. Outcomes have no effect, but the events of a rollback come
+ * again.
+ */
+final class TopicFeed extends CursorFeed {
+  /** The most pages without a wanted event that one read passes. */
+  private static final int EMPTY_PAGES = 4;
+
+  private final TopicAddress topic;
+
+  /** Null for all events. */
+  private final Selector selector;
+
+  /** The next attempt of each event that comes again, by its position. */
+  private final NavigableMap<Long, Integer> repeated = new TreeMap<>();
+
+  TopicFeed(Feeds.Services services, TopicEntry entry, Selector selector) {
+    super(services, entry.resource(), services.events().lastPosition(entry));
+    this.selector = selector;
+    this.topic = entry.address();
+  }
+
+  @Override
+  public Address address() {
+    return topic;
+  }
+
+  @Override
+  public Capability capability() {
+    return Capability.TOPIC_READ;
+  }
+
+  @Override
+  public CompletionStage<List<Outgoing>> next(Caller caller, Demand demand) {
+    if (repeated.isEmpty()) {
+      return super.next(caller, demand);
+    }
+    long first = repeated.firstKey();
+    return read(caller, first - 1, demand)
+        .thenCompose(
+            page -> {
+              List<Outgoing> again =
+                  page.messages().stream()
+                      .filter(event -> repeated.containsKey(event.position()))
+                      .toList();
+              // The first event of a page that needs more memory is still to come.
+              repeated
+                  .subMap(first, true, Math.max(first, page.position()), page.neededMemory() == 0)
+                  .clear();
+              return again.isEmpty()
+                  ? CompletableFuture.completedStage(page)
+                      .thenComposeAsync(
+                          same -> next(caller, demand), demand.client().executor(Runnable::run))
+                  : CompletableFuture.completedStage(again);
+            });
+  }
+
+  @Override
+  public void rewind(Outgoing event) {
+    repeat(event.position(), event.attempt());
+  }
+
+  @Override
+  public void repeat(long position, int attempt) {
+    if (attempt <= JmsPolicies.ATTEMPTS) {
+      repeated.put(position, attempt);
+      wake();
+    }
+  }
+
+  /**
+   * After a page without a wanted event, reads full pages. The link rewinds what is beyond its
+   * credit.
+   */
+  @Override
+  Page read(Caller caller, long after, int limit, int memory) {
+    Page page = readOnce(caller, after, limit, memory);
+    for (int i = 0;
+        i < EMPTY_PAGES && !page.hasMessages() && page.hasMore() && page.neededMemory() == 0;
+        i++) {
+      page = readOnce(caller, page.position(), ReceiveRequest.MAX_MESSAGES, memory);
+    }
+    return page;
+  }
+
+  private Page readOnce(Caller caller, long after, int limit, int memory) {
+    TopicEntry entry = services.topics().requireReader(caller, topic);
+    requireSame(entry.id());
+    AtomicInteger needed = new AtomicInteger();
+    EventPage page =
+        services
+            .events()
+            .pageIf(
+                entry,
+                new EventQuery(after, null, null, null, limit, null),
+                PAGE_BYTES,
+                bytes -> {
+                  needed.set(LargeMessages.isLarge(bytes) && bytes > memory ? bytes : 0);
+                  return needed.get() == 0;
+                });
+    Instant now = services.clock().instant();
+    List<Outgoing> events =
+        services.topics().shownTo(caller, entry, page.events()).stream()
+            .filter(this::selects)
+            .map(
+                event ->
+                    Outgoing.of(event, now)
+                        .attempt(repeated.getOrDefault(event.position(), 1))
+                        .build(
+                            Outgoing.content(event),
+                            Long.toString(event.position()),
+                            event.position()))
+            .filter(event -> !event.isExpired(now))
+            .toList();
+    return new Page(events, page.position(), page.hasMore(), page.lastPosition() + 1, needed.get());
+  }
+
+  /** The event is as the caller gets it, so it has no header that is hidden from the caller. */
+  private boolean selects(PublishedEvent event) {
+    return selector == null
+        || selector.matches(
+            new MessageFields(
+                MessageHead.of(event.headers(), event.amqp()),
+                MessageFields.OfRow.ofEvent(
+                    event.eventId(), event.publishedAt(), event.type(), event.key()),
+                Protection.NONE));
+  }
+
+  @Override
+  public CompletionStage<List<? extends Decision<?>>> settle(
+      Caller caller, Settlement how, List<DeliverySettlement> deliveries) {
+    return withoutEffect(deliveries);
+  }
+}

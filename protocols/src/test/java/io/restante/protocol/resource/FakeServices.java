@@ -1,0 +1,115 @@
+package io.restante.protocol.resource;
+
+import io.restante.access.Caller;
+import io.restante.amqp.ManualThreads;
+import io.restante.error.NotFoundException;
+import io.restante.error.ValidationFailedException;
+import io.restante.identifier.Address;
+import io.restante.pipeline.Decision;
+import io.restante.queue.QueueAddress;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+
+/** The services behind the endpoint, in memory. They have only queues. */
+public final class FakeServices {
+  private final ManualThreads threads;
+  private final Commands commands;
+  private final Map<Address, FakeQueue> queues = new LinkedHashMap<>();
+
+  public FakeServices(ManualThreads threads, Commands commands) {
+    this.threads = threads;
+    this.commands = commands;
+  }
+
+  /** Returns a queue, and creates it if it is new. */
+  public FakeQueue queue(String name) {
+    QueueAddress address = new QueueAddress("main", name);
+    return queues.computeIfAbsent(address, same -> new FakeQueue(address, threads, commands));
+  }
+
+  /** Returns how many messages of all queues have a state. */
+  public int count(String state) {
+    return queues.values().stream().mapToInt(queue -> queue.count(state)).sum();
+  }
+
+  public Targets targets() {
+    return new Targets() {
+      @Override
+      public void require(Caller caller, Address target) {
+        find(target);
+      }
+
+      @Override
+      public boolean allows(Caller caller, Address target) {
+        return queues.get(target).isGranted();
+      }
+
+      @Override
+      public int largest(Address target) {
+        return find(target).payloadLimit();
+      }
+
+      @Override
+      public CompletionStage<List<? extends Decision<?>>> send(Caller caller, List<Item> items) {
+        return commands.run(
+            Commands.Kind.SEND,
+            () -> items.stream().map(item -> Decision.from(() -> store(item))).toList());
+      }
+
+      @Override
+      public CompletionStage<Void> commit(
+          Caller caller, byte[] id, List<Acknowledgement> acks, List<Item> items) {
+        List<Item> sent = List.copyOf(items);
+        return commands
+            .run(Commands.Kind.COMMIT, () -> applyAllOrNothing(id, acks, sent))
+            .thenAccept(stored -> {});
+      }
+    };
+  }
+
+  public Feeds feeds() {
+    return new Feeds() {
+      @Override
+      public Feed open(Caller caller, FeedRequest request) {
+        return find(request.source()).feed(request.showsTokens());
+      }
+
+      @Override
+      public boolean allows(Caller caller, Feed feed) {
+        return queues.get(feed.address()).isGranted();
+      }
+
+      @Override
+      public void require(Caller caller, Feed feed) {
+        find(feed.address());
+      }
+    };
+  }
+
+  private List<String> applyAllOrNothing(
+      byte[] transaction, List<Targets.Acknowledgement> acks, List<Item> items) {
+    List<Runnable> prepared =
+        acks.stream().map(ack -> find(ack.source()).prepareAck(ack.token(), transaction)).toList();
+    items.forEach(this::requireStorable);
+    prepared.forEach(Runnable::run);
+    return items.stream().map(this::store).toList();
+  }
+
+  private String store(Item item) {
+    return requireStorable(item).enqueue(item.message());
+  }
+
+  private FakeQueue requireStorable(Item item) {
+    if (item.isExpired(threads.now())) {
+      throw new ValidationFailedException("expiresAt", "must be in the future");
+    }
+    return find(item.target());
+  }
+
+  private FakeQueue find(Address address) {
+    return Optional.ofNullable(queues.get(address)).orElseThrow(NotFoundException::new).require();
+  }
+}
