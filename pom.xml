@@ -955,6 +955,29 @@
                   </parameter>
                 </configuration>
               </execution>
+              <!-- The module of the server and the EAR may be of different releases. -->
+              <execution>
+                <id>915ec8f3-spi</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>cmp</goal>
+                </goals>
+                <configuration>
+                  <oldVersion>
+                    <file>
+                      <path>${restante.baselines}/915ec8f3/jars/${project.artifactId}.jar</path>
+                    </file>
+                  </oldVersion>
+                  <parameter>
+                    <includeModules>
+                      <includeModule>restante-adapter</includeModule>
+                    </includeModules>
+                    <includes>
+                      <include>io.restante.jms.spi</include>
+                    </includes>
+                  </parameter>
+                </configuration>
+              </execution>
             </executions>
           </plugin>
         </plugins>

@@ -1,6 +1,5 @@
 package io.restante.database;
 
-import io.restante.database.migration.PausingDataSource;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;

@@ -96,6 +96,10 @@ class ArchitectureTest {
   static final ArchRule webFeaturesAreFreeOfCycles =
       slices().matching("io.restante.web.(*)..").should().beFreeOfCycles();
 
+  @ArchTest
+  static final ArchRule subpackagesAreFreeOfCycles =
+      slices().matching("io.restante.(**)").should().beFreeOfCycles();
+
   /** Each of these classes can be read without those that call it. */
   @ArchTest
   static final ArchRule classesOfAReceiveAreFreeOfCycles =

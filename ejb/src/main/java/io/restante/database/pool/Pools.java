@@ -1,6 +1,5 @@
 package io.restante.database.pool;
 
-import io.restante.database.DriverOptions;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -170,6 +170,12 @@ public class QueueCommands {
     return new ReceiveCommand(entry, caller.principalId(), request, waits, hidden);
   }
 
+  /** Returns a command that settles one delivery. */
+  public ItemsCommand<MessageState> settle(
+      Caller caller, QueueAddress queue, Settlement settlement, DeliverySettlement delivery) {
+    return settle(caller, queue, settlement, List.of(Decision.of(delivery)), Optional.empty());
+  }
+
   SettleCommand settle(
       Caller caller,
       QueueAddress address,

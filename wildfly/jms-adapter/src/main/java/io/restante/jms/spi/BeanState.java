@@ -19,4 +19,18 @@ public record BeanState(
     int slotsInUse,
     String lastError,
     Instant lastErrorAt,
-    int stuckDeliveries) {}
+    int stuckDeliveries) {
+
+  /** The constructor of {@code 915ec8f3}. */
+  public BeanState(
+      String application,
+      String bean,
+      Place place,
+      String source,
+      int slots,
+      int slotsInUse,
+      String lastError,
+      Instant lastErrorAt) {
+    this(application, bean, place, source, slots, slotsInUse, lastError, lastErrorAt, 0);
+  }
+}

@@ -1,4 +1,4 @@
-package io.restante.queue.service;
+package io.restante.queue.bean;
 
 import com.github.f4b6a3.uuid.UuidCreator;
 import io.restante.access.Caller;
@@ -26,6 +26,8 @@ import io.restante.queue.administration.QueueAdministration;
 import io.restante.queue.commit.QueuesAtCommit;
 import io.restante.queue.intake.AtCommit;
 import io.restante.queue.selection.SelectedReceives;
+import io.restante.queue.service.QueueCommands;
+import io.restante.queue.service.ReceiveCommand;
 import jakarta.annotation.Resource;
 import jakarta.ejb.SessionContext;
 import jakarta.ejb.Stateless;
@@ -34,7 +36,6 @@ import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
 import jakarta.interceptor.Interceptors;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -57,7 +58,7 @@ public class QueuesBean implements Queues {
   @Override
   public EnqueueReceipt enqueue(Caller caller, OutgoingMessage message) {
     JsonText.requirePayload(message.payload(), message.amqp());
-    return only(run(commands.enqueue(caller, List.of(Decision.of(message)), Optional.empty())));
+    return only(run(commands.enqueue(caller, List.of(Decision.of(message)))));
   }
 
   @Override
@@ -104,10 +105,7 @@ public class QueuesBean implements Queues {
   @Override
   public MessageState settle(
       Caller caller, QueueAddress queue, Settlement settlement, DeliverySettlement delivery) {
-    return only(
-        run(
-            commands.settle(
-                caller, queue, settlement, List.of(Decision.of(delivery)), Optional.empty())));
+    return only(run(commands.settle(caller, queue, settlement, delivery)));
   }
 
   @Override

@@ -1,4 +1,4 @@
-package io.restante.database;
+package io.restante.database.pool;
 
 import io.restante.config.ConfigurationException;
 import java.sql.Connection;

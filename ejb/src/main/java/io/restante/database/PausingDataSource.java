@@ -1,6 +1,5 @@
-package io.restante.database.migration;
+package io.restante.database;
 
-import io.restante.database.DatabaseErrors;
 import io.restante.time.Deadline;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -23,7 +22,7 @@ import javax.sql.DataSource;
  * locks all tables of the schema, which is an ordinary wait. A {@code CREATE TABLE} aborts nothing.
  * If the node dies, the server releases the locks.
  */
-public final class PausingDataSource {
+final class PausingDataSource {
   private static final Pattern ALTER = Pattern.compile("(?im)^\\s*ALTER\\s+TABLE\\b");
 
   /** A transaction that needs two of the tables can make the attempt a deadlock. */
