@@ -18,6 +18,12 @@
   </properties>
 
   <dependencies>
+    <!-- It has the SQL for the table of decisions. -->
+    <dependency>
+      <groupId>io.restante</groupId>
+      <artifactId>restante-db</artifactId>
+      <scope>runtime</scope>
+    </dependency>
     <dependency>
       <groupId>io.restante</groupId>
       <artifactId>restante-client</artifactId>
@@ -42,6 +48,10 @@
     <dependency>
       <groupId>jakarta.platform</groupId>
       <artifactId>jakarta.jakartaee-api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.postgresql</groupId>
+      <artifactId>postgresql</artifactId>
     </dependency>
     <dependency>
       <groupId>org.mariadb.jdbc</groupId>

@@ -19,7 +19,6 @@ final class PeerComparison {
       List.of(
           new Named("step.slots16", "bean: receive, write a row, send; 16 at a time"),
           new Named("step.slots1", "the same, one at a time"),
-          new Named("step.topics", "the same between topics, 16 at a time"),
           new Named("amqp.step.clients1", "one client that waits for each answer"),
           new Named("amqp.step.clients64", "64 such clients"),
           new Named("amqp.longStream", "a stream with 256 messages in flight"),
@@ -38,8 +37,7 @@ final class PeerComparison {
   /** Measures all cases, and writes {@code comparison.md} and {@code comparison.svg}. */
   static void run(BenchForm form, Costs costs, Path directory) throws IOException {
     Figures figures = costs.figures();
-    new StepBench(form, costs.servers(), figures)
-        .run(directory, List.of("slots16", "slots1", "topics"));
+    new StepBench(form, costs.servers(), figures).run(directory, List.of("slots16", "slots1"));
     AmqpBench.run(
         form,
         costs,

@@ -62,6 +62,7 @@ public final class Servers implements AutoCloseable {
             .fresh()
             .bufferPool("4G")
             .redoLog("96M")
+            .statement("GRANT ALL ON shop.* TO restante@127.0.0.1")
             .start();
     server = start("node1", "wildfly", amqpPort);
   }
@@ -184,7 +185,7 @@ public final class Servers implements AutoCloseable {
     return server;
   }
 
-  EmbeddedMariaDb database() {
+  public EmbeddedMariaDb database() {
     return database;
   }
 

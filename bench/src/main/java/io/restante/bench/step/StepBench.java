@@ -8,22 +8,32 @@ import io.restante.bench.Load;
 import io.restante.bench.Servers;
 import io.restante.bench.WarmUp;
 import io.restante.bench.step.StepSystem.Case;
+import io.restante.server.postgres.SystemPostgres;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.qpid.jms.JmsConnectionFactory;
 
 /** Measures the steps of a message-driven bean on Restante, and on Artemis with XA. */
 public final class StepBench {
   private static final List<Case> CASES =
-      List.of(
-          new Case("slots16", "sixteen", 0, 2),
-          new Case("slots16Work10", "sixteen", 10, 1.5),
-          new Case("slots1", "one", 0, 3),
-          new Case("topics", "events", 0, 0));
+      Stream.concat(
+              Stream.of(
+                  new Case("slots16", "restante", "sixteen", 0, 2),
+                  new Case("slots16Work10", "restante", "sixteen", 10, 1.5),
+                  new Case("slots1", "restante", "one", 0, 3),
+                  new Case("topics", "restante", "events", 0, 1.3)),
+              StepDatabases.UNITS.stream()
+                  .skip(1)
+                  .filter(unit -> SystemPostgres.isInstalled() || !unit.startsWith("postgres"))
+                  .flatMap(StepBench::casesOf))
+          .toList();
 
   /** The steps of a second, until a round has shown the rate. */
   private static final double FIRST_RATE = 100;
@@ -50,8 +60,16 @@ public final class StepBench {
 
   public void run(Path directory, List<String> names) {
     List<Case> cases = cases(names);
+    try (StepDatabases databases =
+        new StepDatabases(
+            servers.database(), cases.stream().map(Case::unit).collect(Collectors.toSet()))) {
+      run(directory, cases, databases);
+    }
+  }
+
+  private void run(Path directory, List<Case> cases, StepDatabases databases) {
     if (!form.systems(List.of("restante", "artemis")).contains("artemis")) {
-      measure(cases, List.of(restante(servers, THIS_BUILD)));
+      measure(cases, List.of(restante(servers, databases, THIS_BUILD)));
       return;
     }
     try (ArtemisServer artemis = ArtemisServer.withXa(directory.resolve("artemis-xa"), servers)) {
@@ -59,37 +77,54 @@ public final class StepBench {
       cpuOfPeer = () -> artemis.cpu().plus(servers.cpu().database());
       StepSystem peer =
           new StepSystem(
-              artemis.wildFly(), artemis.connections(PREFETCH << 10, false), StepSystem.ARTEMIS);
+              artemis.wildFly(),
+              databases,
+              artemis.connections(PREFETCH << 10, false),
+              StepSystem.ARTEMIS);
       figures.note(
           "journal of Artemis",
           artemis.hasAio() ? "AIO" : "NIO, which is slower. Install libaio1.");
-      measure(cases, List.of(restante(servers, THIS_BUILD), peer));
+      measure(cases, List.of(restante(servers, databases, THIS_BUILD), peer));
     }
     cases.forEach(this::compare);
   }
 
-  /** Measures an earlier build in the place of Artemis. */
+  /** Measures an earlier build in the place of Artemis, in the cases on {@code RestanteDS}. */
   public void runBeside(Servers earlier, List<String> names) {
     cpuOfPeer = () -> earlier.cpu().server().plus(earlier.cpu().database());
-    measure(cases(names), List.of(restante(servers, THIS_BUILD), restante(earlier, "earlier")));
-    for (String name : names) {
-      String figure = "step." + name;
+    List<Case> cases =
+        cases(names).stream().filter(load -> load.unit().equals("restante")).toList();
+    try (StepDatabases none = new StepDatabases(servers.database(), Set.of())) {
+      measure(
+          cases, List.of(restante(servers, none, THIS_BUILD), restante(earlier, none, "earlier")));
+    }
+    for (Case load : cases) {
+      String figure = "step." + load.name();
       figures.ratio(figure + ".vsEarlier", figure + ".restante", figure + ".earlier");
     }
+  }
+
+  /** An XA datasource has no goal. */
+  private static Stream<Case> casesOf(String unit) {
+    boolean isXa = unit.endsWith("Xa");
+    return Stream.of(
+        new Case(unit + "16", unit, "sixteen", 0, isXa ? 0 : 1.3),
+        new Case(unit + "1", unit, "one", 0, isXa ? 0 : 1),
+        new Case(unit + "Topics", unit, "events", 0, isXa ? 0 : 1.3));
   }
 
   private static List<Case> cases(List<String> names) {
     return CASES.stream().filter(load -> names.contains(load.name())).toList();
   }
 
-  private static StepSystem restante(Servers servers, String name) {
+  private static StepSystem restante(Servers servers, StepDatabases databases, String name) {
     JmsConnectionFactory clients =
         new JmsConnectionFactory(
             "bench",
             servers.token(),
             "amqp://127.0.0.1:%d?jms.prefetchPolicy.all=%d"
                 .formatted(servers.amqpPort(), PREFETCH));
-    return new StepSystem(servers.wildFly(), clients, name);
+    return new StepSystem(servers.wildFly(), databases, clients, name);
   }
 
   private void measure(List<Case> cases, List<StepSystem> systems) {

@@ -33,18 +33,20 @@ final class StepSystem {
   /**
    * A load.
    *
+   * @param unit one of {@link StepDatabases#UNITS}
    * @param source the destination of its bean
    * @param workMillis how long a step waits after its send
    * @param goal the least ratio to Artemis, or 0 if it has none
    */
-  record Case(String name, String source, int workMillis, double goal) {
+  record Case(String name, String unit, String source, int workMillis, double goal) {
     boolean usesTopics() {
       return source.equals("events");
     }
   }
 
-  StepSystem(WildFlyServer server, ConnectionFactory clients, String name) {
-    this.application = StepArchive.deployOn(server);
+  StepSystem(
+      WildFlyServer server, StepDatabases databases, ConnectionFactory clients, String name) {
+    this.application = StepArchive.deployOn(server, databases, name.equals(ARTEMIS));
     this.clients = clients;
     this.name = name;
     this.isArtemis = name.equals(ARTEMIS);
@@ -65,8 +67,8 @@ final class StepSystem {
   /** Sends the messages of a round. Returns the id of the last row so far. */
   long prepare(Case load, int steps) {
     return call(
-        "prepare?source=%s&steps=%d&work=%d&bytes=%d"
-            .formatted(load.source(), steps, load.workMillis(), BODY_BYTES));
+        "prepare?unit=%s&source=%s&steps=%d&work=%d&bytes=%d"
+            .formatted(load.unit(), load.source(), steps, load.workMillis(), BODY_BYTES));
   }
 
   /** Runs the prepared round. */
@@ -83,7 +85,7 @@ final class StepSystem {
         replies++;
       }
     }
-    long rows = call("rows?after=" + lastRow);
+    long rows = call("rows?unit=" + load.unit() + "&after=" + lastRow);
     if (replies != steps || rows != steps) {
       throw new IllegalStateException(
           "%d steps have left %d rows and %d replies.".formatted(steps, rows, replies));

@@ -13,14 +13,16 @@ final class Round {
   private final CountDownLatch started = new CountDownLatch(1);
   private final CountDownLatch left;
   private final long workNanos;
+  private final String unit;
 
-  private Round(int steps, int workMillis) {
+  private Round(String unit, int steps, int workMillis) {
+    this.unit = unit;
     this.left = new CountDownLatch(steps);
     this.workNanos = TimeUnit.MILLISECONDS.toNanos(workMillis);
   }
 
-  static void prepare(int steps, int workMillis) {
-    current = new Round(steps, workMillis);
+  static void prepare(String unit, int steps, int workMillis) {
+    current = new Round(unit, steps, workMillis);
   }
 
   static Round current() {
@@ -31,6 +33,10 @@ final class Round {
   void run() {
     started.countDown();
     await(left);
+  }
+
+  String unit() {
+    return unit;
   }
 
   void awaitStart() {

@@ -5,8 +5,6 @@ import jakarta.inject.Inject;
 import jakarta.jms.Destination;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSDestinationDefinition;
-import jakarta.persistence.EntityManager;
-import jakarta.persistence.PersistenceContext;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.annotation.WebServlet;
 import jakarta.servlet.http.HttpServlet;
@@ -48,7 +46,7 @@ public class RoundServlet extends HttpServlet {
   private static final long serialVersionUID = 1L;
   private static final int IN_A_TRANSACTION = 100;
 
-  @PersistenceContext private transient EntityManager entities;
+  @Inject private transient Units units;
   @Inject private transient JMSContext jms;
   @Resource private transient UserTransaction transaction;
 
@@ -72,7 +70,9 @@ public class RoundServlet extends HttpServlet {
           case "/prepare" -> prepare(request);
           case "/run" -> run();
           case "/create" -> createTopic();
-          case "/rows" -> rowsAfter(Long.parseLong(request.getParameter("after")));
+          case "/rows" ->
+              rowsAfter(
+                  request.getParameter("unit"), Long.parseLong(request.getParameter("after")));
           default -> throw new ServletException("The path is unknown.");
         };
     response.getWriter().print(answer);
@@ -87,7 +87,8 @@ public class RoundServlet extends HttpServlet {
   /** Sends the messages of a round. Returns the id of the last row so far. */
   private long prepare(HttpServletRequest request) throws ServletException {
     int steps = Integer.parseInt(request.getParameter("steps"));
-    Round.prepare(steps, Integer.parseInt(request.getParameter("work")));
+    Round.prepare(
+        request.getParameter("unit"), steps, Integer.parseInt(request.getParameter("work")));
     Destination source =
         Map.of("sixteen", sixteen, "one", one, "events", events)
             .get(request.getParameter("source"));
@@ -96,7 +97,8 @@ public class RoundServlet extends HttpServlet {
     for (int left = steps; left > 0; left -= IN_A_TRANSACTION) {
       send(source, body, Math.min(left, IN_A_TRANSACTION));
     }
-    return entities
+    return units
+        .named(request.getParameter("unit"))
         .createQuery("select coalesce(max(r.id), 0L) from StepRow r", Long.class)
         .getSingleResult();
   }
@@ -124,8 +126,9 @@ public class RoundServlet extends HttpServlet {
     return System.nanoTime() - start;
   }
 
-  private long rowsAfter(long id) {
-    return entities
+  private long rowsAfter(String unit, long id) {
+    return units
+        .named(unit)
         .createQuery("select count(r) from StepRow r where r.id > :id", Long.class)
         .setParameter("id", id)
         .getSingleResult();

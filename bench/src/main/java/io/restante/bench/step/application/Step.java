@@ -6,12 +6,10 @@ import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
-import jakarta.persistence.EntityManager;
-import jakarta.persistence.PersistenceContext;
 
 /** Takes a message, writes a row and sends a message, in one transaction. */
 public abstract class Step implements MessageListener {
-  @PersistenceContext private EntityManager entities;
+  @Inject private Units units;
   @Inject private JMSContext jms;
 
   abstract Destination replies();
@@ -21,7 +19,7 @@ public abstract class Step implements MessageListener {
     Round round = Round.current();
     round.awaitStart();
     try {
-      entities.persist(new StepRow(message.getJMSMessageID()));
+      units.named(round.unit()).persist(new StepRow(message.getJMSMessageID()));
       jms.createProducer().send(replies(), message.getBody(byte[].class));
     } catch (JMSException e) {
       throw new IllegalStateException(e);

@@ -1,0 +1,2 @@
+/** PostgreSQL as the database of an application, for the tests and the benchmark. */
+package io.restante.server.postgres;
