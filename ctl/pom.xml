@@ -18,6 +18,12 @@
   </properties>
 
   <dependencies>
+    <!-- It has the SQL for the table of decisions. -->
+    <dependency>
+      <groupId>io.restante</groupId>
+      <artifactId>restante-db</artifactId>
+      <scope>runtime</scope>
+    </dependency>
     <dependency>
       <groupId>io.restante</groupId>
       <artifactId>restante-client</artifactId>

@@ -221,6 +221,7 @@ CREATE TABLE `mailbox` (
   `max_pending_count_per_sender` bigint(20) DEFAULT NULL,
   `max_pending_bytes_per_sender` bigint(20) DEFAULT NULL,
   `expired_count` bigint(20) NOT NULL DEFAULT 0,
+  `prepared` text CHARACTER SET ascii COLLATE ascii_nopad_bin DEFAULT NULL,
   PRIMARY KEY (`id`),
   UNIQUE KEY `mailbox_name` (`domain_id`,`name`),
   UNIQUE KEY `mailbox_opaque_id` (`opaque_id`),
@@ -306,6 +307,24 @@ CREATE TABLE `outbox` (
   CONSTRAINT `outbox_attempts` CHECK (`attempts` >= 0),
   CONSTRAINT `outbox_coalesce` CHECK (`coalesce_key` is null or `state` = 'PENDING' and `lease_until` is null),
   CONSTRAINT `outbox_generation` CHECK (`generation` >= 0)
+) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
+
+CREATE TABLE `prepared_part` (
+  `millis` bigint(20) NOT NULL,
+  `nonce` bigint(20) NOT NULL,
+  `part` int(11) NOT NULL,
+  `origin` text DEFAULT NULL,
+  `restored` tinyint(1) NOT NULL DEFAULT 0,
+  `kind` varchar(16) CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,
+  `resource_id` bigint(20) NOT NULL,
+  `pinned` bigint(20) DEFAULT NULL,
+  `item_id` varchar(255) CHARACTER SET ascii COLLATE ascii_nopad_bin DEFAULT NULL,
+  `body_bytes` int(11) NOT NULL,
+  `facts` text NOT NULL,
+  `purpose` text DEFAULT NULL,
+  `encryption_key` int(10) unsigned DEFAULT NULL,
+  `body` mediumblob DEFAULT NULL,
+  PRIMARY KEY (`millis`,`nonce`,`part`)
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
 
 CREATE TABLE `principal` (
@@ -466,6 +485,7 @@ CREATE TABLE `queue_counter` (
   `turns` varchar(500) CHARACTER SET ascii COLLATE ascii_nopad_bin DEFAULT NULL,
   `rate_until` bigint(20) DEFAULT NULL,
   `has_gate` tinyint(1) NOT NULL DEFAULT 0,
+  `prepared` text CHARACTER SET ascii COLLATE ascii_nopad_bin DEFAULT NULL,
   PRIMARY KEY (`queue_id`),
   KEY `queue_counter_inconsistent_since` (`inconsistent_since`),
   CONSTRAINT `queue_counter_queue` FOREIGN KEY (`queue_id`) REFERENCES `queue` (`id`) ON DELETE CASCADE,
@@ -640,6 +660,14 @@ CREATE TABLE `record` (
   PRIMARY KEY (`collection_id`,`record_key`),
   KEY `record_expiry` (`collection_id`,`expires_at`),
   CONSTRAINT `record_counts` CHECK (`revision` >= 1 and `value_bytes` >= 1)
+) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
+
+CREATE TABLE `restante_decision` (
+  `id` varchar(36) CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,
+  `installation` varchar(36) CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,
+  `outcome` varchar(9) CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,
+  `probes` int(11) NOT NULL,
+  PRIMARY KEY (`id`)
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
 
 CREATE TABLE `retention_change` (
@@ -949,6 +977,7 @@ CREATE TABLE `topic_counter` (
   `bodies_from` bigint(20) NOT NULL,
   `events_from` bigint(20) NOT NULL,
   `inconsistent_since` datetime(3) DEFAULT NULL,
+  `prepared` text CHARACTER SET ascii COLLATE ascii_nopad_bin DEFAULT NULL,
   PRIMARY KEY (`topic_id`),
   KEY `topic_counter_inconsistent_since` (`inconsistent_since`),
   CONSTRAINT `topic_counter_sound` CHECK (`first_position` between 1 and `next_position` and `removed_events` between 0 and `total_events` and `removed_bytes` between 0 and `total_bytes` and `latest_events` >= 0 and `latest_bytes` >= 0)

@@ -121,6 +121,13 @@ groups:
           summary: "{{ $value }} resources take no writes until their counters are repaired."
           description: POST /admin/check lists them.
           runbook: maintenance.md#checking-and-repairing
+      - alert: RestanteCommitsInDoubt
+        expr: max by (job) (restante_commits_in_doubt) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $value }} commits of applications hold their messages, because their outcome is unknown."
+          description: GET /admin/commits names their datasources.
+          runbook: commits-in-doubt.md
       - alert: RestanteOutboxDead
         expr: max by (job, type) (restante_outbox_events{state="DEAD"}) > 0
         for: 5m

@@ -1,14 +1,13 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <persistence xmlns="https://jakarta.ee/xml/ns/persistence" version="3.0">
   <persistence-unit name="shop">
-    <!-- With Restante's datasource, rows and messages share one connection, and so one commit. -->
-    <jta-data-source>java:jboss/datasources/RestanteDS</jta-data-source>
+    <!-- The application's own datasource, without XA: see WEB-INF/example-ds.xml. -->
+    <jta-data-source>java:jboss/datasources/BookingsDS</jta-data-source>
     <properties>
-      <!-- The tables of an application have their own schema. -->
-      <property name="hibernate.default_catalog" value="shop"/>
-      <!-- For the example, Hibernate creates the schema and the table. -->
-      <property name="hibernate.hbm2ddl.auto" value="update"/>
-      <property name="hibernate.hbm2ddl.create_namespaces" value="true"/>
+      <property name="jakarta.persistence.schema-generation.database.action" value="create"/>
+      <property name="jakarta.persistence.schema-generation.create-source" value="script"/>
+      <property name="jakarta.persistence.schema-generation.create-script-source" value="META-INF/schema.sql"/>
+      <property name="hibernate.hbm2ddl.import_files_sql_extractor" value="multi-line"/>
     </properties>
   </persistence-unit>
 </persistence>

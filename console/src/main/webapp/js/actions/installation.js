@@ -92,3 +92,27 @@ export function closeConnection({ connectionId, principalId, address, container,
     call: () => ({ method: "DELETE", path: `/admin/amqp/connections/${encodeURIComponent(connectionId)}` }),
   };
 }
+
+/**
+ * @param {Item} commit
+ * @param {"finish" | "abort"} how
+ * @returns {Action}
+ */
+export function endCommit({ id, datasource }, how) {
+  const finishes = how === "finish";
+  return {
+    label: finishes ? T.finish : T.abort,
+    title: finishes ? T.finishCommit : T.abortCommit,
+    danger: true,
+    describe: () => html`
+      <p>${finishes ? T.finishCommitMeans : T.abortCommitMeans}</p>
+      <${Facts}
+        of=${[
+          [T.id, id],
+          [T.datasource, html`<${UserText} text=${datasource} />`],
+        ]}
+      />
+    `,
+    call: () => ({ method: "POST", path: `/admin/commits/${encodeURIComponent(id)}/${how}` }),
+  };
+}

@@ -69,7 +69,11 @@ const REASONS = {
   NODE: {
     tone: "bad",
     label: T.node,
-    explain: ({ code }) => (code === "SILENT" ? T.nodeSilent : fill(T.checkFails, { check: code })),
+    explain: ({ code, count }) => {
+      if (code === "COMMITS_IN_DOUBT") return fill(T.commitsAreInDoubt, { count });
+      if (code === "TWO_PHASES") return T.twoPhases;
+      return code === "SILENT" ? T.nodeSilent : fill(T.checkFails, { check: code });
+    },
   },
 };
 

@@ -1,4 +1,4 @@
-import { closeConnection, pauseDispatch } from "../actions/installation.js";
+import { closeConnection, endCommit, pauseDispatch } from "../actions/installation.js";
 import { State, stateText } from "../components/badge.js";
 import { DeadOutboxEvents } from "../components/dead-outbox-events.js";
 import { Who } from "../components/links.js";
@@ -64,8 +64,20 @@ const BEAN_COLUMNS = [
   { label: T.source, cell: (bean) => bean.source?.replace("/domains/", "") ?? NONE },
   { label: T.slotsInUse, cell: (bean) => `${bean.slotsInUse} / ${bean.slots}` },
   { label: T.stuckDeliveries, cell: (bean) => String(bean.stuckDeliveries ?? 0) },
+  textColumn(T.lastCommit, "lastCommit"),
   { ...textColumn(T.lastError, "lastError"), style: "wide" },
   timeColumn(T.timeOfError, "lastErrorAt"),
+];
+
+/** @type {Column[]} */
+const COMMIT_COLUMNS = [
+  timeColumn(T.prepared, "preparedAt"),
+  textColumn(T.datasource, "datasource"),
+  textColumn(T.node, "node"),
+  numberColumn(T.acknowledgements, "acknowledgements"),
+  numberColumn(T.sends, "sends"),
+  { ...textColumn(T.reason, "reason"), style: "wide" },
+  actionColumn((commit) => [endCommit(commit, "finish"), endCommit(commit, "abort")]),
 ];
 
 /** @type {Column[]} */
@@ -107,6 +119,7 @@ export function HealthPage() {
       <//>
       <${AmqpConnections} />
       <${Beans} />
+      <${CommitsInDoubt} />
       <${Panel} title=${T.outbox} note=${T.outboxIs}>
         <${Loaded} state=${useData("/admin/outbox", { every: SLOWLY / 2 })}>
           ${(/** @type {Item} */ { counts, dead }) => html`
@@ -173,6 +186,23 @@ function Beans() {
             keyOf=${(/** @type {Item} */ bean) => beans.indexOf(bean)}
             columns=${BEAN_COLUMNS}
             empty=${installed ? T.noBeans : T.noAdapter}
+          />`}
+      <//>
+    <//>
+  `;
+}
+
+function CommitsInDoubt() {
+  return html`
+    <${Panel} title=${T.commitsInDoubt}>
+      <${Loaded} state=${useData("/admin/commits", { every: SLOWLY / 2 })}>
+        ${(/** @type {Item} */ { commits }) =>
+          html`<${Table}
+            label=${T.commitsInDoubt}
+            rows=${commits}
+            keyOf=${(/** @type {Item} */ commit) => commit.id}
+            columns=${COMMIT_COLUMNS}
+            empty=${T.noCommitsInDoubt}
           />`}
       <//>
     <//>

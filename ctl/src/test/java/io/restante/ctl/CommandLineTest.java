@@ -19,6 +19,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The command line as far as it needs no server. */
 class CommandLineTest {
@@ -49,9 +50,20 @@ class CommandLineTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"mariadb", "mysql", "postgresql", "h2", "oracle", "sqlserver", "db2"})
+  void decisionTableIsPrintedWithoutAServer(String database) throws IOException {
+    assertThat(run("decision-table " + database)).isZero();
+
+    assertThat(out.toString(UTF_8))
+        .isEqualTo(
+            Files.readString(Path.of("../db/src/main/resources/db/decision", database + ".sql")));
+  }
+
   @Test
   void versionShowsTheCommitOfTheBuildWithoutAServer() throws IOException {
-    String commit = Files.readString(Path.of("../tools/build-info/target/classes/META-INF/restante-commit"));
+    String commit =
+        Files.readString(Path.of("../tools/build-info/target/classes/META-INF/restante-commit"));
 
     assertThat(run("version --client")).isZero();
 

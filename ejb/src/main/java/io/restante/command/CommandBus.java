@@ -64,8 +64,7 @@ public class CommandBus {
 
   /**
    * Calls a task with the next command of a resource, or after a time. The commands that the task
-   * runs share the transaction of that command. The task must not wait. It replaces an earlier task
-   * of the resource.
+   * runs share the transaction of that command. The task must not wait.
    */
   public void withNextCommand(ResourceId resource, Duration latest, Runnable task) {
     companions.attach(

@@ -12,6 +12,7 @@ import io.restante.notification.Arrivals;
 import io.restante.outbox.Outbox;
 import io.restante.pipeline.BatchTransaction;
 import io.restante.pipeline.Decision;
+import io.restante.prepared.PreparedStore;
 import io.restante.resource.ResourceId;
 import io.restante.resource.ResourceKind;
 import jakarta.annotation.Resource;
@@ -44,6 +45,7 @@ public class CommandTransaction {
   private final Map<ResourceKind, ParticipantFactory> factories = new EnumMap<>(ResourceKind.class);
 
   @Inject private IdempotencyStore idempotency;
+  @Inject private PreparedStore prepared;
   @Inject private Outbox outbox;
   @Inject private AuditTrail audit;
   @Inject private Arrivals arrivals;
@@ -103,7 +105,8 @@ public class CommandTransaction {
       bypass.beforeLocks().forEach(command -> JoinedCommands.join(commands, command));
     }
     if (commands.size() > 1) {
-      new UnitOfWork(factories, UnitOfWork.Run.WITH_CALLER).lock(resources(commands), true);
+      new UnitOfWork(factories, prepared, UnitOfWork.Run.WITH_CALLER)
+          .lock(resources(commands), true);
     }
     commands.forEach(this::runWithCaller);
     if (bypass != null) {
@@ -117,7 +120,7 @@ public class CommandTransaction {
 
   private UnitOfWork open(
       List<? extends Command<?>> commands, boolean waiting, UnitOfWork.Run run) {
-    UnitOfWork work = new UnitOfWork(factories, run);
+    UnitOfWork work = new UnitOfWork(factories, prepared, run);
     commands.forEach(command -> command.announce(work));
     work.lock(resources(commands), waiting);
     work.read(clock.instant());

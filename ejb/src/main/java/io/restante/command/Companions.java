@@ -10,6 +10,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * The commands that wait a moment for the next command of their resource, to share its transaction.
@@ -21,7 +22,7 @@ final class Companions {
   private final AtomicLongArray writes = new AtomicLongArray(4_096);
 
   private final Map<ResourceId, List<Runnable>> waiting = new ConcurrentHashMap<>();
-  private final Map<ResourceId, Runnable> attached = new ConcurrentHashMap<>();
+  private final Map<ResourceId, List<Runnable>> attached = new ConcurrentHashMap<>();
   private final Consumer<Runnable> together;
   private final Executor later;
 
@@ -52,22 +53,24 @@ final class Companions {
   }
 
   /**
-   * Runs a task with the next command of a resource, or when a timer fires. It replaces an earlier
-   * task of the resource.
+   * Runs a task with the next command of a resource, or when the timer of one of its tasks fires.
    */
   void attach(ResourceId resource, Runnable task, Executor timer) {
-    attached.put(resource, task);
+    attached.merge(
+        resource,
+        List.of(task),
+        (earlier, next) -> Stream.concat(earlier.stream(), next.stream()).toList());
     timer.execute(
         () -> {
-          if (attached.remove(resource, task)) {
-            task.run();
+          if (attached.getOrDefault(resource, List.of()).contains(task)) {
+            together.accept(() -> runAll(resource, List.of()));
           }
         });
   }
 
   private void runAll(ResourceId resource, List<Runnable> submissions) {
     submissions.forEach(Runnable::run);
-    Optional.ofNullable(attached.remove(resource)).ifPresent(Runnable::run);
+    Optional.ofNullable(attached.remove(resource)).ifPresent(tasks -> tasks.forEach(Runnable::run));
   }
 
   /** Submits a command of a consumer: now, or during a lull with the next command. */

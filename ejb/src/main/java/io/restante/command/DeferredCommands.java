@@ -13,6 +13,7 @@ import jakarta.transaction.Synchronization;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -50,6 +51,15 @@ public class DeferredCommands {
     return type.cast(batch.bypass);
   }
 
+  /** Returns the detour for the writes that are added now. The first call makes it. */
+  public <D extends Detour> D detour(Class<D> type, Supplier<D> first) {
+    Batch batch = batch();
+    if (batch.detour == null) {
+      batch.detour = first.get();
+    }
+    return type.cast(batch.detour);
+  }
+
   private Batch batch() {
     Batch batch = (Batch) registry.getResource(Batch.class);
     // A synchronization of the caller may add a command after the batch has run.
@@ -61,14 +71,18 @@ public class DeferredCommands {
     return batch;
   }
 
-  private void run(List<Command<?>> commands, Bypass bypass) {
+  private void run(List<Command<?>> commands, Bypass bypass, Detour detour) {
     try {
       transaction.runAllWithCaller(commands, bypass);
     } catch (RuntimeException failure) {
       if (DatabaseErrors.isOfSecondDatasource(failure)) {
         throw new RestanteException(
             ErrorCode.UNSUPPORTED_CAPABILITY,
-            "RestanteDS cannot join this transaction, probably because it has used a second datasource that is not XA. Let the application's tables use java:jboss/datasources/RestanteDS: see the guide \"Move from Artemis\".");
+            Optional.ofNullable(detour)
+                    .flatMap(Detour::obstacle)
+                    .orElse(
+                        "RestanteDS cannot join this transaction, probably because it has used a second datasource that is not XA. Let the application's tables use java:jboss/datasources/RestanteDS.")
+                + " See the guide \"Move from Artemis\".");
       }
       throw TransactionRetry.translate(failure);
     }
@@ -78,6 +92,7 @@ public class DeferredCommands {
     private final List<Command<?>> commands = new ArrayList<>();
     private final CallersConnection connection;
     private volatile Bypass bypass;
+    private Detour detour;
     private boolean isLast;
     private boolean begun;
     private boolean ended;
@@ -94,7 +109,10 @@ public class DeferredCommands {
     public void beforeCompletion() {
       if (isLast) {
         begun = true;
-        run(commands, bypass);
+        if (detour == null || !detour.take()) {
+          connection.noteLocks();
+          run(commands, bypass, detour);
+        }
       } else {
         isLast = true;
         registry.registerInterposedSynchronization(this);

@@ -2,6 +2,8 @@ package io.restante.command;
 
 import io.restante.audit.AuditEntry;
 import io.restante.outbox.OutboxIntent;
+import io.restante.prepared.PreparedRows;
+import io.restante.prepared.PreparedStore;
 import io.restante.resource.ResourceId;
 import io.restante.resource.ResourceKind;
 import java.time.Instant;
@@ -35,6 +37,7 @@ public final class UnitOfWork {
   private final Set<ResourceId> notified = new LinkedHashSet<>();
   private final List<Runnable> afterCommit = new ArrayList<>();
   private final Run run;
+  private final PreparedRows prepared;
   private Instant now;
 
   /** The transaction of a unit of work. */
@@ -47,7 +50,8 @@ public final class UnitOfWork {
     WITH_CALLER
   }
 
-  UnitOfWork(Map<ResourceKind, ParticipantFactory> factories, Run run) {
+  UnitOfWork(Map<ResourceKind, ParticipantFactory> factories, PreparedStore store, Run run) {
+    this.prepared = new PreparedRows(store);
     this.factories = factories;
     this.run = run;
   }
@@ -102,6 +106,10 @@ public final class UnitOfWork {
     mark.keep(notified);
     mark.keep(afterCommit);
     return mark;
+  }
+
+  public PreparedRows prepared() {
+    return prepared;
   }
 
   /** Returns the resources of one kind. */
@@ -195,6 +203,7 @@ public final class UnitOfWork {
   }
 
   void write() {
+    prepared.write();
     participants.values().forEach(Participant::write);
   }
 

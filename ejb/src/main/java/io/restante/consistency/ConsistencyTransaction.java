@@ -5,6 +5,8 @@ import io.restante.access.service.AccessControl;
 import io.restante.audit.AuditEntry;
 import io.restante.audit.AuditTrail;
 import io.restante.error.NotFoundException;
+import io.restante.prepared.PreparedCheck;
+import io.restante.prepared.PreparedStore;
 import io.restante.resource.NameRange;
 import io.restante.resource.ResourceKind;
 import jakarta.ejb.Stateless;
@@ -30,6 +32,8 @@ import java.util.Optional;
 @Stateless
 public class ConsistencyTransaction {
   @Inject @Any private Instance<SequencedResources> kinds;
+  @Inject private PreparedCheck reservations;
+  @Inject private PreparedStore prepared;
   @Inject private AccessControl access;
   @Inject private AuditTrail audit;
   @Inject private Clock clock;
@@ -83,6 +87,7 @@ public class ConsistencyTransaction {
     Comparison<F> found = resources.compare(id).orElseThrow(NotFoundException::new);
     F counters = found.rows().notBelow(found.counters());
     resources.repair(id, counters);
+    reservations.repair(resources.kind().resource(id));
     audit.record(
         AuditEntry.of(caller.principalId(), action)
             .in(domain)
@@ -105,6 +110,7 @@ public class ConsistencyTransaction {
     kinds.stream()
         .sorted(Comparator.comparing(SequencedResources::kind))
         .forEach(kind -> changed.put(kind.kind(), kind.skipSequences(skipped)));
+    prepared.markRestored();
     audit.record(
         AuditEntry.of(caller.principalId(), "database.restored").withDetail("skipped " + skipped));
     return changed;

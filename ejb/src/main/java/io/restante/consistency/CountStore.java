@@ -2,8 +2,10 @@ package io.restante.consistency;
 
 import io.restante.database.Row;
 import io.restante.database.Sql;
+import io.restante.prepared.PreparedCheck;
 import io.restante.resource.NameRange;
 import io.restante.resource.ResourceKind;
+import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 import java.sql.SQLException;
@@ -30,6 +32,7 @@ public abstract class CountStore<F extends ResourceTotals<F>> implements Sequenc
       "SELECT COUNT(*) FROM %s c WHERE c.inconsistent_since IS NOT NULL";
 
   @PersistenceContext protected EntityManager entities;
+  @Inject private PreparedCheck prepared;
 
   /**
    * The SQL of a kind.
@@ -75,7 +78,8 @@ public abstract class CountStore<F extends ResourceTotals<F>> implements Sequenc
 
   /** Compares a resource without a lock. */
   public Optional<Comparison<F>> compare(long id) {
-    return tables().comparison().list(entities, this::read, id).stream().findFirst();
+    int faults = prepared.isConsistent(kind().resource(id)) ? 0 : 1;
+    return tables().comparison().list(entities, row -> read(row, faults), id).stream().findFirst();
   }
 
   /** Marks a locked resource as inconsistent, so that it accepts no writes. */
@@ -88,14 +92,14 @@ public abstract class CountStore<F extends ResourceTotals<F>> implements Sequenc
     return new Sql(MARKED.formatted(tables().counters())).list(entities, Row::number).get(0);
   }
 
-  private Comparison<F> read(Row row) throws SQLException {
+  private Comparison<F> read(Row row, int faults) throws SQLException {
     return new Comparison<>(
         row.text(),
         row.text(),
         row.instant(),
         totals(row),
         totals(row),
-        row.number(),
+        row.number() + faults,
         row.number(),
         row.number(),
         row.number());

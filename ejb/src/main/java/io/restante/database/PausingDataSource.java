@@ -28,17 +28,21 @@ final class PausingDataSource {
   /** A transaction that needs two of the tables can make the attempt a deadlock. */
   private static final Duration ATTEMPTS = Duration.ofMinutes(1);
 
-  /** Flyway has locked the rows of its own table, on another connection. */
+  /**
+   * Flyway has locked the rows of its own table, on another connection. And a transaction that has
+   * written its decision waits for a batch, which would wait for this session.
+   */
   private static final String TABLES =
       """
       SELECT TABLE_NAME FROM information_schema.TABLES
       WHERE TABLE_SCHEMA = DATABASE() AND TABLE_TYPE = 'BASE TABLE'
-        AND TABLE_NAME <> 'flyway_schema_history'
+
+          AND TABLE_NAME NOT IN ('flyway_schema_history', 'restante_decision')
       """;
 
   private PausingDataSource() {}
 
-  public static DataSource of(DataSource plain) {
+  static DataSource of(DataSource plain) {
     return wrapped(DataSource.class, plain);
   }
 

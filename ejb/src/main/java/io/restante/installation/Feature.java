@@ -9,7 +9,10 @@ public enum Feature {
   EVENT_RANGES("event-ranges", 21),
 
   /** Transactions of applications mark messages and send to an intake, and lock no queue. */
-  QUEUE_INTAKE("queue-intake", 27);
+  QUEUE_INTAKE("queue-intake", 27),
+
+  /** The commit of an application's own datasource decides about its messages. */
+  PREPARED_COMMITS("prepared-commits", 32);
 
   private final String label;
   private final int migration;

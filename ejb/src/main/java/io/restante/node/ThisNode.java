@@ -2,13 +2,16 @@ package io.restante.node;
 
 import io.restante.config.Settings;
 import io.restante.keys.Sha256;
+import io.restante.prepared.PreparedCommit;
 import io.restante.resource.HolderStore;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -58,6 +61,13 @@ public class ThisNode {
     return new HolderStore.Run(Sha256.of(server), name, instance);
   }
 
+  /** Returns the process of this server. Unlike the instance, it outlives a deployment. */
+  public PreparedCommit.ServerProcess process() {
+    return new PreparedCommit.ServerProcess(
+        HexFormat.of().formatHex(run().server()),
+        Long.toString(ManagementFactory.getRuntimeMXBean().getStartTime()));
+  }
+
   /** Returns the version in the manifest. */
   public String version() {
     return Optional.ofNullable(ThisNode.class.getPackage().getImplementationVersion())
@@ -69,7 +79,7 @@ public class ThisNode {
     return COMMIT;
   }
 
-  /** The module {@code commit} puts the resource into the EAR. */
+  /** The module {@code build-info} puts the resource into the EAR. */
   private static Optional<String> readCommit() {
     try (InputStream resource = ThisNode.class.getResourceAsStream("/META-INF/restante-commit")) {
       return resource == null

@@ -16,6 +16,9 @@ public enum StopLimit {
   DELIVERIES(1_000),
   /** The messages of the other deliveries are released. */
   DELIVERY_RELEASES(500),
+
+  /** The finishes of prepared commits. */
+  FINISHES(250),
   /** The endpoints of pushes answer the calls that run. */
   PUSH_CALLS(5_000),
   /** Pushes release the messages of the other calls. */

@@ -3,6 +3,7 @@ package io.restante.adapter;
 import io.restante.access.Caller;
 import io.restante.access.service.AccessControl;
 import io.restante.body.LargeMessages;
+import io.restante.decision.CommitFindings;
 import io.restante.node.LeaseHolders;
 import io.restante.protocol.resource.TemporaryResources;
 import io.restante.time.Ticker;
@@ -25,6 +26,7 @@ public class AdapterNode {
   @Inject private LeaseHolders holders;
   @Inject private LargeMessages large;
   @Inject private Ticker ticker;
+  @Inject private CommitFindings findings;
   @Resource private ManagedThreadFactory threads;
 
   private volatile Running running;
@@ -37,6 +39,7 @@ public class AdapterNode {
   }
 
   void start() {
+    findings.prepare();
     if (hasModule()) {
       // The threads of applications call these two beans directly, and must not create them.
       applications.prepare();

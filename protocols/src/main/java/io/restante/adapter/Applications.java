@@ -10,6 +10,7 @@ import io.restante.access.service.PrincipalService;
 import io.restante.command.ForeignThreads;
 import io.restante.database.Start;
 import io.restante.database.TransactionRetry;
+import io.restante.decision.PreparedCommits;
 import io.restante.dispatch.DispatchGate;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
@@ -51,6 +52,7 @@ class Applications {
   @Inject private PrincipalService principals;
   @Inject private AccessControl access;
   @Inject private TransactionRetry retry;
+  @Inject private PreparedCommits commits;
 
   /** A name keeps its principal, except in a restore. */
   private final Cache<String, Caller> callers =
@@ -79,6 +81,7 @@ class Applications {
   /** Returns a principal. The first use creates the default one. */
   Caller caller(String user) {
     requireStart();
+    commits.load();
     String name = user == null ? USUAL : user;
     Caller caller = callers.getIfPresent(name);
     if (caller == null) {

@@ -8,6 +8,7 @@ import java.time.Instant;
  * @param source the address of its queue or group, or null while it has none open
  * @param lastError null if it has had none
  * @param stuckDeliveries the deliveries that still run although their transaction has timed out
+ * @param lastCommit the path of its last commit, or null
  */
 public record BeanReport(
     String application,
@@ -17,4 +18,5 @@ public record BeanReport(
     int slotsInUse,
     String lastError,
     Instant lastErrorAt,
-    int stuckDeliveries) {}
+    int stuckDeliveries,
+    String lastCommit) {}

@@ -5,11 +5,16 @@ import io.restante.config.Budget;
 import io.restante.config.HeapShare;
 import io.restante.database.pool.CallersConnection;
 import io.restante.database.pool.Pools;
+import io.restante.decision.CommitFindings;
+import io.restante.decision.PreparedCommits;
+import io.restante.decision.table.ApplicationDatabases;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.identifier.Address;
 import io.restante.queue.commit.QueuesAtCommit;
+import io.restante.resource.ResourceId;
 import io.restante.time.Deadline;
+import io.restante.time.StopLimit;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -21,7 +26,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 
 /**
@@ -29,13 +36,17 @@ import java.util.function.Predicate;
  *
  * <p>They are only in memory until the commit. After the flush of JPA, {@link QueuesAtCommit} and
  * {@link DeferredCommands} write them on the application's connection. So a crash leaves the
- * application's rows, the sends and the acknowledgements, or nothing of them.
+ * application's rows, the sends and the acknowledgements, or nothing of them. With another
+ * datasource, {@link PathChoice} prepares them instead.
  */
 @ApplicationScoped
 class CallersTransaction {
 
   /** How long the end of a transaction waits for its nacks, so that the next receive finds them. */
   static final Duration NACKS = Duration.ofSeconds(5);
+
+  /** How long a transaction outside a bean waits for its finish, so that it can read its sends. */
+  private static final Duration FINISH = Duration.ofSeconds(1);
 
   /** The state of the thread's transaction. */
   enum State {
@@ -50,12 +61,16 @@ class CallersTransaction {
 
   /** What follows the end of a transaction. */
   interface Completion {
-    /**
-     * @param isCommitted false also if the outcome is unknown
-     * @param sent what the transaction has sent to each target
-     */
-    CompletableFuture<?> after(boolean isCommitted, Map<Address, Amount> sent);
+    CompletableFuture<?> after(End end);
   }
+
+  /**
+   * The end of a transaction.
+   *
+   * @param isCommitted false also if the outcome is unknown. A prepared commit can contradict it
+   * @param sent what the transaction has sent to each target
+   */
+  record End(boolean isCommitted, Map<Address, Amount> sent, PathChoice choice) {}
 
   record Amount(long messages, long bytes) {
     Amount plus(Amount more) {
@@ -65,15 +80,34 @@ class CallersTransaction {
 
   @Inject private DeferredCommands deferred;
   @Inject private QueuesAtCommit queues;
+  @Inject private PreparedCommits commits;
+  @Inject private ApplicationDatabases databases;
+  @Inject private CommitFindings findings;
 
   @Resource(lookup = "java:comp/TransactionSynchronizationRegistry")
   private TransactionSynchronizationRegistry registry;
 
   private final Budget memory = HeapShare.waitingWrites();
+  private volatile PathChoice.Protocol protocol;
 
   /** Creates this bean, and those that it calls. */
   void prepare() {
     queues.prepare();
+    protocol = new PathChoice.Protocol(commits, databases, findings, () -> state() == State.ACTIVE);
+  }
+
+  /** Waits until a send without a transaction cannot overtake the earlier commits of its thread. */
+  void awaitEarlierCommits(OneItem send) {
+    protocol.awaitEarlierCommits(List.of(send), null);
+  }
+
+  /** Gives the prepared commits a moment to end. Another node or the next start ends the others. */
+  void stop() {
+    Waits.decision(commits.allEnded(), StopLimit.FINISHES.fromNow());
+  }
+
+  void beforeReceive(ResourceId source) {
+    commits.beforeReceive(source);
   }
 
   State state() {
@@ -91,15 +125,15 @@ class CallersTransaction {
    * @throws RestanteException if the transaction or the node has no room for it
    */
   boolean send(OneItem command, Amount size) {
-    return add(command, work -> work.tally(command.resource(), size));
+    return add(command, PathChoice.Owner.NO_BEAN, work -> work.tally(command.resource(), size));
   }
 
   /** Adds an acknowledgement, as {@link #send} adds a send. */
-  boolean acknowledge(OneItem command, Completion then) {
-    return add(command, work -> work.add(then));
+  boolean acknowledge(OneItem command, PathChoice.Owner owner, Completion then) {
+    return add(command, owner, work -> work.add(owner, then));
   }
 
-  private boolean add(OneItem command, Predicate<Work> lastStep) {
+  private boolean add(OneItem command, PathChoice.Owner owner, Predicate<Work> lastStep) {
     try {
       Work work = work();
       work.count(command);
@@ -108,6 +142,7 @@ class CallersTransaction {
       } else {
         queues.add(command.atCommit(), command);
       }
+      deferred.detour(PathChoice.class, work::newChoice).add(command, owner);
       // WildFly drops a synchronization without a word if the transaction was marked before.
       if (state() != State.ACTIVE) {
         work.freeMemory();
@@ -134,6 +169,13 @@ class CallersTransaction {
     private final List<Completion> completions = new ArrayList<>();
     private final Map<Address, Amount> sent = new HashMap<>();
     private final CallersConnection connection;
+
+    /**
+     * It has a second one if a synchronization of the application sends after the first has run.
+     */
+    private final List<PathChoice> choices = new CopyOnWriteArrayList<>();
+
+    private boolean isOfBean;
     private long bytes;
     private boolean ended;
 
@@ -164,7 +206,14 @@ class CallersTransaction {
       bytes += more;
     }
 
-    synchronized boolean add(Completion completion) {
+    PathChoice newChoice() {
+      PathChoice choice = new PathChoice(protocol, connection);
+      choices.add(choice);
+      return choice;
+    }
+
+    synchronized boolean add(PathChoice.Owner owner, Completion completion) {
+      isOfBean |= owner != PathChoice.Owner.NO_BEAN;
       return !ended && completions.add(completion);
     }
 
@@ -182,11 +231,20 @@ class CallersTransaction {
         ended = true;
         freeMemory();
       }
+      choices.forEach(choice -> choice.end(status));
+      boolean isCommitted = connection.isCommitted(status);
       CompletableFuture<?>[] settlements =
           completions.stream()
-              .map(completion -> completion.after(connection.isCommitted(status), sent))
+              .map(completion -> completion.after(new End(isCommitted, sent, choices.get(0))))
               .toArray(CompletableFuture<?>[]::new);
       Waits.decision(CompletableFuture.allOf(settlements), Deadline.in(NACKS));
+      if (!isOfBean) {
+        Deadline deadline = Deadline.in(isCommitted ? FINISH : NACKS);
+        choices.stream()
+            .map(PathChoice::prepared)
+            .filter(Objects::nonNull)
+            .forEach(commit -> Waits.decision(commit.end(), deadline));
+      }
     }
   }
 }

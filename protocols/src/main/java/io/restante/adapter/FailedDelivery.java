@@ -1,6 +1,8 @@
 package io.restante.adapter;
 
+import io.restante.command.prepared.Ending;
 import io.restante.database.DatabaseErrors;
+import io.restante.decision.table.DecisionFailure;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.identifier.Address;
@@ -19,7 +21,7 @@ import java.util.function.Predicate;
  *     quote a body, so this has only its class
  */
 record FailedDelivery(String reason, String detail, String shown, Fault fault) {
-  static final String ROLLBACK = "ROLLBACK";
+  static final String ROLLBACK = Ending.ROLLBACK;
   static final String TIMED_OUT = "The transaction has timed out while the bean was at work.";
 
   private static final Set<String> OUTAGES =
@@ -78,6 +80,7 @@ record FailedDelivery(String reason, String detail, String shown, Fault fault) {
       String reason, RestanteException refusal, Predicate<Address> couldTake) {
     SQLException error = DatabaseErrors.rootCause(refusal).orElse(null);
     if (error != null
+        && !(refusal instanceof DecisionFailure)
         && !DatabaseErrors.isOfWholeDatabase(refusal)
         && !DatabaseErrors.isRepeatable(refusal)) {
       return saying(

@@ -1,6 +1,9 @@
 package io.restante.adapter;
 
 import io.restante.adapter.CallersTransaction.Amount;
+import io.restante.command.prepared.Ending;
+import io.restante.decision.CommitPath;
+import io.restante.decision.OpenCommit;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.identifier.Address;
@@ -32,8 +35,7 @@ final class HeldMessage implements Delivery {
   private final AtomicBoolean settled = new AtomicBoolean();
   private final CompletableFuture<Void> done = new CompletableFuture<>();
   private volatile boolean joined;
-  private volatile boolean committed;
-  private volatile Map<Address, Amount> sent = Map.of();
+  private volatile CallersTransaction.End end;
   private volatile OneItem acknowledgement;
 
   HeldMessage(
@@ -65,9 +67,7 @@ final class HeldMessage implements Delivery {
         () ->
             transaction.state() == CallersTransaction.State.NONE
                 ? acknowledgeNow().require()
-                : addToTransaction(
-                    (isCommitted, sends) ->
-                        isCommitted ? forget() : nack(FailedDelivery.ROLLBACK, null)));
+                : addToTransaction(PathChoice.Owner.NO_BEAN, this::afterReceive));
   }
 
   @Override
@@ -82,16 +82,17 @@ final class HeldMessage implements Delivery {
       // The engine has released the message at its stop.
       throw Refusals.of(Applications.stopping());
     }
+    Writers.beginDelivery(source.address(), source.hasOneSlot());
     if (transaction.state() != CallersTransaction.State.NONE) {
       joined = true;
       Thread ofBean = Thread.currentThread();
       Refusals.translated(
           () ->
               addToTransaction(
-                  (isCommitted, sends) -> {
-                    committed = isCommitted;
-                    sent = sends;
-                    if (!isCommitted && !Thread.currentThread().equals(ofBean)) {
+                  source.hasOneSlot() ? PathChoice.Owner.ONE_SLOT : PathChoice.Owner.SEVERAL_SLOTS,
+                  ended -> {
+                    end = ended;
+                    if (!ended.isCommitted() && !Thread.currentThread().equals(ofBean)) {
                       onTimeout.run();
                       var unused = nack(FailedDelivery.ROLLBACK, FailedDelivery.TIMED_OUT);
                     }
@@ -112,7 +113,12 @@ final class HeldMessage implements Delivery {
 
   private Optional<Delivery.Failure> finish(
       Throwable ofBean, Throwable ofCommit, boolean mayPostpone) {
-    if (committed) {
+    Writers.endDelivery();
+    OpenCommit prepared = end == null ? null : end.choice().prepared();
+    if (prepared != null) {
+      return finishPrepared(prepared, ofCommit);
+    }
+    if (end != null && end.isCommitted()) {
       var unused = forget();
       return Optional.empty();
     }
@@ -123,12 +129,61 @@ final class HeldMessage implements Delivery {
                   new Delivery.Failure(
                       "The acknowledgement has failed. " + refusal.getMessage(), false));
     }
+    if (end != null && end.choice().hasMetOutage()) {
+      // The commit may be prepared after all.
+      source.expectPins();
+    }
+    Map<Address, Amount> sent = end == null ? Map.of() : end.sent();
     FailedDelivery failure =
         FailedDelivery.of(
             ofBean,
             ofCommit,
             target -> !sent.containsKey(target) || source.couldTake(target, sent.get(target)));
     return Optional.of(settleFailed(failure, mayPostpone));
+  }
+
+  @Override
+  public Optional<String> commitPath() {
+    return Optional.ofNullable(end).map(ended -> ended.choice().path()).map(CommitPath::name);
+  }
+
+  /**
+   * The commit has pinned the message, and settles it. A bean with one slot must know the decision,
+   * because after an abort the message comes again before the next one.
+   */
+  private Optional<Delivery.Failure> finishPrepared(OpenCommit commit, Throwable ofCommit) {
+    var unused = forget();
+    if (end.isCommitted() && ofCommit == null && !source.hasOneSlot()) {
+      return Optional.empty();
+    }
+    Deadline deadline = Deadline.in(CallersTransaction.NACKS);
+    Ending ending = Waits.decision(commit.decision(), deadline).result();
+    if (ending != null && ending.finishes()) {
+      return Optional.empty();
+    }
+    source.expectPins();
+    if (ending == null) {
+      return Optional.of(
+          new Delivery.Failure(
+              "A commit is in doubt, because its database gives no decision. See GET /admin/commits.",
+              true));
+    }
+    Waits.decision(commit.end(), deadline);
+    return Optional.of(
+        ending.kind() == Ending.Kind.RELEASE
+            ? new Delivery.Failure(
+                "The database of the application was unavailable at the commit.", true)
+            : new Delivery.Failure(
+                FailedDelivery.of(null, ofCommit, target -> true).shown(), false));
+  }
+
+  private CompletableFuture<Void> afterReceive(CallersTransaction.End ended) {
+    if (ended.isCommitted() || ended.choice().prepared() != null) {
+      return forget();
+    }
+    return ended.choice().hasMetOutage()
+        ? settle(Settlement.RELEASE, DeliverySettlement.of(lease.token()))
+        : nack(FailedDelivery.ROLLBACK, null);
   }
 
   private Delivery.Failure settleFailed(FailedDelivery failure, boolean mayPostpone) {
@@ -159,11 +214,12 @@ final class HeldMessage implements Delivery {
   }
 
   /** If this fails, the application does not get the message. So the message is released. */
-  private Void addToTransaction(CallersTransaction.Completion then) {
+  private Void addToTransaction(PathChoice.Owner owner, CallersTransaction.Completion then) {
     try {
       OneItem command =
           acknowledgement == null ? source.acknowledgement(lease.token()) : acknowledgement;
-      if (!transaction.acknowledge(command, then)) {
+      source.finishesIn(command.resources().iterator().next());
+      if (!transaction.acknowledge(command, owner, then)) {
         throw Refusals.rolledBack();
       }
       return null;

@@ -32,6 +32,7 @@ import java.util.Set;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jboss.logging.Logger;
 
@@ -76,6 +77,7 @@ final class LocalEngine implements Engine, AdapterNode.Running {
   @Override
   public void stop() {
     threads.stop();
+    services.transaction().stop();
     Registry.withdraw(this);
   }
 
@@ -104,6 +106,7 @@ final class LocalEngine implements Engine, AdapterNode.Running {
                       .sends()
                       .prepare(caller, addressOf(target), target.kind().isTemporary(), message);
               if (state == CallersTransaction.State.NONE) {
+                services.transaction().awaitEarlierCommits(prepared);
                 services.sends().store(prepared);
               }
               return prepared;
@@ -170,17 +173,18 @@ final class LocalEngine implements Engine, AdapterNode.Running {
                     bean.slotsInUse(),
                     bean.lastError(),
                     bean.lastErrorAt(),
-                    stuckDeliveries(bean)))
+                    unlessEarlierModule(() -> bean.stuckDeliveries(), 0),
+                    unlessEarlierModule(() -> bean.lastCommit(), null)))
         .sorted(Comparator.comparing(BeanReport::application).thenComparing(BeanReport::bean))
         .toList();
   }
 
-  /** The module of {@code 915ec8f3} does not count them. */
-  private static int stuckDeliveries(BeanState bean) {
+  /** The module of {@code 915ec8f3} lacks some methods. A method reference would fail too early. */
+  private static <T> T unlessEarlierModule(Supplier<T> value, T otherwise) {
     try {
-      return bean.stuckDeliveries();
+      return value.get();
     } catch (NoSuchMethodError earlierModule) {
-      return 0;
+      return otherwise;
     }
   }
 

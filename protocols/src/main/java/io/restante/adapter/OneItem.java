@@ -3,6 +3,8 @@ package io.restante.adapter;
 import io.restante.command.Delegating;
 import io.restante.command.ItemsCommand;
 import io.restante.command.UnitOfWork;
+import io.restante.command.prepared.PendingWrite;
+import io.restante.command.prepared.PrepareCommand;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
@@ -10,7 +12,9 @@ import io.restante.identifier.Address;
 import io.restante.pipeline.Decision;
 import io.restante.protocol.resource.TemporaryResources;
 import io.restante.queue.intake.AtCommit;
+import io.restante.queue.service.QueueParts;
 import java.time.Instant;
+import java.util.function.Function;
 
 /**
  * A command for one send or acknowledgement of an application. It throws the refusal of its item,
@@ -18,28 +22,51 @@ import java.time.Instant;
  *
  * @param expiresAt null if the item does not expire
  * @param atCommit the same for a queue, which may need no lock; or null for other resources
+ * @param pending the same for a prepared commit
+ * @param hasKey whether it is a send whose key or mailbox gives it an order
  */
-record OneItem(ItemsCommand<?> command, Address resource, Instant expiresAt, AtCommit atCommit)
-    implements Delegating<Void> {
-  static OneItem ofQueue(AtCommit write, Instant expiresAt) {
-    return new OneItem(write.command(), write.queue().address(), expiresAt, write);
+record OneItem(
+    ItemsCommand<?> command,
+    Address resource,
+    Instant expiresAt,
+    AtCommit atCommit,
+    PendingWrite pending,
+    boolean hasKey)
+    implements Delegating<Void>, PrepareCommand.Write {
+  static OneItem ofQueue(AtCommit write, Instant expiresAt, boolean hasKey) {
+    return new OneItem(
+        write.command(), write.queue().address(), expiresAt, write, QueueParts.of(write), hasKey);
   }
 
   /** Throws a refusal that is clear before the transaction. */
-  static OneItem of(ItemsCommand<?> command, Address resource) {
-    OneItem item = new OneItem(command, resource, null, null);
-    item.requireNotRefused();
-    return item;
+  static OneItem of(
+      ItemsCommand<?> command,
+      Address resource,
+      Function<ItemsCommand<?>, PendingWrite> pending,
+      boolean hasKey) {
+    command.requireNotRefused();
+    return new OneItem(command, resource, null, null, pending.apply(command), hasKey);
   }
 
   @Override
   public Void execute(UnitOfWork work) {
     RestanteException refusal =
         Decision.from(() -> command.execute(work).get(0).require()).refusal();
-    if (refusal != null && !isWithoutEffect(refusal, work.now())) {
-      throw new ItemRefusal(resource, refusal);
+    if (refusal != null) {
+      refuse(refusal, work.now());
     }
     return null;
+  }
+
+  @Override
+  public void refuse(RestanteException refusal, Instant now) {
+    if (!isWithoutEffect(refusal, now)) {
+      throw new ItemRefusal(resource, refusal);
+    }
+  }
+
+  boolean isSend() {
+    return command.phase() != Phase.SETTLE;
   }
 
   /**

@@ -7,6 +7,7 @@ import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.identifier.Address;
 import io.restante.jms.spi.Delivery;
+import io.restante.jms.spi.Registry;
 import io.restante.jms.spi.Source;
 import io.restante.notification.WaitingClient;
 import io.restante.pipeline.Decision;
@@ -19,6 +20,7 @@ import io.restante.protocol.resource.Feed;
 import io.restante.protocol.resource.Outgoing;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.Settlement;
+import io.restante.resource.ResourceId;
 import io.restante.time.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -52,6 +54,9 @@ final class OpenSource implements Source, Holder {
   private final String holder;
   private final Queue<Leases.Lease> acknowledged = new ConcurrentLinkedQueue<>();
   private final AtomicBoolean forgets = new AtomicBoolean();
+  private final EarlierPins pins;
+  private volatile Boolean hasOneSlot;
+  private volatile ResourceId resource;
   private volatile Receive receive;
   private volatile boolean closed;
 
@@ -73,6 +78,13 @@ final class OpenSource implements Source, Holder {
     this.opening = opening;
     this.feed = opening.feed();
     this.leases = new Leases(this, feed);
+    this.pins =
+        new EarlierPins(
+            among ->
+                services
+                    .applications()
+                    .call(
+                        opening.user(), same -> services.sources().pinning(feed.address(), among)));
     this.strand = threads.newStrand(leases::submit);
   }
 
@@ -121,6 +133,13 @@ final class OpenSource implements Source, Holder {
     CallersTransaction.State state = services.transaction().state();
     if (state == CallersTransaction.State.MARKED || state == CallersTransaction.State.ENDED) {
       throw Refusals.rolledBack();
+    }
+    if (hasOneSlot()) {
+      Refusals.translated(
+          () -> {
+            pins.await(() -> closed);
+            return null;
+          });
     }
     Receive next = new Receive();
     receive = next;
@@ -175,6 +194,30 @@ final class OpenSource implements Source, Holder {
   @Override
   public boolean isStuck(long lastProgress) {
     return false;
+  }
+
+  /**
+   * Returns true if a bean with one slot has this queue or group. No released module says whose
+   * source this is.
+   */
+  boolean hasOneSlot() {
+    if (hasOneSlot == null) {
+      hasOneSlot =
+          feed.lease().isPresent()
+              && Registry.beans().stream()
+                  .anyMatch(bean -> bean.slots() == 1 && address().equals(bean.source()));
+    }
+    return hasOneSlot;
+  }
+
+  /** Notes the resource of this source, whose finishes should join its receives. */
+  void finishesIn(ResourceId id) {
+    resource = id;
+  }
+
+  /** Notes that a message may stay pinned although its delivery has ended. */
+  void expectPins() {
+    pins.expect();
   }
 
   /** Returns true if a target would have room for some messages if it were empty. */
@@ -279,6 +322,9 @@ final class OpenSource implements Source, Holder {
   }
 
   private void ask(Feed.Demand demand, CompletableFuture<List<HeldMessage>> result) {
+    if (resource != null) {
+      services.transaction().beforeReceive(resource);
+    }
     Optional<Duration> lease = feed.lease();
     call(
         () -> feed.next(owner(), demand),

@@ -11,6 +11,7 @@ import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.identifier.Address;
 import io.restante.mailbox.service.EnvelopeCommands;
+import io.restante.mailbox.service.MailboxParts;
 import io.restante.pipeline.Decision;
 import io.restante.protocol.Conditions;
 import io.restante.protocol.lease.Holder;
@@ -20,6 +21,7 @@ import io.restante.protocol.resource.Targets;
 import io.restante.queue.service.QueueCommands;
 import io.restante.time.Deadline;
 import io.restante.topic.service.TopicCommands;
+import io.restante.topic.service.TopicParts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -96,13 +98,21 @@ class Sends {
     if (item.message() != null) {
       return OneItem.ofQueue(
           queues.sendAtCommit(caller, item.message(), item.hasDuplicateId()),
-          item.message().expiresAt());
+          item.message().expiresAt(),
+          sent.groupKey() != null);
+    }
+    if (item.event() != null) {
+      return OneItem.of(
+          topics.publish(caller, List.of(Decision.of(item.event())), Optional.empty()),
+          target,
+          publish -> TopicParts.of(publish, item.hasDuplicateId()),
+          item.event().key() != null);
     }
     return OneItem.of(
-        item.event() != null
-            ? topics.publish(caller, List.of(Decision.of(item.event())), Optional.empty())
-            : envelopes.submit(caller, null, List.of(Decision.of(item.envelope()))),
-        target);
+        envelopes.submit(caller, null, List.of(Decision.of(item.envelope()))),
+        target,
+        MailboxParts::of,
+        true);
   }
 
   private void requireSize(Address target, int bytes) {

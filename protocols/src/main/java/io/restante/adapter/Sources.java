@@ -2,12 +2,14 @@ package io.restante.adapter;
 
 import io.restante.access.Caller;
 import io.restante.access.Capability;
+import io.restante.decision.PreparedReader;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.identifier.Address;
 import io.restante.identifier.Identifiers;
 import io.restante.mailbox.MailboxAddress;
+import io.restante.prepared.CommitId;
 import io.restante.protocol.Conditions;
 import io.restante.protocol.resource.Addresses;
 import io.restante.protocol.resource.Feed;
@@ -21,13 +23,17 @@ import io.restante.protocol.resource.Unsubscribes;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.service.QueueCommands;
+import io.restante.queue.service.QueueDirectory;
 import io.restante.resource.Temporary;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.TopicAddress;
 import io.restante.topic.group.GroupCommands;
+import io.restante.topic.group.GroupDirectory;
+import io.restante.topic.group.GroupParts;
 import io.restante.topic.group.administration.Subscription;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.util.Set;
 import java.util.UUID;
 
 /** The queues and groups from which applications receive. */
@@ -42,6 +48,9 @@ class Sources {
   @Inject private TemporaryResources temporary;
   @Inject private QueueCommands queues;
   @Inject private GroupCommands groups;
+  @Inject private QueueDirectory queueDirectory;
+  @Inject private GroupDirectory groupDirectory;
+  @Inject private PreparedReader prepared;
 
   /** Opens a queue or a group. */
   Feed open(Caller caller, FeedRequest request, boolean isTemporary) {
@@ -130,8 +139,26 @@ class Sources {
   OneItem acknowledgement(Caller caller, Address source, String token) {
     DeliverySettlement delivery = DeliverySettlement.of(token);
     return source instanceof QueueAddress queue
-        ? OneItem.ofQueue(queues.acknowledgeAtCommit(caller, queue, delivery), null)
-        : OneItem.of(groups.acknowledge(caller, (GroupAddress) source, delivery), source);
+        ? OneItem.ofQueue(queues.acknowledgeAtCommit(caller, queue, delivery), null, false)
+        : OneItem.of(
+            groups.acknowledge(caller, (GroupAddress) source, delivery),
+            source,
+            GroupParts::of,
+            false);
+  }
+
+  /**
+   * Returns the prepared commits that pin messages of a source.
+   *
+   * @param among null for all
+   */
+  Set<CommitId> pinning(Address source, Set<CommitId> among) {
+    return among != null
+        ? prepared.existing(among)
+        : prepared.pinning(
+            source instanceof QueueAddress queue
+                ? queueDirectory.require(queue).resource()
+                : groupDirectory.require((GroupAddress) source).resource());
   }
 
   Address createTemporary(Caller caller, boolean isTopic) {

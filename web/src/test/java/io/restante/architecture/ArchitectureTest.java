@@ -72,11 +72,11 @@ class ArchitectureTest {
           "engine",
           "access audit backoff body command consistency deadletter dispatch encryption "
               + "failure gauge idempotency installation job jwt notification outbox overview "
-              + "pipeline ratelimit resource sample selector",
+              + "pipeline prepared ratelimit resource sample selector",
           "kinds",
           "mailbox queue record retention topic",
           "edges",
-          "atomic due health inbox node push saga schedule transfer webhook",
+          "atomic decision due health inbox node push saga schedule transfer webhook",
           "web",
           "adapter amqp protocol web");
 

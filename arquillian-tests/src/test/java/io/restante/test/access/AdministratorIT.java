@@ -99,7 +99,7 @@ class AdministratorIT {
 
     Map<String, String> parameters =
         AdministrationCalls.parameters(fixture, administrator.client(), parametersOf(target));
-    parameters.putAll(AdministrationCalls.connectionFor(route));
+    parameters.putAll(AdministrationCalls.endedBy(route));
 
     Reply reply = ApiCalls.send(administrator.client(), route, parameters);
 

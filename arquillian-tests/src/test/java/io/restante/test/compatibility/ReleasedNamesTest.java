@@ -50,7 +50,8 @@ class ReleasedNamesTest {
       }
     }
     for (String module :
-        List.of("api", "ejb", "protocols", "web", "client", "jms-config", "tools/launcher", "ctl")) {
+        List.of(
+            "api", "ejb", "protocols", "web", "client", "jms-config", "tools/launcher", "ctl")) {
       for (Path file : files(Path.of("..", module))) {
         if (file.toString()
             .matches(".*/src/main/.*(\\.java|/spring-configuration-metadata\\.json)")) {
@@ -94,7 +95,9 @@ class ReleasedNamesTest {
     String name = line.substring(line.indexOf(' ') + 1);
     Matcher bean = Pattern.compile("java:global/.*/(\\w+)!(.*)\\.(\\w+)").matcher(name);
     if (bean.matches()) {
-      return implementsInterface(bean.group(2) + ".service." + bean.group(1), bean.group(3));
+      return Stream.of(".service.", ".bean.")
+          .anyMatch(
+              room -> implementsInterface(bean.group(2) + room + bean.group(1), bean.group(3)));
     }
     if (line.startsWith("script ")) {
       return Files.exists(SCRIPTS.resolve(name)) || Files.exists(ZIP.resolve(name));

@@ -279,6 +279,8 @@ class WriteRoutesIT {
             "restored --yes",
             "feature enable queue-intake --yes",
             "outbox retry 17",
+            "commit finish 17 --yes",
+            "commit abort 17 --yes",
             "mailbox prune --older-than 30d --yes",
             "delete connection 17 --yes")) {
       assertThat(ctl.run(command).expect(4).err()).contains("Not passed on.");

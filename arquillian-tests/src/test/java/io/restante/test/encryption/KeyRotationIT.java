@@ -8,6 +8,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.restante.test.commit.Steps;
+import io.restante.test.decision.Host;
+import io.restante.test.decision.Ledger;
+import io.restante.test.decision.StuckCommit;
 import io.restante.test.fixture.RestLeases;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.group.RestGroup;
@@ -72,6 +75,7 @@ class KeyRotationIT {
           "envelope",
           "queue_body",
           "queue_intake",
+          "prepared_part",
           "topic_latest",
           "record",
           "schedule_content",
@@ -89,6 +93,8 @@ class KeyRotationIT {
 
   private static OwnServer own;
   private static KeyCommand command;
+  private static RestQueue ofCommit;
+  private static String inDoubt;
   private static RestMailbox mailbox;
   private static RestMailbox drained;
   private static RestQueue queue;
@@ -124,6 +130,8 @@ class KeyRotationIT {
       full = withRowInIntake(fixture, application);
       takenInLater = withRowInIntake(fixture, application);
     }
+    ofCommit = Ledger.queue(Host.of(own, 1), Map.of());
+    inDoubt = StuckCommit.sending(Host.of(own, 1), directory, ofCommit, "prepared");
     topic = RestTopic.withLatest(fixture, "before");
     topic.publish("copied", Map.of("key", "during")).expect(201);
     topic.publish("retained").expect(201);
@@ -333,6 +341,8 @@ class KeyRotationIT {
         .allSatisfy(
             key -> assertThat(stock.as(own.admin(1)).read(key).text("value")).isEqualTo(key));
     assertThat(Steps.takeAll(full.as(own.admin(1)))).hasSize(3).endsWith("in the intake");
+    own.admin(1).post("/admin/commits/" + inDoubt + "/finish", null).expect(204);
+    assertThat(Ledger.take(ofCommit)).containsExactly("prepared");
     assertThat(own.admin(1).get(ScheduleCalls.saga(target)).text("data")).isEqualTo("stored");
     assertThat(own.admin(1).get(pushed).text("url")).isEqualTo(PUSH_URL);
     own.admin(1).delete(pushed).expect(204);

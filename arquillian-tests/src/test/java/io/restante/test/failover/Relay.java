@@ -17,7 +17,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Passes TCP connections on to a port on loopback, and fails as a network or a proxy does. */
-final class Relay implements AutoCloseable {
+public final class Relay implements AutoCloseable {
 
   private final ServerSocket listener;
   private final ExecutorService threads = Executors.newCachedThreadPool();
@@ -25,24 +25,27 @@ final class Relay implements AutoCloseable {
   private final AtomicInteger commitsToCut = new AtomicInteger();
   private volatile CompletableFuture<Void> reading = CompletableFuture.completedFuture(null);
   private volatile int target;
+  private volatile boolean refusing;
+  private volatile String watched;
+  private volatile Link carrier;
   private volatile boolean unreachable;
 
-  Relay() throws IOException {
+  public Relay() throws IOException {
     listener = new ServerSocket(Ports.free(), 200, InetAddress.getLoopbackAddress());
     threads.execute(this::accept);
   }
 
-  String address() {
+  public String address() {
     return "127.0.0.1:" + listener.getLocalPort();
   }
 
   /** Sends new connections to the port. The open ones stay where they are. */
-  void redirect(int port) {
+  public void redirect(int port) {
     target = port;
   }
 
   /** Closes all connections on both sides. */
-  void cut() {
+  public void cut() {
     links.forEach(Link::close);
   }
 
@@ -59,6 +62,22 @@ final class Relay implements AutoCloseable {
     commitsToCut.set(number);
   }
 
+  /** Notes the connection that next carries a text, for {@link #loseRequest}. */
+  public void watch(String text) {
+    watched = text;
+  }
+
+  /**
+   * Closes the watched connection at its next request with a text.
+   *
+   * @param isDelivered whether only the answer is lost
+   */
+  public void loseRequest(String text, boolean isDelivered) {
+    watched = null;
+    carrier.deliversLost = isDelivered;
+    carrier.lost = text;
+  }
+
   boolean hasCutTheCommits() {
     return commitsToCut.get() == 0;
   }
@@ -71,6 +90,14 @@ final class Relay implements AutoCloseable {
   /** Lets the buffers of silent connections fill up, until the relay is closed. */
   void stopReading() {
     reading = new CompletableFuture<>();
+  }
+
+  /** While it refuses, the relay closes each connection at once, also the open ones. */
+  public void setRefusing(boolean value) {
+    refusing = value;
+    if (value) {
+      cut();
+    }
   }
 
   /** While the target is unreachable, new connections are accepted and get no answer. */
@@ -111,6 +138,8 @@ final class Relay implements AutoCloseable {
     private final AtomicInteger openSides = new AtomicInteger(2);
     private volatile boolean silent;
     private volatile boolean cutsAnswer;
+    private volatile String lost;
+    private volatile boolean deliversLost;
 
     Link(Socket node) {
       this.node = node;
@@ -118,6 +147,10 @@ final class Relay implements AutoCloseable {
 
     void start() {
       links.add(this);
+      if (refusing) {
+        close();
+        return;
+      }
       try {
         if (unreachable) {
           silent = true;
@@ -145,6 +178,15 @@ final class Relay implements AutoCloseable {
           if (from == node && isCommit(bytes, length)) {
             cutsAnswer = commitsToCut.getAndUpdate(left -> Math.max(0, left - 1)) > 0;
           }
+          if (from == node && has(bytes, length, watched)) {
+            carrier = this;
+          }
+          if (from == node && has(bytes, length, lost)) {
+            if (!deliversLost) {
+              break;
+            }
+            cutsAnswer = true;
+          }
           if (silent) {
             reading.join();
           } else {
@@ -168,6 +210,10 @@ final class Relay implements AutoCloseable {
         throw new UncheckedIOException(e);
       }
     }
+  }
+
+  private static boolean has(byte[] bytes, int length, String text) {
+    return text != null && new String(bytes, 0, length, StandardCharsets.ISO_8859_1).contains(text);
   }
 
   /** A query has four bytes of header, one for its type, and its text. */

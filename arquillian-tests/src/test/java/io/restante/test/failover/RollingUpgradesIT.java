@@ -1,25 +1,37 @@
 package io.restante.test.failover;
 
+import static io.restante.test.jms.Application.patiently;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.restante.test.compatibility.Baseline;
 import io.restante.test.compatibility.ReleasedBuild;
+import io.restante.test.decision.Host;
+import io.restante.test.decision.Ledger;
+import io.restante.test.decision.ShopDatabase;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Management;
 import io.restante.test.harness.OnOwnServer;
 import io.restante.test.harness.OwnServer;
 import io.restante.test.harness.RestClient;
 import io.restante.test.harness.Soak;
+import io.restante.test.queue.RestQueue;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
 import org.flywaydb.core.Flyway;
 import org.jboss.dmr.ModelNode;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -42,6 +54,8 @@ class RollingUpgradesIT {
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   private static Path directory;
+
+  private static final Map<String, Path> RELEASES = new HashMap<>();
 
   private static Page page;
   private static GaleraCluster galera;
@@ -81,12 +95,74 @@ class RollingUpgradesIT {
   @ParameterizedTest
   @CsvSource({"4842a87, 015", "448516b9, 024", "915ec8f3, 029"})
   void noAnsweredWriteIsLost(String commit, String lastMigration) throws Exception {
-    Path release =
-        ReleasedBuild.ear(new Baseline(commit), Files.createDirectory(directory.resolve(commit)));
+    Path release = release(commit);
     for (int round = 1; round <= ROUNDS; round++) {
       install(release, lastMigration);
       System.out.printf("Upgrade %d from %s: %d steps%n", round, commit, upgrade());
     }
+  }
+
+  @Test
+  void beansWithAnXaDatasourceLoseNothingAndThenCommitOnce() throws Exception {
+    install(release("915ec8f3"), "029");
+    try (ShopDatabase postgres = ShopDatabase.postgres(true);
+        Host earlier = Host.of(own, EARLIER);
+        Host later = Host.of(own, LATER)) {
+      postgres.execute(Ledger.table("postgresql"));
+      RestQueue source = Ledger.queue(earlier, Map.of("maxAttempts", 1_000, "maxLeaseSeconds", 10));
+      RestQueue replies = Ledger.queue(earlier, Map.of());
+      for (Host host : List.of(earlier, later)) {
+        postgres.addTo(host, "ShopXa");
+        new Ledger(host, Map.of(source.name(), 4));
+      }
+      String enable = "/admin/features/prepared-commits/enable";
+      List<String> texts = new ArrayList<>();
+      List<Runnable> steps =
+          List.of(
+              () -> deploy(LATER, Installation.THIS_BUILD),
+              () -> {
+                later.admin().post(enable, null).expect(503);
+                awaitPath(later, source, "TWO_PHASES");
+              },
+              () -> {
+                remove(EARLIER);
+                deploy(EARLIER, Installation.THIS_BUILD);
+              },
+              () -> patiently().until(() -> later.admin().post(enable, null).status() == 204),
+              () ->
+                  List.of(earlier, later)
+                      .forEach(host -> awaitPath(host, source, "OWN_DATASOURCE")));
+
+      for (Runnable step : steps) {
+        while (source.counter("storedMessages") < 1_200) {
+          List<String> more =
+              IntStream.range(texts.size(), texts.size() + 100)
+                  .mapToObj("m%05d"::formatted)
+                  .toList();
+          Ledger.enqueue(source, more, text -> Ledger.step("ShopXa", replies, text) + ";work 100");
+          texts.addAll(more);
+        }
+        step.run();
+      }
+
+      Ledger.awaitEmpty(source);
+      assertThat(postgres.rows("m").stream().sorted().toList()).isEqualTo(texts);
+      assertThat(Ledger.take(replies).stream().sorted().toList()).isEqualTo(texts);
+    }
+  }
+
+  private static void awaitPath(Host host, RestQueue source, String path) {
+    patiently().until(() -> host.bean(source.name()).path("lastCommit").asText().equals(path));
+  }
+
+  private static Path release(String commit) throws Exception {
+    if (!RELEASES.containsKey(commit)) {
+      RELEASES.put(
+          commit,
+          ReleasedBuild.ear(
+              new Baseline(commit), Files.createDirectory(directory.resolve(commit))));
+    }
+    return RELEASES.get(commit);
   }
 
   /** The first release cannot create its schema on Galera, so one session leaves the cluster. */

@@ -209,7 +209,7 @@ public final class OwnServer implements AutoCloseable {
    * Starts the processes that do not run, and waits until the nodes among them are ready. The first
    * node starts before the others, because it creates the schema and the keys.
    */
-  OwnServer startMissing() {
+  public OwnServer startMissing() {
     if (!database.isRunning()) {
       database.start();
     }

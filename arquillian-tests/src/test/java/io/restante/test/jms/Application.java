@@ -248,15 +248,19 @@ public final class Application implements AutoCloseable {
 
   /** Receives and acknowledges all replies. Returns their texts. */
   public List<String> takeReplies() {
+    return takeTexts(replies());
+  }
+
+  /** Receives and acknowledges all messages of a queue, if it exists. Returns their texts. */
+  public static List<String> takeTexts(RestQueue queue) {
     List<String> texts = new ArrayList<>();
-    while (replies().get().status() == 200) {
-      List<RestQueue.Given> page =
-          RestQueue.deliveries(replies().receive(Map.of("maxMessages", 100)));
+    while (queue.get().status() == 200) {
+      List<RestQueue.Given> page = RestQueue.deliveries(queue.receive(Map.of("maxMessages", 100)));
       if (page.isEmpty()) {
         break;
       }
       page.forEach(reply -> texts.add(reply.payload().asText()));
-      replies().settle("ack", page.toArray(RestQueue.Given[]::new)).expect(200);
+      queue.settle("ack", page.toArray(RestQueue.Given[]::new)).expect(200);
     }
     return texts;
   }

@@ -172,24 +172,22 @@ class DeliveriesIT {
   }
 
   @Test
-  void secondDatasourceFailsWithTheRuleAndKeepsTheMessage() {
+  void datasourceWithoutTheTableFailsWithTheCureAndKeepsTheMessage() {
     ModelNode add =
         Management.operation("add", "subsystem", "datasources", "data-source", "Second");
     add.get("jndi-name").set("java:jboss/datasources/Second");
-    add.get("driver-name").set("mariadb");
-    add.get("connection-url").set(own.database().jdbcUrl());
-    add.get("user-name").set(own.database().user());
-    add.get("password").set(own.database().password());
+    add.get("driver-name").set("h2");
+    add.get("connection-url").set("jdbc:h2:mem:second");
     try (Management management = own.management(0)) {
       management.execute(add);
     }
     application.source().put(Map.of("maxAttempts", 2, "retryBaseMillis", 0)).expect(201);
     application.bean().deploy();
 
-    assertParked(application.send("foreign"), "ROLLBACK", "second datasource");
+    assertParked(application.send("foreign"), "ROLLBACK", "restante_decision");
 
     assertThat(application.listed().path("lastError").asText())
-        .contains("RestanteDS", "Move from Artemis");
+        .contains("restante_decision", "Move from Artemis");
     assertThat(application.takeReplies()).isEmpty();
   }
 

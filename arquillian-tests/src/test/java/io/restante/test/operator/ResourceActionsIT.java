@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.options.AriaRole;
+import io.restante.test.decision.StuckCommit;
 import io.restante.test.encryption.StoredBodies;
 import io.restante.test.fixture.AmqpClient;
 import io.restante.test.fixture.TestDomain;
@@ -15,6 +16,7 @@ import io.restante.test.harness.Dispatch;
 import io.restante.test.harness.RestClient;
 import io.restante.test.harness.TestServer;
 import io.restante.test.inbox.InboxRows;
+import io.restante.test.jms.Application;
 import io.restante.test.jms.Example;
 import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.outbox.DeadEvent;
@@ -321,6 +323,17 @@ class ResourceActionsIT extends BrowserCase {
       List.of("orders", "confirmations")
           .forEach(queue -> RestQueue.named(domain.admin(), "main", queue).delete(true));
     }
+  }
+
+  @Test
+  void healthListsACommitInDoubtAndAbortsIt() {
+    String id = StuckCommit.store();
+    Application.patiently().until(() -> domain.admin().get("/admin/commits").text().contains(id));
+
+    open("health").shows("This node has no datasource java:/<b>Gone</b>.");
+    tab.begin(tab.row("java:/<b>Gone</b>"), "Abort").says(id).confirm("Abort");
+
+    tab.shows("No commit is in doubt.");
   }
 
   @Test

@@ -56,6 +56,8 @@ class HotStatementsIT {
       List.of(
           "compare counters with rows",
           "store samples",
+          "recover prepared commits",
+          "delete old decisions",
           "store when receivers were seen",
           "read the gauges of resources",
           "remove stale references",

@@ -24,7 +24,7 @@ final class HotTopics {
           """,
           """
           INSERT INTO topic_counter
-            SELECT t.id, 1, 1, 1, 0, 0, 0, 0, 0, 0, t.created_at, 1, 1, NULL FROM topic t
+            SELECT t.id, 1, 1, 1, 0, 0, 0, 0, 0, 0, t.created_at, 1, 1, NULL, NULL FROM topic t
               WHERE t.id NOT IN (SELECT c.topic_id FROM topic_counter c)
           """);
 

@@ -4,7 +4,7 @@ import io.restante.test.contract.ResourceRows;
 import io.restante.test.request.Rows;
 
 /** The rows of a queue in the shared server's database. Tests change them as no route can. */
-final class QueueRows {
+public final class QueueRows {
 
   private QueueRows() {}
 
@@ -19,7 +19,7 @@ final class QueueRows {
         "SELECT COUNT(*) FROM queue_message WHERE queue_id = ? AND " + condition, key(queue));
   }
 
-  static long key(RestQueue queue) {
+  public static long key(RestQueue queue) {
     return ResourceRows.of("queue", queue.domain(), queue.name()).key();
   }
 }

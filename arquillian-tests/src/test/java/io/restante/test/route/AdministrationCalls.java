@@ -1,5 +1,6 @@
 package io.restante.test.route;
 
+import io.restante.test.decision.StuckCommit;
 import io.restante.test.fixture.AmqpClient;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Reply;
@@ -22,6 +23,7 @@ public final class AdministrationCalls {
 
   private static final String CONNECTIONS = "/restante/v1/admin/amqp/connections";
   private static final Route CLOSE = new Route("DELETE", CONNECTIONS + "/{connection}");
+  private static final String COMMITS = "/restante/v1/admin/commits";
   private static final String PRINCIPAL = "/restante/v1/principals/{principal}";
   private static final String CHANGES = "/restante/v1/admin/retention-changes";
 
@@ -58,6 +60,9 @@ public final class AdministrationCalls {
           new Sample("GET", CONNECTIONS, ADMINISTRATOR, null),
           new Sample("DELETE", CLOSE.template(), ADMINISTRATOR, null),
           new Sample("GET", "/restante/v1/admin/beans", ADMINISTRATOR, null),
+          new Sample("GET", COMMITS, ADMINISTRATOR, null),
+          new Sample("POST", COMMITS + "/{commit}/finish", ADMINISTRATOR, null),
+          new Sample("POST", COMMITS + "/{commit}/abort", ADMINISTRATOR, null),
           new Sample("GET", "/restante/v1/admin/audit", ADMINISTRATOR, null),
           new Sample("GET", "/restante/v1/admin/encryption", ADMINISTRATOR, null),
           new Sample("GET", "/restante/v1/admin/sealing", ADMINISTRATOR, null),
@@ -87,8 +92,13 @@ public final class AdministrationCalls {
 
   private AdministrationCalls() {}
 
-  /** Opens an AMQP connection if the route closes one, and returns its parameter. */
-  public static Map<String, String> connectionFor(Route route) {
+  /**
+   * Opens an AMQP connection or prepares a commit if the route ends one, and returns its parameter.
+   */
+  public static Map<String, String> endedBy(Route route) {
+    if (route.template().startsWith(COMMITS + "/")) {
+      return Map.of("commit", StuckCommit.store());
+    }
     return route.equals(CLOSE)
         ? Map.of("connection", new AmqpClient(TestServer.adminToken()).id())
         : Map.of();

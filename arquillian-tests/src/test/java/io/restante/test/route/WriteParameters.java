@@ -45,7 +45,7 @@ public final class WriteParameters {
     if (ScheduleCalls.covers(route)) {
       parameters.putAll(ScheduleCalls.create(fixture));
     }
-    parameters.putAll(AdministrationCalls.connectionFor(route));
+    parameters.putAll(AdministrationCalls.endedBy(route));
     return AdministrationCalls.parameters(fixture, caller, parameters);
   }
 }

@@ -123,6 +123,13 @@ final class StoredRows {
                 + " NULL, NULL, 1, 'x' FROM queue WHERE id = "
                 + queueId);
       }
+      if (table.equals("prepared_part")) {
+        statement.execute(
+            "INSERT INTO prepared_part (millis, nonce, part, kind, resource_id, body_bytes, facts) VALUES (1, 1, 1, 'QUEUE', 0, 0, '[]')");
+      }
+      if (table.equals("restante_decision")) {
+        statement.execute("INSERT INTO restante_decision VALUES ('1', 'test', 'aborted', 0)");
+      }
       if (statement.executeUpdate(update.formatted(table, assignments, condition(table))) != 1) {
         throw new IllegalStateException("No row in " + table);
       }
@@ -132,6 +139,8 @@ final class StoredRows {
   private String condition(String table) {
     return switch (table) {
       case "domain" -> "id = " + domainId;
+      case "prepared_part" -> "millis = 1";
+      case "restante_decision" -> "id = '1'";
       case "mailbox", "queue", "topic", "collection", "schedule", "saga" ->
           "domain_id = " + domainId;
       case "record" ->

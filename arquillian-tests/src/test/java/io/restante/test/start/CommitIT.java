@@ -24,7 +24,8 @@ class CommitIT {
 
   @BeforeEach
   void readTheCommitOfTheBuild() throws IOException {
-    commit = Files.readString(Path.of("../tools/build-info/target/classes/META-INF/restante-commit"));
+    commit =
+        Files.readString(Path.of("../tools/build-info/target/classes/META-INF/restante-commit"));
   }
 
   @Test

@@ -55,11 +55,20 @@ public final class Timers {
     }
   }
 
+  /** Returns the operation that runs a task. */
+  public static ModelNode triggerOf(Management management, String task) {
+    return operationOn(management, task, "trigger");
+  }
+
   private static void execute(Management management, String task, String operation) {
+    management.execute(operationOn(management, task, operation));
+  }
+
+  private static ModelNode operationOn(Management management, String task, String operation) {
     String[] timer = Arrays.copyOf(SERVICE, SERVICE.length + 2);
     timer[SERVICE.length] = "timer";
     timer[SERVICE.length + 1] = find(management, task).getName();
-    management.execute(operation(operation, timer));
+    return operation(operation, timer);
   }
 
   private static Property find(Management management, String task) {

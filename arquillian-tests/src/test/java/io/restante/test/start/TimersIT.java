@@ -30,6 +30,8 @@ class TimersIT {
     "count outbox events, 8/10",
     "apply due transitions of messages, *",
     "take in messages of applications, *",
+    "recover prepared commits, *",
+    "delete old decisions, 8/10",
     "delete old receipts, 4/10",
     "count the backlogs of queues, 7/10",
     "delete abandoned temporary queues, 6/10",

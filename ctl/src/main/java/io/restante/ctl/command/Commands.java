@@ -1,7 +1,9 @@
 package io.restante.ctl.command;
 
 import io.restante.ctl.operation.AuditCommand;
+import io.restante.ctl.operation.CommitCommand;
 import io.restante.ctl.operation.DeadLettersCommand;
+import io.restante.ctl.operation.DecisionTableCommand;
 import io.restante.ctl.operation.FeatureCommand;
 import io.restante.ctl.operation.GrantCommand;
 import io.restante.ctl.operation.InboxCommand;
@@ -70,6 +72,8 @@ public final class Commands {
           KeysCommand.class,
           RestoredCommand.class,
           FeatureCommand.class,
+          CommitCommand.class,
+          DecisionTableCommand.class,
           PreflightCommand.class,
           ContextCommand.class,
           VersionCommand.class,

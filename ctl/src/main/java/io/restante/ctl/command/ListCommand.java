@@ -146,6 +146,7 @@ final class ListCommand implements Action {
       case "features" -> unfiltered(list, api, Request.get("/admin/features"));
       case "connections" -> unfiltered(list, api, Request.get("/admin/amqp/connections"));
       case "beans" -> unfiltered(list, api, Request.get("/admin/beans"));
+      case "commits" -> unfiltered(list, api, Request.get("/admin/commits"));
       case "outbox" -> unfiltered("dead", api, Request.get("/admin/outbox"));
       case "messages", "occurrences" -> pages(list, api, () -> owner(list, domain).get('/' + list));
       case "subqueues" -> unfiltered(list, api, owner(list, domain).get("/subqueues"));
@@ -254,7 +255,10 @@ final class ListCommand implements Action {
     all.put(
         "connections",
         "ID=connectionId PRINCIPAL=principalId address CLIENT-ID=container LINKS=linkCount unsettled");
-    all.put("beans", "application bean source slots IN-USE=slotsInUse ERROR=lastError");
+    all.put(
+        "beans",
+        "application bean source slots IN-USE=slotsInUse ERROR=lastError COMMIT=lastCommit");
+    all.put("commits", "id PREPARED=preparedAt datasource node ACKS=acknowledgements sends reason");
     all.put("outbox", "id type attempts FAILED=diedAt ERROR=lastError");
     return all;
   }

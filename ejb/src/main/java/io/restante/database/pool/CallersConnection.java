@@ -18,7 +18,19 @@ public final class CallersConnection {
   /** The connection of the driver behind the pool's handles. Null until the first one is taken. */
   private volatile Connection physical;
 
+  private volatile boolean mayHaveLocks;
+
   CallersConnection() {}
+
+  /** Notes that a session bean or a command of Restante runs in the transaction. */
+  public void noteLocks() {
+    mayHaveLocks = true;
+  }
+
+  /** Returns true if the transaction must not wait for a batch, which could wait for its locks. */
+  public boolean mayHaveLocks() {
+    return mayHaveLocks;
+  }
 
   /**
    * Returns true if the transaction is known to be committed. WildFly reports {@code

@@ -8,7 +8,7 @@ public class OnCallersConnection {
   @AroundInvoke
   Object join(InvocationContext call) throws Exception {
     if (Pools.isInForeignTransaction()) {
-      Pools.joinCaller();
+      Pools.joinCaller().noteLocks();
     }
     return call.proceed();
   }

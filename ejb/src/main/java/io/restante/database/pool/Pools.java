@@ -67,6 +67,11 @@ public final class Pools {
     sources.transactions().putResource(Pools.class, true);
   }
 
+  /** Returns false on a server with earlier scripts, where batches use the pool of applications. */
+  public static boolean hasOwn() {
+    return System.getProperty(PoolsStart.OWN_POOL) != null;
+  }
+
   /** Returns a connection for the thread's transaction. The caller must close it. */
   public static Connection connection() throws SQLException {
     CallersConnection ofCaller = ofCaller();

@@ -18,7 +18,7 @@ public class PoolsStart {
   private static final Logger LOG = Logger.getLogger(PoolsStart.class);
 
   /** Names the own pool. {@code 20-datasource.cli} sets it, and {@code jboss-ejb3.xml} reads it. */
-  private static final String OWN_POOL = "io.restante.own-pool";
+  static final String OWN_POOL = "io.restante.own-pool";
 
   @Resource(lookup = "java:jboss/datasources/RestanteDS")
   private DataSource shared;
@@ -32,7 +32,7 @@ public class PoolsStart {
   @PostConstruct
   void start() {
     Pools.start(new Pools.Sources(shared, own, transactions));
-    if (System.getProperty(OWN_POOL) == null) {
+    if (!Pools.hasOwn()) {
       LOG.warn(
           "This server lacks the datasource RestanteOwnDS, so applications can take all connections of Restante. Run configure.sh apply of this release.");
     }

@@ -196,6 +196,14 @@ public final class LockedMailboxes implements Participant {
     return Optional.ofNullable(tombstones.get(identity));
   }
 
+  /** Requires that no prepared commit has the identity of a new envelope. */
+  void requireFree(Identity identity) {
+    long id = identity.mailboxId();
+    work.prepared()
+        .requireFreeId(
+            ResourceKind.MAILBOX.resource(id), mailbox(id).reservations(), identity.inMailbox());
+  }
+
   MailboxConfig config() {
     return stores.config();
   }

@@ -19,8 +19,10 @@ import io.restante.mailbox.store.MailboxConfig;
 import io.restante.mailbox.store.MailboxEntry;
 import io.restante.mailbox.store.MailboxStore;
 import io.restante.mailbox.store.SenderStore;
+import io.restante.prepared.Reservations;
 import io.restante.resource.Change;
 import io.restante.resource.DomainService;
+import io.restante.resource.ResourceKind;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -117,6 +119,9 @@ public class MailboxService {
     if (!force) {
       mailbox.requireConsistent();
       sweepExpired(mailbox);
+      if (!mailbox.reservations().isEmpty()) {
+        throw Reservations.conflict(ResourceKind.MAILBOX);
+      }
       if (!mailbox.isEmpty()) {
         throw new RestanteException(
             ErrorCode.CONFLICT,

@@ -8,6 +8,7 @@ import io.restante.mailbox.store.Mailbox;
 import io.restante.mailbox.store.Room;
 import io.restante.mailbox.store.SenderStore;
 import io.restante.mailbox.store.SenderStore.SenderKey;
+import io.restante.prepared.Reservations;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
@@ -54,8 +55,14 @@ final class SenderCounters {
 
   /** Returns true if an announced sender may take more room. */
   boolean hasRoom(Mailbox mailbox, String sender, Room more) {
-    return !mailbox.hasShare()
-        || mailbox.isWithinShare(taken(new SenderKey(mailbox.id(), sender)).plus(more));
+    if (!mailbox.hasShare()) {
+      return true;
+    }
+    Reservations.Reserved reserved = mailbox.reservations().ofKey(sender);
+    return mailbox.isWithinShare(
+        taken(new SenderKey(mailbox.id(), sender))
+            .plus(new Room(reserved.messages(), reserved.bytes()))
+            .plus(more));
   }
 
   void add(Mailbox mailbox, EnvelopeHead envelope) {

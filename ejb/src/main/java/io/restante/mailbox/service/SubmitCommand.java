@@ -131,6 +131,16 @@ record SubmitCommand(
       throw item.refusal();
     }
     Mailbox mailbox = mailboxes.mailbox(item.mailboxId());
+    return duplicate(mailboxes, item)
+        .orElseGet(
+            () -> receipt(mailbox, mailboxes.accept(mailbox, draft(mailboxes, item)), false));
+  }
+
+  /**
+   * Checks the settings of the mailbox. Returns the receipt of an earlier submit, if there was one.
+   */
+  Optional<SubmitReceipt> duplicate(LockedMailboxes mailboxes, Item item) {
+    Mailbox mailbox = mailboxes.mailbox(item.mailboxId());
     mailbox.requireAcceptable(item.submission(), mailboxes.config());
     Identity identity = identity(item);
     Optional<EnvelopeHead> pending =
@@ -138,19 +148,26 @@ record SubmitCommand(
     if (pending.isPresent()) {
       EnvelopeHead head = pending.get();
       requireSame(head.digest(), item);
-      return receipt(mailbox, head, true);
+      return Optional.of(receipt(mailbox, head, true));
     }
     Optional<Tombstone> tombstone = mailboxes.tombstone(identity);
     if (tombstone.isPresent()) {
       requireSame(tombstone.get().digest(), item);
       mailboxes.acknowledge(tombstone.get());
-      return receipt(mailbox, tombstone.get());
+      return Optional.of(receipt(mailbox, tombstone.get()));
     }
+    return Optional.empty();
+  }
+
+  /** Returns a new envelope, if the mailbox has room for it. */
+  EnvelopeDraft draft(LockedMailboxes mailboxes, Item item) {
+    Mailbox mailbox = mailboxes.mailbox(item.mailboxId());
+    mailboxes.requireFree(identity(item));
     mailbox.requireCanFit(item.body().length());
     EnvelopeDraft draft =
         EnvelopeDraft.of(sender, item.submission(), item.body(), item.acknowledgeTo());
     mailboxes.requireRoom(mailbox, draft);
-    return receipt(mailbox, mailboxes.accept(mailbox, draft), false);
+    return draft;
   }
 
   private Identity identity(Item item) {

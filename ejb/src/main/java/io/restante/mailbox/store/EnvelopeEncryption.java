@@ -87,7 +87,8 @@ public class EnvelopeEncryption {
     return purpose(mailbox, envelope.sender(), envelope.messageId());
   }
 
-  private static String purpose(MailboxAddress mailbox, String sender, String messageId) {
+  /** Returns the text for which the body of an envelope is encrypted. */
+  public static String purpose(MailboxAddress mailbox, String sender, String messageId) {
     return Keys.purpose("envelope ", mailbox.domain(), mailbox.mailbox(), sender, messageId);
   }
 }

@@ -25,6 +25,11 @@ public record Identity(
     return new Identity(mailboxId, identity.sender(), identity.messageId());
   }
 
+  /** Returns the identity within its mailbox as one text. No sender has a space. */
+  public String inMailbox() {
+    return sender + ' ' + messageId;
+  }
+
   void writeTo(JsonGenerator json) {
     writeValuesTo(json.writeStartArray()).writeEnd();
   }

@@ -14,6 +14,7 @@ import io.restante.mailbox.Retention;
 import io.restante.mailbox.Submission;
 import io.restante.outbox.EventType;
 import io.restante.outbox.OutboxIntent;
+import io.restante.prepared.Reservations;
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EnumType;
@@ -132,6 +133,12 @@ public class Mailbox {
   @Column(name = "inconsistent_since", updatable = false)
   private Instant inconsistentSince;
 
+  /** See {@link Reservations}. The transactions of prepared commits write it. */
+  @Column(insertable = false, updatable = false)
+  private String prepared;
+
+  @Transient private Reservations reservations;
+
   protected Mailbox() {}
 
   public Mailbox(long domainId, String name, MailboxSettings settings, Instant createdAt) {
@@ -156,9 +163,18 @@ public class Mailbox {
     return HexFormat.of().formatHex(digest, 0, ACKNOWLEDGER_BYTES);
   }
 
-  /** Returns true if the mailbox has no envelopes, also none in quarantine. */
+  /**
+   * Returns true if the mailbox has no envelopes, also none in quarantine or in a prepared commit.
+   */
   public boolean isEmpty() {
-    return pendingCount == 0 && quarantinedCount == 0;
+    return pendingCount == 0 && quarantinedCount == 0 && prepared == null;
+  }
+
+  public Reservations reservations() {
+    if (reservations == null) {
+      reservations = new Reservations(prepared);
+    }
+    return reservations;
   }
 
   public boolean hasQuarantined() {
@@ -261,7 +277,9 @@ public class Mailbox {
   }
 
   public boolean hasRoomFor(long envelopes, long bytes) {
-    return envelopes <= maxPendingCount - pendingCount && bytes <= maxPendingBytes - pendingBytes;
+    Reservations.Reserved reserved = reservations().all();
+    return envelopes <= maxPendingCount - pendingCount - reserved.messages()
+        && bytes <= maxPendingBytes - pendingBytes - reserved.bytes();
   }
 
   /**

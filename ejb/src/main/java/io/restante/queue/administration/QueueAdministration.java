@@ -13,6 +13,7 @@ import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.identifier.Identifiers;
+import io.restante.prepared.Reservations;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.QueueBacklog;
 import io.restante.queue.QueueOrdering;
@@ -31,6 +32,7 @@ import io.restante.queue.store.QueueStore;
 import io.restante.queue.subqueue.AllSubqueues;
 import io.restante.resource.Change;
 import io.restante.resource.DomainService;
+import io.restante.resource.ResourceKind;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -192,6 +194,9 @@ public class QueueAdministration {
     Queue queue = lockWithGate(entry).orElseThrow(NotFoundException::new);
     if (!force) {
       store.locked(entry.id()).requireConsistent();
+      if (!store.locked(entry.id()).reservations().isEmpty()) {
+        throw Reservations.conflict(ResourceKind.QUEUE);
+      }
       if (sweep(entry) || !store.locked(entry.id()).isEmpty()) {
         throw new RestanteException(
             ErrorCode.CONFLICT,

@@ -3,6 +3,7 @@ package io.restante.queue.administration;
 import io.restante.consistency.CountStore;
 import io.restante.database.Row;
 import io.restante.database.Sql;
+import io.restante.prepared.Pin;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.QueueCounters;
 import io.restante.queue.intake.GateStore;
@@ -31,7 +32,16 @@ class QueueCountStore extends CountStore<QueueTotals> {
 
   private static final String DUE =
       "CASE x.state WHEN 0 THEN LEAST(x.state_time, COALESCE(x.expires_at, x.state_time))"
-          + " WHEN 1 THEN x.expires_at WHEN 2 THEN x.state_time END";
+          + " WHEN 1 THEN x.expires_at WHEN 2 THEN NULLIF(x.state_time, "
+          + Pin.END_IN_SQL
+          + ") END";
+
+  /** No finish and no abort would end such a pin. */
+  private static final String ORPHAN_PIN =
+      "x.state = 2 AND x.state_time = "
+          + Pin.END_IN_SQL
+          + " AND "
+          + Pin.isOrphan(ResourceKind.QUEUE, "x.sequence");
 
   /** Selects the first message of each ordering key. */
   private static final String HEADS =
@@ -53,7 +63,7 @@ class QueueCountStore extends CountStore<QueueTotals> {
           OR (x.state = 1 AND x.priority IS NOT NULL
             AND (r.ordering = 'COMPETING' OR x.key_place <=> h.first)) <> (u.sequence IS NOT NULL)
           OR x.state = 1 AND p.sequence IS NOT NULL AND COALESCE(x.place < k.first_ready, TRUE)
-          OR (%1$s) <> (o.sequence IS NOT NULL)
+          OR (%1$s) <> (o.sequence IS NOT NULL) OR %5$s
           OR (%2$s) IS NOT NULL AND (COALESCE((%2$s) < k.first_timer, TRUE) OR NOT EXISTS (
             SELECT 1 FROM queue_timer t WHERE t.queue_id = x.queue_id AND t.due_at = (%2$s)
               AND t.first_sequence <= x.sequence AND t.last_sequence >= x.sequence))), 0)
@@ -73,7 +83,8 @@ class QueueCountStore extends CountStore<QueueTotals> {
             AND o.place = x.key_place AND o.sequence = x.sequence
         WHERE x.queue_id = ?1) p
       """
-          .formatted(BLOCKING, DUE, HEADS, AllSubqueues.FAULTS + " + " + GateStore.FAULTS);
+          .formatted(
+              BLOCKING, DUE, HEADS, AllSubqueues.FAULTS + " + " + GateStore.FAULTS, ORPHAN_PIN);
 
   private static final Sql COUNT =
       Sql.numbered(
@@ -119,6 +130,8 @@ class QueueCountStore extends CountStore<QueueTotals> {
   private static final List<String> REBUILD =
       List.of(
           DELETE_LEFT_BODIES,
+          "UPDATE queue_message x SET x.state_time = x.enqueued_at WHERE x.queue_id = ?1 AND "
+              + ORPHAN_PIN,
           "DELETE FROM queue_place WHERE queue_id = ?1",
           "DELETE FROM subqueue_place WHERE queue_id = ?1",
           "DELETE FROM queue_order WHERE queue_id = ?1",

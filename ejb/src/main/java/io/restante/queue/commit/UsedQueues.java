@@ -8,6 +8,7 @@ import io.restante.error.RestanteException;
 import io.restante.installation.Feature;
 import io.restante.installation.FeatureStore;
 import io.restante.notification.Arrivals;
+import io.restante.prepared.Reservations;
 import io.restante.queue.intake.IntakeStore;
 import io.restante.queue.message.QueueCounterRow;
 import io.restante.queue.service.LockedQueue;
@@ -65,7 +66,11 @@ class UsedQueues {
 
   private static Look look(QueueStore.Locked read, Optional<IntakeStore.Gate> gate, boolean isOn) {
     QueueCounterRow counters = read.counters();
-    Amount stored = new Amount(counters.counters().storedMessages(), counters.storedBytes());
+    Reservations.Reserved reserved = counters.reservations().all();
+    Amount stored =
+        new Amount(
+            counters.counters().storedMessages() + reserved.messages(),
+            counters.storedBytes() + reserved.bytes());
     return new Look(
         isOn && !counters.isInconsistent(),
         gate.filter(found -> counters.hasGate()).map(IntakeStore.Gate::version).orElse(null),

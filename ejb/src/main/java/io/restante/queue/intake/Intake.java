@@ -93,7 +93,7 @@ public record Intake(
    * <p>The body gets the current key, because the table of bodies may no longer be known to need an
    * earlier one. A damaged body stays as it is, and the receive parks its message.
    */
-  private Optional<IntakeRow> storable(IntakeRow row, Map<String, byte[]> digests) {
+  public Optional<IntakeRow> storable(IntakeRow row, Map<String, byte[]> digests) {
     KeyedDigest digest = row.terms().digest();
     byte[] earlier = digests.putIfAbsent(row.messageId(), digest.toBytes());
     if (earlier == null) {

@@ -84,6 +84,22 @@ public record MessageStatus(
         null);
   }
 
+  /** Returns the same version, with another fence and end of its lease. */
+  MessageStatus withLease(long leaseFence, Instant until) {
+    return new MessageStatus(
+        state,
+        version,
+        generation,
+        attempts,
+        leaseFence,
+        holder,
+        until,
+        place,
+        keyPlace,
+        reason,
+        forwardFence);
+  }
+
   MessageStatus withAttempts(int number) {
     return new MessageStatus(
         state,

@@ -4,6 +4,7 @@ import io.restante.command.Mark;
 import io.restante.database.Row;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
+import io.restante.prepared.Reservations;
 import io.restante.queue.MessageState;
 import io.restante.queue.QueueBacklog;
 import io.restante.queue.QueueCounters;
@@ -13,6 +14,7 @@ import jakarta.persistence.Embedded;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
+import jakarta.persistence.Transient;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -55,7 +57,8 @@ public class QueueCounterRow {
           "parked_messages",
           "turns",
           "rate_until",
-          "has_gate");
+          "has_gate",
+          "prepared");
 
   @Id
   @Column(name = "queue_id")
@@ -112,6 +115,12 @@ public class QueueCounterRow {
   @Column(name = "has_gate", updatable = false)
   private boolean hasGate;
 
+  /** See {@link Reservations}. The transactions of prepared commits write it. */
+  @Column(insertable = false, updatable = false)
+  private String prepared;
+
+  @Transient private Reservations reservations;
+
   @Embedded private BacklogCounts backlog = new BacklogCounts();
 
   @Embedded private SearchStarts starts = new SearchStarts();
@@ -147,6 +156,7 @@ public class QueueCounterRow {
     turns = row.text();
     rateUntil = row.numberOrNull();
     hasGate = row.flag();
+    prepared = row.text();
     if (waitingMessages() == 0) {
       backlog.clear(stamp);
     }
@@ -190,6 +200,13 @@ public class QueueCounterRow {
     parkedMessages = other.parkedMessages;
     starts.copy(other.starts);
     backlog.copy(other.backlog);
+  }
+
+  public Reservations reservations() {
+    if (reservations == null) {
+      reservations = new Reservations(prepared);
+    }
+    return reservations;
   }
 
   public boolean hasGate() {
@@ -338,8 +355,9 @@ public class QueueCounterRow {
 
   /** Returns true if the queue has room for more messages with this sum of bytes. */
   public boolean hasRoom(long messages, long bytes, QueuePolicy policy) {
-    return messages <= policy.maxStoredMessages() - storedMessages
-        && bytes <= policy.maxStoredBytes() - storedBytes;
+    Reservations.Reserved reserved = reservations().all();
+    return messages <= policy.maxStoredMessages() - storedMessages - reserved.messages()
+        && bytes <= policy.maxStoredBytes() - storedBytes - reserved.bytes();
   }
 
   /** Throws RESOURCE_EXHAUSTED if the queue has no room for a new message. */

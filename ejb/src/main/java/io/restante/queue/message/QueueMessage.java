@@ -5,6 +5,7 @@ import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
 import io.restante.failure.Failure;
+import io.restante.prepared.Pin;
 import io.restante.queue.MessageOrigin;
 import io.restante.queue.MessageState;
 import io.restante.queue.ParkedHead;
@@ -159,6 +160,22 @@ public record QueueMessage(
     return finish(MessageState.ACKED, counters, markedAt);
   }
 
+  /** Returns true if a prepared commit acknowledges the message. */
+  public boolean isPinned() {
+    return state() == MessageState.LEASED && status.time().equals(Pin.END);
+  }
+
+  /** Turns a valid lease into a {@link Pin}. */
+  public QueueMessage pin(QueueCounterRow counters) {
+    return with(
+        status.become(MessageState.LEASED, Pin.END).withLease(counters.takeFence(), Pin.END));
+  }
+
+  /** Returns a pinned message with a lease that can be settled now. This is no transition. */
+  public QueueMessage unpinned(Instant now) {
+    return with(status.withLease(fence(), now.plusSeconds(1)));
+  }
+
   /** Returns when the message was finished. It must be finished. */
   public Instant finishedAt() {
     return status.time();
@@ -192,7 +209,7 @@ public record QueueMessage(
       case READY -> expiresAt;
       case SCHEDULED ->
           expiresAt != null && expiresAt.isBefore(status.time()) ? expiresAt : status.time();
-      case LEASED -> status.time();
+      case LEASED -> isPinned() ? null : status.time();
       default -> null;
     };
   }
@@ -395,6 +412,9 @@ public record QueueMessage(
   public QueueMessage cancel(MessageVersion expected, QueueCounterRow counters, Instant now) {
     requireVersion(expected);
     require(!state().isTerminal(), "The message is already finished: " + state() + ".");
+    require(
+        !isPinned(),
+        "The transaction of an application is acknowledging the message. If this lasts, see GET /admin/commits.");
     if (state() == MessageState.LEASED) {
       counters.endLease(bytes);
     }
@@ -409,7 +429,7 @@ public record QueueMessage(
    *     if the lease is over
    */
   public void requireLeased(long fence, Instant now) {
-    if (state() != MessageState.LEASED || fence() != fence || isMarked()) {
+    if (state() != MessageState.LEASED || fence() != fence || isMarked() || isPinned()) {
       throw new RestanteException(
           ErrorCode.STALE_LEASE, "The lease is stale: the message has a new lease, or none.");
     }

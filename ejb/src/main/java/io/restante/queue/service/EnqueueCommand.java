@@ -75,7 +75,7 @@ record EnqueueCommand(
           && (orderingKey != null || (amqpKey != null && !amqpKey.equals(JMS_KEY)));
     }
 
-    private SentId id() {
+    SentId id() {
       return new SentId(queue.id(), terms.messageId());
     }
 
@@ -163,6 +163,7 @@ record EnqueueCommand(
           ErrorCode.CONFLICT,
           "An earlier message with this ordering key was refused. Send both again.");
     }
+    queues.requireFreeId(item.queue(), item.terms().messageId());
     MessageTerms terms = termsFor(item, queue.policy());
     terms.require(queue.policy(), queue.now());
     QueueMessage message = queues.decide(() -> queue.enqueue(terms, item.body()));
@@ -182,7 +183,7 @@ record EnqueueCommand(
     return terms;
   }
 
-  private static void requireSame(LockedQueues queues, QueueMessage earlier, Item item) {
+  static void requireSame(LockedQueues queues, QueueMessage earlier, Item item) {
     KeyedDigest digest = item.terms().digest();
     if (digest.recognizes(earlier.contentHash()) || isEquivalent(queues, earlier, item)) {
       return;

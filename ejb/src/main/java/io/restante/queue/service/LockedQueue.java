@@ -324,6 +324,31 @@ public final class LockedQueue {
     return add(QueueMessage.send(terms, policy, counters, now), body);
   }
 
+  /**
+   * Returns true if a commit may reserve more room. A quota of which it needs nothing may be full.
+   */
+  boolean hasRoom(ReadyMessages.Amount more) {
+    return !hasRestInIntake
+        && counters.hasRoom(
+            more.messages() > 0 ? more.messages() : Long.MIN_VALUE,
+            more.bytes() > 0 ? more.bytes() : Long.MIN_VALUE,
+            policy);
+  }
+
+  /** Stores a message whose room was reserved. It may have expired since then. */
+  QueueMessage storePrepared(MessageTerms terms, EncryptedBody body) {
+    QueueMessage message = add(QueueMessage.takeIn(terms, counters, now), body);
+    if (message.isExpired(now)) {
+      changes.write();
+      applyDueTransition(message);
+    }
+    return message;
+  }
+
+  QueueMessage pin(QueueMessage message) {
+    return change(message, message.pin(counters));
+  }
+
   private QueueMessage add(QueueMessage message, EncryptedBody body) {
     changes.add(message, body);
     counters.count(null, message.state());

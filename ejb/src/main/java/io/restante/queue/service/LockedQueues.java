@@ -13,10 +13,12 @@ import io.restante.idempotency.StoredReceive;
 import io.restante.idempotency.StoredReceives;
 import io.restante.queue.ReceiveRequest;
 import io.restante.queue.intake.Intake;
+import io.restante.queue.intake.IntakeRow;
 import io.restante.queue.message.ContradictionException;
 import io.restante.queue.message.MessageBusyException;
 import io.restante.queue.message.MessageKey;
 import io.restante.queue.message.MessageMark;
+import io.restante.queue.message.MessageTerms;
 import io.restante.queue.message.QueueCounterRow;
 import io.restante.queue.message.QueueMessage;
 import io.restante.queue.store.LeasedRows;
@@ -40,6 +42,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /**
@@ -56,8 +59,13 @@ public final class LockedQueues implements Participant {
   private final Intake intake;
   private final Map<Long, LockedQueue> queues = new TreeMap<>();
   private final Map<Long, QueueEntry> entries = new HashMap<>();
+
+  /** The queues whose intake matters. That of a queue with only pins does not. */
+  private final Set<Long> takingIn = new TreeSet<>();
+
   private final Set<SentId> expectedIds = new HashSet<>();
   private final Set<MessageKey> expectedMessages = new HashSet<>();
+  private final Set<MessageKey> expectedPins = new HashSet<>();
   private final List<MessageMark> expectedMarks = new ArrayList<>();
   private final Map<Long, Amount> neededRooms = new HashMap<>();
   private final List<ExpectedReceive> expectedReceives = new ArrayList<>();
@@ -98,6 +106,7 @@ public final class LockedQueues implements Participant {
   /** Announces a queue that a command locks. */
   public void expect(QueueEntry queue) {
     entries.put(queue.id(), queue);
+    takingIn.add(queue.id());
   }
 
   /** Announces ids of new messages. */
@@ -119,6 +128,15 @@ public final class LockedQueues implements Participant {
   /** Announces messages that a command settles. */
   public void expectMessages(Collection<MessageKey> keys) {
     expectedMessages.addAll(keys);
+  }
+
+  /**
+   * Announces a message that a command pins or unpins. Its row needs no lock, because the only
+   * transaction that could mark it is the one that has prepared its commit instead.
+   */
+  void expectPin(QueueEntry queue, MessageKey key) {
+    entries.putIfAbsent(queue.id(), queue);
+    expectedPins.add(key);
   }
 
   /** Announces marks that are committed. Their messages are finished before the first command. */
@@ -157,7 +175,7 @@ public final class LockedQueues implements Participant {
       long id = queue.counters().queueId();
       queues.put(id, new LockedQueue(entries.get(id), queue, remembered(queue.counters()), shared));
     }
-    queues.keySet().forEach(id -> withGate(id).ifPresent(LockedQueue::takeIn));
+    takingIn.forEach(id -> withGate(id).ifPresent(LockedQueue::takeIn));
     if (needsSent || !work.mayInsertUnchecked()) {
       findDuplicates();
     }
@@ -204,6 +222,9 @@ public final class LockedQueues implements Participant {
       } else {
         rememberedLease(key).ifPresentOrElse(changes::track, () -> toRead.add(key));
       }
+    }
+    for (MessageKey key : expectedPins) {
+      rememberedLease(key).ifPresentOrElse(changes::track, () -> toRead.add(key));
     }
     if (needsSent) {
       sent.values().stream()
@@ -339,6 +360,21 @@ public final class LockedQueues implements Participant {
         .body(earlier)
         .filter(stored -> stores.encryption().isEquivalent(earlier, stored, producer, body))
         .isPresent();
+  }
+
+  /** Requires that no prepared commit has the id of a new message. */
+  void requireFreeId(QueueEntry entry, String id) {
+    work.prepared().requireFreeId(entry.resource(), queue(entry).counters().reservations(), id);
+  }
+
+  /** Stores a message of a prepared commit, unless the queue has it. */
+  void storePrepared(QueueEntry entry, MessageTerms terms, EncryptedBody body) {
+    Map<String, byte[]> digests = new HashMap<>();
+    sent(new SentId(entry.id(), terms.messageId()))
+        .ifPresent(earlier -> digests.put(earlier.messageId(), earlier.contentHash()));
+    intake
+        .storable(new IntakeRow(entry.id(), 0, work.now(), terms, body), digests)
+        .ifPresent(row -> addSent(queue(entry).storePrepared(row.terms(), row.body())));
   }
 
   void addSent(QueueMessage message) {

@@ -131,7 +131,8 @@ public class MessageEncryption {
         .map(body -> encrypt(message.queueId(), newId, body));
   }
 
-  private static String purpose(long queueId, String messageId) {
+  /** Returns the text for which the body of a message is encrypted. */
+  public static String purpose(long queueId, String messageId) {
     return "message " + queueId + " " + messageId;
   }
 }

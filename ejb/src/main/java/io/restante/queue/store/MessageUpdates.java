@@ -58,6 +58,10 @@ final class MessageUpdates {
 
   /** Returns how many of the messages exist, and have the mark that the caller has read. */
   static int run(EntityManager entities, List<QueueMessage> messages) {
+    // A bean with one slot waits for each pin, and the plain statement takes half the time.
+    if (messages.size() == 1 && messages.get(0).isPinned() && fitsRange(messages.get(0))) {
+      return updateRange(entities, messages);
+    }
     Runs<QueueMessage> runs = Runs.of(messages, MessageUpdates::continues);
     int updated = runs.ranges().stream().mapToInt(range -> updateRange(entities, range)).sum();
     return runs.others().isEmpty()

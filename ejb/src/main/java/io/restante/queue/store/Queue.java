@@ -5,6 +5,7 @@ import io.restante.body.ProtectionColumn;
 import io.restante.database.Row;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
+import io.restante.prepared.Reservations;
 import io.restante.queue.ParkedHead;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.QueueOrdering;
@@ -12,6 +13,7 @@ import io.restante.queue.QueuePolicy;
 import io.restante.queue.QueueState;
 import io.restante.queue.RetryJitter;
 import io.restante.queue.message.QueueCounterRow;
+import io.restante.resource.ResourceKind;
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EnumType;
@@ -240,6 +242,12 @@ public class Queue {
   public void change(QueuePolicy wanted, QueueCounterRow counters, IntSupplier largest) {
     policy().requireChangeable(wanted, counters.isEmpty());
     long limit = wanted.maxInFlightBytes();
+    Reservations reserved = counters.reservations();
+    if (!reserved.isEmpty()
+        && (wanted.ordering() != ordering
+            || limit < Math.min(maxInFlightBytes, reserved.largest()))) {
+      throw Reservations.conflict(ResourceKind.QUEUE);
+    }
     if (limit < maxInFlightBytes
         && limit < Math.min(QueuePolicy.LARGEST_PAYLOAD_LIMIT, counters.storedBytes())) {
       requireDeliverable(largest.getAsInt(), limit);

@@ -15,8 +15,10 @@ import io.restante.error.RestanteException;
 import io.restante.identifier.Identifiers;
 import io.restante.identifier.Ids;
 import io.restante.job.RetrySignals;
+import io.restante.prepared.Reservations;
 import io.restante.resource.Change;
 import io.restante.resource.DomainService;
+import io.restante.resource.ResourceKind;
 import io.restante.topic.TopicAddress;
 import io.restante.topic.TopicSettings;
 import io.restante.topic.TopicState;
@@ -245,6 +247,9 @@ public class TopicAdministration {
     Topic topic = requireLocked(address);
     if (!force) {
       requireEmpty(counters(topic));
+      if (store.hasReservations(topic.id())) {
+        throw Reservations.conflict(ResourceKind.TOPIC);
+      }
       if (groups.count(topic.id()) > 0) {
         throw new RestanteException(
             ErrorCode.CONFLICT,

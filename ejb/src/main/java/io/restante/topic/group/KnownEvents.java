@@ -127,7 +127,10 @@ final class KnownEvents {
    */
   UnfinishedEvent requireLeased(long position, long fence, Instant now, String advice) {
     UnfinishedEvent event = events.get(position);
-    if (event == null || event.fence() != fence || event.state() != UnfinishedEvent.State.LEASED) {
+    if (event == null
+        || event.fence() != fence
+        || event.state() != UnfinishedEvent.State.LEASED
+        || event.isPinned()) {
       throw new RestanteException(
           ErrorCode.STALE_LEASE, "The event is finished, or was leased again. " + advice);
     }

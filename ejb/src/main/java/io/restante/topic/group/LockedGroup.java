@@ -191,7 +191,11 @@ public final class LockedGroup {
 
   /** Settles a delivery. Returns the new state of its event. */
   MessageState settle(GroupTokens.Content token, Settlement settlement, DeliverySettlement how) {
-    UnfinishedEvent event = requireLeased(token);
+    return settle(requireLeased(token), settlement, how);
+  }
+
+  /** Settles an event that is leased or pinned. Returns its new state. */
+  MessageState settle(UnfinishedEvent event, Settlement settlement, DeliverySettlement how) {
     return switch (settlement) {
       case ACK -> {
         remove(event);
@@ -226,7 +230,11 @@ public final class LockedGroup {
     return MessageState.SCHEDULED;
   }
 
-  private UnfinishedEvent requireLeased(GroupTokens.Content token) {
+  UnfinishedEvent pin(UnfinishedEvent leased) {
+    return change(leased.pin(nextFence++));
+  }
+
+  UnfinishedEvent requireLeased(GroupTokens.Content token) {
     if (token.generation() != stored.progress().generation()) {
       throw new RestanteException(
           ErrorCode.TOKEN_INVALID, "The group was moved since this delivery. Receive again.");

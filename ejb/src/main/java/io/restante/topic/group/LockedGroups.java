@@ -8,6 +8,7 @@ import io.restante.error.RestanteException;
 import io.restante.failure.FailureChanges;
 import io.restante.idempotency.StoredReceives;
 import io.restante.installation.Feature;
+import io.restante.prepared.Pin;
 import io.restante.resource.ResourceKind;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.group.store.DeadEvent;
@@ -155,7 +156,7 @@ public final class LockedGroups implements Participant {
       return Optional.empty();
     }
     flush();
-    return stores.unfinished().nextDue(group.id(), work.now());
+    return stores.unfinished().nextDue(group.id(), work.now()).filter(Pin.END::isAfter);
   }
 
   @Override

@@ -32,4 +32,9 @@ record EventDraft(
   EventId keyOfTopic() {
     return new EventId(topic.id(), key);
   }
+
+  EventDraft with(String id, EncryptedBody encrypted) {
+    return new EventDraft(
+        topic, id, type, key, bytes, nullPayload, headers, digest, encrypted, expected);
+  }
 }

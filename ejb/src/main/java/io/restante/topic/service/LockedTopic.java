@@ -4,6 +4,7 @@ import io.restante.command.Mark;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
+import io.restante.prepared.Reservations;
 import io.restante.topic.OutgoingEvent;
 import io.restante.topic.TopicSettings;
 import io.restante.topic.WhenFull;
@@ -16,12 +17,14 @@ import io.restante.topic.store.TopicStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** A locked topic of a transaction, with the changes of its commands. */
 final class LockedTopic {
   private final Topic topic;
   private final TopicSettings settings;
   private final FilterHeaders filterHeaders;
+  private final Reservations reservations;
 
   /** The position after the last event that was stored before this transaction. */
   private final long storedEnd;
@@ -39,6 +42,7 @@ final class LockedTopic {
     this.settings = topic.settings();
     this.filterHeaders = topic.filterHeaders();
     this.counters = locked.counters();
+    this.reservations = locked.reservations();
     this.storedEnd = counters.nextPosition();
     this.writtenFirst = counters.firstPosition();
   }
@@ -53,6 +57,10 @@ final class LockedTopic {
 
   TopicCounters counters() {
     return counters;
+  }
+
+  Reservations reservations() {
+    return reservations;
   }
 
   void mark(Mark mark) {
@@ -105,24 +113,41 @@ final class LockedTopic {
   }
 
   /**
-   * Assigns the next position to an event of this size.
+   * Requires that the topic takes an event of this size. Changes nothing.
    *
    * @throws ValidationFailedException if the event is too large
    * @throws RestanteException RESOURCE_EXHAUSTED if there is no room for it
    */
-  EventTotals add(int bytes, Instant now) {
+  void requireRoom(int bytes) {
     topic.requireSize(bytes);
-    TopicCounters before = counters.hasRoom(1, bytes, settings) ? counters : makeRoom(bytes);
-    long position = before.nextPosition();
-    counters = before.publish(bytes, now);
+    withRoom(1, bytes);
+  }
+
+  /** Drops events if the reserved ones and some more need their room. Returns true if it has. */
+  boolean makeRoom(int events, int bytes) {
+    long first = counters.firstPosition();
+    counters = withRoom(events, bytes);
+    return counters.firstPosition() != first;
+  }
+
+  /** Assigns the next position to an event that has its room. */
+  EventTotals add(int bytes, Instant now) {
+    long position = counters.nextPosition();
+    counters = counters.publish(bytes, now);
     return new EventTotals(
         position, counters.totalEvents(), counters.totalBytes(), counters.lastPublishedAt());
   }
 
-  private TopicCounters makeRoom(int bytes) {
+  private TopicCounters withRoom(int events, int bytes) {
+    Reservations.Reserved reserved = reservations.all();
+    Predicate<TopicCounters> hasRoom =
+        after -> after.hasRoom(reserved.messages() + events, reserved.bytes() + bytes, settings);
+    if (hasRoom.test(counters)) {
+      return counters;
+    }
     return droppable.stream()
         .map(counters::cut)
-        .filter(after -> after.hasRoom(1, bytes, settings))
+        .filter(hasRoom)
         .findFirst()
         .orElseThrow(
             () ->

@@ -1,11 +1,13 @@
 package io.restante.topic.service;
 
+import com.github.f4b6a3.uuid.UuidCreator;
 import io.restante.body.EncryptedBody;
 import io.restante.command.Mark;
 import io.restante.command.Participant;
 import io.restante.command.UnitOfWork;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
+import io.restante.prepared.Reservations;
 import io.restante.resource.ResourceKind;
 import io.restante.topic.TopicSettings;
 import io.restante.topic.WhenFull;
@@ -29,12 +31,15 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jboss.logging.Logger;
 
 /**
  * The topics that a transaction has locked, and the events that its commands publish. Later
  * commands of the transaction see the events of earlier ones.
  */
 public final class LockedTopics implements Participant {
+
+  private static final Logger LOG = Logger.getLogger(LockedTopics.class);
 
   private final TopicStore store;
   private final EventStore events;
@@ -43,6 +48,7 @@ public final class LockedTopics implements Participant {
   private final UnitOfWork work;
   private final Map<Long, LockedTopic> topics = new TreeMap<>();
   private final List<EventDraft> announced = new ArrayList<>();
+  private final List<EventDraft> prepared = new ArrayList<>();
   private final Map<EventId, StoredEvent> published = new HashMap<>();
   private final Map<EventId, Long> lastOfKeys = new HashMap<>();
   private final Map<StoredEvent, EncryptedBody> added = new LinkedHashMap<>();
@@ -70,6 +76,11 @@ public final class LockedTopics implements Participant {
   /** Announces an event that a command will publish. */
   void expect(EventDraft event) {
     announced.add(event);
+  }
+
+  /** Announces an event that has its room already. */
+  void expectPrepared(EventDraft event) {
+    prepared.add(event);
   }
 
   @Override
@@ -112,9 +123,11 @@ public final class LockedTopics implements Participant {
     }
     List<EventDraft> expected =
         announced.stream().filter(event -> event.topic().id() == counters.topicId()).toList();
-    long bytes = expected.stream().mapToLong(EventDraft::bytes).sum();
-    if (!counters.hasRoom(expected.size(), bytes, settings)) {
-      topic.allowToDrop(cuts.forRoom(counters, settings, expected.size(), bytes));
+    Reservations.Reserved reserved = topic.reservations().all();
+    int number = expected.size() + (int) reserved.messages();
+    long bytes = expected.stream().mapToLong(EventDraft::bytes).sum() + reserved.bytes();
+    if (!counters.hasRoom(number, bytes, settings)) {
+      topic.allowToDrop(cuts.forRoom(counters, settings, number, bytes));
     }
   }
 
@@ -145,7 +158,11 @@ public final class LockedTopics implements Participant {
     }
     knowsPublished = true;
     List<StoredEvent> earlier =
-        events.published(announced.stream().map(EventDraft::id).distinct().toList());
+        events.published(
+            Stream.concat(announced.stream(), prepared.stream())
+                .map(EventDraft::id)
+                .distinct()
+                .toList());
     earlier.forEach(event -> published.put(new EventId(event.topicId(), event.eventId()), event));
     return !earlier.isEmpty();
   }
@@ -173,8 +190,47 @@ public final class LockedTopics implements Participant {
     return last < topics.get(event.topic().id()).counters().firstPosition() ? 0 : last;
   }
 
+  /** Requires room for an event, and that no prepared commit has its id. Changes nothing. */
+  void requireStorable(EventDraft event) {
+    LockedTopic topic = topics.get(event.topic().id());
+    work.prepared().requireFreeId(event.topic().resource(), topic.reservations(), event.eventId());
+    topic.requireRoom(event.bytes());
+  }
+
+  /** Drops the events whose room the reserved ones need. At their finish, it could be too late. */
+  void makeRoomForReserved(TopicEntry entry) {
+    if (topic(entry).makeRoom(0, 0)) {
+      topic(entry).keepLatest(cuts);
+      purged.add(entry.id());
+    }
+  }
+
   /** Stores an event whose id is new. */
   StoredEvent publish(EventDraft event) {
+    requireStorable(event);
+    topics.get(event.topic().id()).makeRoom(1, event.bytes());
+    return store(event);
+  }
+
+  /**
+   * Stores an event of a prepared commit, unless the topic has it. A generated id is taken only if
+   * its sender has used it for another event, before its commit.
+   */
+  void storePrepared(EventDraft event) {
+    StoredEvent earlier = published.get(event.id());
+    if (earlier == null) {
+      store(event);
+    } else if (!event.digest().recognizes(earlier.contentHash())) {
+      String id = UuidCreator.getTimeOrderedEpochFast().toString();
+      LOG.warnf(
+          "Another event of the topic with the id %d has taken the generated id %s. The event of the application gets the id %s.",
+          event.topic().id(), event.eventId(), id);
+      store(
+          event.with(id, encryption.encryptFor(id, event.id(), event.body()).orElse(event.body())));
+    }
+  }
+
+  private StoredEvent store(EventDraft event) {
     LockedTopic topic = topics.get(event.topic().id());
     EventTotals totals = topic.add(event.bytes(), work.now());
     StoredEvent stored =

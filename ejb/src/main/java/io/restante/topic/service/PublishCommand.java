@@ -118,7 +118,7 @@ record PublishCommand(
     return receipt(topics.publish(event), false);
   }
 
-  private static void requireSame(LockedTopics topics, StoredEvent earlier, EventDraft event) {
+  static void requireSame(LockedTopics topics, StoredEvent earlier, EventDraft event) {
     if (!event.digest().recognizes(earlier.contentHash()) && !topics.isEquivalent(earlier, event)) {
       throw new RestanteException(
           ErrorCode.MESSAGE_ID_CONFLICT,

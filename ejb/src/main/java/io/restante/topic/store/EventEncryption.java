@@ -14,6 +14,7 @@ import io.restante.topic.PublishedEvent;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -125,12 +126,24 @@ public class EventEncryption {
 
   /** Returns the content encrypted with the current key, or nothing if it is damaged. */
   Optional<EncryptedBody> encryptAgain(long topicId, String eventId, EncryptedBody body) {
-    String purpose = purpose(topicId, eventId);
-    return body.decrypt(keys, purpose)
-        .map(content -> EncryptedBody.encrypt(keys, content, purpose));
+    return encryptFor(eventId, new EventId(topicId, eventId), body);
   }
 
-  private static String purpose(long topicId, String eventId) {
+  /** Returns the content of an event encrypted for another id, or nothing if it is damaged. */
+  public Optional<EncryptedBody> encryptFor(String newId, EventId event, EncryptedBody body) {
+    return body.decrypt(keys, purpose(event.topicId(), event.text()))
+        .map(content -> EncryptedBody.encrypt(keys, content, purpose(event.topicId(), newId)));
+  }
+
+  /** Returns the headers of an event that is not stored yet, or none if its content is damaged. */
+  public Map<String, String> headers(long topicId, String eventId, EncryptedBody body) {
+    return body.decrypt(keys, purpose(topicId, eventId))
+        .map(clear -> EventContent.ofBytes(clear).message().headers())
+        .orElse(Map.of());
+  }
+
+  /** Returns the text for which the content of an event is encrypted. */
+  public static String purpose(long topicId, String eventId) {
     return "event " + topicId + " " + eventId;
   }
 }

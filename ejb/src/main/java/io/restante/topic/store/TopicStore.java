@@ -4,6 +4,7 @@ import io.restante.database.BulkUpdate;
 import io.restante.database.Entities;
 import io.restante.database.RowLock;
 import io.restante.database.Sql;
+import io.restante.prepared.Reservations;
 import io.restante.topic.EventFilter;
 import io.restante.topic.TopicAddress;
 import io.restante.topic.TopicSettings;
@@ -36,11 +37,16 @@ public class TopicStore {
           Sql.columns("c", TopicCounters.COLUMNS)
               + ", "
               + Sql.columns("t", Topic.COLUMNS)
-              + ", NEXTVAL(topic_transaction)",
+              + ", NEXTVAL(topic_transaction), c.prepared",
           "topic_counter c",
           "c.topic_id",
           " STRAIGHT_JOIN topic t FORCE INDEX (PRIMARY) ON t.id = c.topic_id",
-          row -> new Locked(TopicCounters.read(row), new Topic(row), row.number()));
+          row ->
+              new Locked(
+                  TopicCounters.read(row),
+                  new Topic(row),
+                  row.number(),
+                  new Reservations(row.text())));
 
   private static final Sql COUNTERS =
       new Sql(
@@ -80,7 +86,8 @@ public class TopicStore {
    *
    * @param transaction the number of the transaction, for the events that it publishes
    */
-  public record Locked(TopicCounters counters, Topic topic, long transaction) {}
+  public record Locked(
+      TopicCounters counters, Topic topic, long transaction, Reservations reservations) {}
 
   public void add(Topic topic, Instant now) {
     entities.persist(topic);
@@ -127,6 +134,12 @@ public class TopicStore {
     return lock(new TreeSet<>(List.of(id)), true).isEmpty()
         ? Optional.empty()
         : Optional.of(Entities.find(entities, Topic.class, id));
+  }
+
+  /** Returns true if a prepared commit publishes to a locked topic. */
+  public boolean hasReservations(long id) {
+    return LOCK.read(entities, List.of(id)).stream()
+        .anyMatch(topic -> !topic.reservations().isEmpty());
   }
 
   /** Returns the settings of a locked topic. */

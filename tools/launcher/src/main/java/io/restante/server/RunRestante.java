@@ -27,6 +27,7 @@ public final class RunRestante {
           "-XX:+UseTransparentHugePages");
 
   private static final String WEBSOCKET = "RESTANTE_AMQP_WEBSOCKET";
+  private static final String DECISION_TABLE = "RESTANTE_JMS_CREATE_DECISION_TABLE";
   private static final String AUTO_CREATE = "RESTANTE_AMQP_AUTO_CREATE";
 
   /**
@@ -140,6 +141,7 @@ public final class RunRestante {
             .environment("RESTANTE_KEYS_FILE", file("keys.json").toString())
             .environment("RESTANTE_KEYS_CREATE", "true")
             .environment(WEBSOCKET, System.getenv().getOrDefault(WEBSOCKET, "true"))
+            .environment(DECISION_TABLE, System.getenv().getOrDefault(DECISION_TABLE, "true"))
             .environment(
                 AUTO_CREATE,
                 System.getenv()

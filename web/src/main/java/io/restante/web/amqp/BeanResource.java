@@ -45,7 +45,8 @@ public class BeanResource {
       int slotsInUse,
       String lastError,
       Instant lastErrorAt,
-      int stuckDeliveries) {
+      int stuckDeliveries,
+      String lastCommit) {
 
     static BeanView of(BeanReport report) {
       return new BeanView(
@@ -56,7 +57,8 @@ public class BeanResource {
           report.slotsInUse(),
           report.lastError(),
           report.lastErrorAt(),
-          report.stuckDeliveries());
+          report.stuckDeliveries(),
+          report.lastCommit());
     }
   }
 

@@ -8,6 +8,7 @@ import io.restante.client.json.JsonObject;
 import io.restante.client.request.AdminRequests;
 import io.restante.client.request.InboxRequests;
 import io.restante.client.request.PrincipalRequests;
+import io.restante.test.decision.StuckCommit;
 import io.restante.test.fixture.AmqpClient;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.TestServer;
@@ -59,6 +60,9 @@ record AdminScenarios(RestanteClient client, TestDomain fixture) {
     assertThat(admin.ready().objects("checks")).isNotEmpty();
     assertThat(admin.domains()).contains(admin.putDomain(fixture.domain()));
     assertThat(admin.audit().pageSize(1).page().items()).hasSize(1);
+    admin.finishCommit(StuckCommit.store());
+    admin.abortCommit(StuckCommit.store());
+    assertThat(admin.commits().objects("commits")).isEmpty();
     admin.enableFeature("event-ranges");
     assertThat(admin.features().objects("features").get(0).instant("enabledAt")).isNotNull();
     assertThat(admin.encryption().objects("keys")).isNotEmpty();

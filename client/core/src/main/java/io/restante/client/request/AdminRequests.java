@@ -84,6 +84,21 @@ public final class AdminRequests {
     return transport.send(Request.get("/admin/beans")).body();
   }
 
+  /** Returns the {@code commits} of applications that are in doubt. */
+  public JsonObject commits() {
+    return transport.send(Request.get("/admin/commits")).body();
+  }
+
+  /** Stores the sends and acknowledgements of a commit in doubt, whose rows are committed. */
+  public void finishCommit(String id) {
+    transport.send(Request.post("/admin/commits/{}/finish", id));
+  }
+
+  /** Drops the sends of a commit in doubt that is rolled back, and delivers its messages again. */
+  public void abortCommit(String id) {
+    transport.send(Request.post("/admin/commits/{}/abort", id));
+  }
+
   /** Returns the encryption keys and the tables that use them. */
   public JsonObject encryption() {
     return transport.send(Request.get("/admin/encryption")).body();

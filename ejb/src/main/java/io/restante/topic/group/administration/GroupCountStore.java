@@ -4,6 +4,7 @@ import io.restante.consistency.CountStore;
 import io.restante.database.Row;
 import io.restante.database.Sql;
 import io.restante.error.NotFoundException;
+import io.restante.prepared.Pin;
 import io.restante.resource.ResourceKind;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.TopicAddress;
@@ -44,6 +45,7 @@ class GroupCountStore extends CountStore<GroupTotals> {
                 WHERE x.group_id = p.group_id AND x.number > 0) <> p.occupied
               OR (SELECT COUNT(x.event_key) FROM topic_delivery x WHERE x.group_id = p.group_id)
                 <> (SELECT COALESCE(SUM(b.waiting + 1), 0) FROM topic_busy_key b WHERE b.group_id = p.group_id)
+              OR EXISTS (SELECT 1 FROM topic_delivery x WHERE x.group_id = ?1 AND x.due_at = %s AND %s)
               OR EXISTS (SELECT 1 FROM topic_delivery x LEFT JOIN topic_busy_key b
                   ON b.group_id = x.group_id AND b.event_key = x.event_key
                 WHERE x.group_id = p.group_id AND x.event_key IS NOT NULL AND (b.head IS NULL
@@ -53,7 +55,10 @@ class GroupCountStore extends CountStore<GroupTotals> {
               JOIN topic t ON t.id = g.topic_id JOIN domain d ON d.id = t.domain_id
             WHERE p.group_id = ?1
           """
-              .formatted(GroupStore.NEEDS_AFTER));
+              .formatted(
+                  GroupStore.NEEDS_AFTER,
+                  Pin.END_IN_SQL,
+                  Pin.isOrphan(ResourceKind.GROUP, "x.position")));
 
   private static final Sql REPAIR =
       new Sql(

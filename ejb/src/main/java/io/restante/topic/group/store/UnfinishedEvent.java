@@ -3,6 +3,7 @@ package io.restante.topic.group.store;
 import io.restante.database.BulkInsert;
 import io.restante.database.JsonList;
 import io.restante.database.Row;
+import io.restante.prepared.Pin;
 import jakarta.json.stream.JsonGenerator;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -140,6 +141,25 @@ public record UnfinishedEvent(
         number,
         redrives,
         firstAt);
+  }
+
+  /** Turns a valid lease into a {@link Pin}. */
+  public UnfinishedEvent pin(long newFence) {
+    return new UnfinishedEvent(
+        key,
+        eventKey,
+        State.LEASED,
+        newFence,
+        attempts,
+        holder,
+        Pin.END,
+        number,
+        redrives,
+        firstAt);
+  }
+
+  public boolean isPinned() {
+    return Pin.END.equals(dueAt);
   }
 
   public UnfinishedEvent renew(Instant until) {

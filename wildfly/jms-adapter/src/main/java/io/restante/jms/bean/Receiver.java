@@ -55,6 +55,7 @@ public final class Receiver implements Registry.Bean {
   private final long begun = System.nanoTime();
   private final Set<Call> running = ConcurrentHashMap.newKeySet();
   private volatile Found found;
+  private volatile String lastCommit;
 
   /** When the wait for the last deliveries ends, by {@code nanoTime}. Null until the halt. */
   private volatile Long deadline;
@@ -142,7 +143,8 @@ public final class Receiver implements Registry.Bean {
         slots.inUse(),
         last.text(),
         last.time(),
-        (int) running.stream().filter(call -> call.hasTimedOut).count());
+        (int) running.stream().filter(call -> call.hasTimedOut).count(),
+        lastCommit);
   }
 
   @Override
@@ -230,6 +232,7 @@ public final class Receiver implements Registry.Bean {
         endpoint
             .call(delivery, found.decoder(), this::timedOut)
             .ifPresentOrElse(this::failed, slots::succeeded);
+        delivery.commitPath().ifPresent(path -> lastCommit = path);
       } finally {
         running.remove(this);
         // This has an effect only after an unexpected error.

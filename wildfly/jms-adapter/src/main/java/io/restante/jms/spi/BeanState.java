@@ -9,6 +9,7 @@ import java.time.Instant;
  * @param source the address of its queue or group, or null while it has none open
  * @param lastError null if it has had none
  * @param stuckDeliveries the deliveries that still run although their transaction has timed out
+ * @param lastCommit the path of its last commit, or null
  */
 public record BeanState(
     String application,
@@ -19,7 +20,8 @@ public record BeanState(
     int slotsInUse,
     String lastError,
     Instant lastErrorAt,
-    int stuckDeliveries) {
+    int stuckDeliveries,
+    String lastCommit) {
 
   /** The constructor of {@code 915ec8f3}. */
   public BeanState(
@@ -31,6 +33,6 @@ public record BeanState(
       int slotsInUse,
       String lastError,
       Instant lastErrorAt) {
-    this(application, bean, place, source, slots, slotsInUse, lastError, lastErrorAt, 0);
+    this(application, bean, place, source, slots, slotsInUse, lastError, lastErrorAt, 0, null);
   }
 }

@@ -58,6 +58,11 @@ public interface Delivery {
     return finish(ofBean, ofCommit);
   }
 
+  /** Returns the path that the commit has taken, after {@link #finish}. */
+  default Optional<String> commitPath() {
+    return Optional.empty();
+  }
+
   /** Returns the message to its place. The attempt does not count. Does not wait. */
   void release();
 }

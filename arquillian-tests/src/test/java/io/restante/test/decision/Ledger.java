@@ -1,0 +1,231 @@
+package io.restante.test.decision;
+
+import static io.restante.test.jms.Application.patiently;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.restante.test.decision.ledger.LedgerBean;
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.harness.RestClient;
+import io.restante.test.jms.Application;
+import io.restante.test.jms.scripted.Gates;
+import io.restante.test.queue.RestQueue;
+import io.restante.test.topic.RestTopic;
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
+import org.jboss.shrinkwrap.api.ShrinkWrap;
+import org.jboss.shrinkwrap.api.asset.StringAsset;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
+
+/** A deployment of {@link LedgerBean} and its servlet. */
+public final class Ledger {
+  static final String COMMITTED = "COMMITTED";
+
+  private static final String BEAN =
+      """
+      <message-driven>
+        <ejb-name>Bean%d</ejb-name><ejb-class>%s</ejb-class>
+        <messaging-type>jakarta.jms.MessageListener</messaging-type>
+        <activation-config>%s%s</activation-config>
+      </message-driven>
+      """;
+  private static final String PROPERTY =
+      """
+      <activation-config-property>
+        <activation-config-property-name>%s</activation-config-property-name>
+        <activation-config-property-value>%s</activation-config-property-value>
+      </activation-config-property>
+      """;
+
+  private final RestClient servlet;
+
+  /**
+   * @param slots the slots of a bean for each source
+   */
+  public Ledger(Host host, Map<String, Integer> slots) {
+    this(host, slots, "");
+  }
+
+  /**
+   * @param resources elements of {@code web.xml}
+   */
+  Ledger(Host host, Map<String, Integer> slots, String resources) {
+    String name = TestDomain.unique("ledger");
+    WebArchive archive =
+        ShrinkWrap.create(WebArchive.class, name + ".war")
+            .addPackage(LedgerBean.class.getPackage())
+            .addClass(Gates.class)
+            .setManifest(new StringAsset("Dependencies: com.h2database.h2\n"))
+            .setWebXML(
+                new StringAsset(
+                    "<web-app xmlns=\"https://jakarta.ee/xml/ns/jakartaee\" version=\"6.0\">"
+                        + resources
+                        + "</web-app>"));
+    List<String> beans = new ArrayList<>();
+    slots.forEach(
+        (source, number) ->
+            beans.add(
+                BEAN.formatted(
+                    beans.size(),
+                    LedgerBean.class.getName(),
+                    PROPERTY.formatted("destination", source),
+                    PROPERTY.formatted("maxSession", number))));
+    if (!beans.isEmpty()) {
+      archive
+          .addAsWebInfResource(
+              new File("../example/src/main/webapp/WEB-INF/jboss-ejb3.xml"), "jboss-ejb3.xml")
+          .addAsWebInfResource(
+              new StringAsset(
+                  "<ejb-jar xmlns=\"https://jakarta.ee/xml/ns/jakartaee\" version=\"4.0\"><enterprise-beans>%s</enterprise-beans></ejb-jar>"
+                      .formatted(String.join("", beans))),
+              "ejb-jar.xml");
+    }
+    host.deploy(archive);
+    servlet = host.application(name);
+  }
+
+  /** Returns the SQL that {@code restantectl decision-table} prints, without its semicolon. */
+  public static String table(String dialect) {
+    try {
+      return Files.readString(Path.of("../db/src/main/resources/db/decision", dialect + ".sql"))
+          .replaceAll("[;\n]", " ");
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Creates a queue in the domain {@code main}. */
+  public static RestQueue queue(Host host, Map<String, ?> policy) {
+    RestQueue queue = RestQueue.named(host.admin(), "main", TestDomain.unique("q"));
+    Map<String, Object> all = new HashMap<>(Map.of("retryBaseMillis", 0));
+    all.putAll(policy);
+    queue.put(all).expect(201);
+    return queue;
+  }
+
+  /** Returns the steps that write a row and send a reply, both with one text. */
+  public static String step(String datasource, RestQueue replies, String text) {
+    return "row %s %s;send %s %2$s".formatted(datasource, text, replies.name());
+  }
+
+  public static void enqueue(RestQueue source, String id, String steps) {
+    source.enqueue(id, Application.body(steps)).expect(201);
+  }
+
+  /** Sends up to 100 messages, whose ids are the texts of their steps. */
+  public static void enqueue(RestQueue source, List<String> texts, UnaryOperator<String> steps) {
+    List<?> items =
+        texts.stream()
+            .map(
+                text ->
+                    Map.of(
+                        "queue",
+                        source.name(),
+                        "messageId",
+                        text,
+                        "contentType",
+                        "text/plain",
+                        "payload",
+                        steps.apply(text)))
+            .toList();
+    assertThat(
+            RestTopic.statuses(
+                source.caller().post("/domains/main/messages", Map.of("items", items))))
+        .containsOnly(201);
+  }
+
+  /** Receives and acknowledges all messages. Returns their texts. */
+  public static List<String> take(RestQueue queue) {
+    return Application.takeTexts(queue);
+  }
+
+  public static void awaitEmpty(RestQueue queue) {
+    patiently()
+        .ignoreExceptions()
+        .untilAsserted(() -> assertThat(queue.counter("storedMessages")).isZero());
+  }
+
+  /** Runs each line in a transaction. Returns a line for each: COMMITTED, or its failure. */
+  String run(String steps) {
+    return start(steps).join();
+  }
+
+  void commit(String steps) {
+    assertThat(run(steps).lines()).containsOnly(COMMITTED);
+  }
+
+  CompletableFuture<String> start(String steps) {
+    return call("/run", steps);
+  }
+
+  /** Starts a transaction, and returns when it is prepared or has failed. */
+  Held hold(String steps) {
+    String name = TestDomain.unique("held");
+    CompletableFuture<String> result = start(steps + ";decide " + name);
+    Optional<String> gate =
+        patiently()
+            .pollInterval(Duration.ofMillis(5))
+            .until(
+                () -> waiting().stream().filter(each -> each.startsWith(name + "=")).findAny(),
+                found -> found.isPresent() || result.isDone());
+    return new Held(this, gate.orElse(null), result);
+  }
+
+  /**
+   * @param gate null if the preparation has failed
+   */
+  record Held(Ledger ledger, String gate, CompletableFuture<String> result) {
+    String received() {
+      return requireGate().split("=", 2)[1];
+    }
+
+    private String requireGate() {
+      return Objects.requireNonNull(gate, result::join);
+    }
+
+    String proceed() {
+      ledger.open(requireGate());
+      return result.join();
+    }
+
+    void commit() {
+      assertThat(proceed()).isEqualTo(COMMITTED);
+    }
+
+    void abort() {
+      ledger.call("/abort", requireGate().split("=", 2)[0]).join();
+      assertThat(proceed()).contains("RollbackException");
+    }
+  }
+
+  List<String> waiting() {
+    return call("/waiting", "").join().lines().toList();
+  }
+
+  void awaitGate(String gate) {
+    patiently().until(() -> waiting().contains(gate));
+  }
+
+  void open(String gate) {
+    call("/open", gate).join();
+  }
+
+  private CompletableFuture<String> call(String path, String value) {
+    return servlet
+        .sendAsync("GET", path + "?v=" + URLEncoder.encode(value, StandardCharsets.UTF_8), null)
+        .thenApply(reply -> reply.expect(200).text());
+  }
+}

@@ -1,0 +1,85 @@
+package io.restante.test.decision.ledger;
+
+import io.restante.test.jms.scripted.Gates;
+import jakarta.annotation.Resource;
+import jakarta.enterprise.concurrent.ManagedThreadFactory;
+import jakarta.servlet.AsyncContext;
+import jakarta.servlet.annotation.WebServlet;
+import jakarta.servlet.http.HttpServlet;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import jakarta.transaction.Status;
+import jakarta.transaction.SystemException;
+import jakarta.transaction.UserTransaction;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Runs scripts, each in its own transaction, and opens their gates. */
+@WebServlet(value = "/*", asyncSupported = true)
+public class LedgerServlet extends HttpServlet {
+  /** The transactions that roll back behind their step {@code decide}. */
+  static final Set<String> ABORTED = ConcurrentHashMap.newKeySet();
+
+  private static final long serialVersionUID = 1L;
+
+  @Resource private transient UserTransaction transaction;
+  @Resource private transient ManagedThreadFactory threads;
+
+  @Override
+  protected void doGet(HttpServletRequest request, HttpServletResponse response)
+      throws IOException {
+    String value = request.getParameter("v");
+    response.setContentType("text/plain;charset=UTF-8");
+    PrintWriter answer = response.getWriter();
+    switch (request.getPathInfo()) {
+      case "/waiting" -> answer.print(String.join("\n", Gates.waiting()));
+      case "/open" -> Gates.open(value);
+      case "/abort" -> ABORTED.add(value);
+      default -> runApart(request.startAsync(), value, answer);
+    }
+  }
+
+  /** The server has too few workers for all transactions that wait at a gate. */
+  private void runApart(AsyncContext request, String scripts, PrintWriter answer) {
+    request.setTimeout(0);
+    threads
+        .newThread(
+            () -> {
+              answer.print(scripts.lines().map(this::run).collect(Collectors.joining("\n")));
+              request.complete();
+            })
+        .start();
+  }
+
+  /** Returns COMMITTED, or the texts of the failure and its causes. */
+  private String run(String steps) {
+    try {
+      transaction.setTransactionTimeout(600);
+      transaction.begin();
+      Script.run(steps);
+      transaction.commit();
+      return "COMMITTED";
+    } catch (Exception failure) {
+      rollBack();
+      return Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
+          .map(Throwable::toString)
+          .collect(Collectors.joining(" < "))
+          .replace('\n', ' ');
+    }
+  }
+
+  private void rollBack() {
+    try {
+      if (transaction.getStatus() != Status.STATUS_NO_TRANSACTION) {
+        transaction.rollback();
+      }
+    } catch (SystemException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+}

@@ -1,0 +1,158 @@
+package io.restante.test.decision.ledger;
+
+import io.restante.test.jms.scripted.Gates;
+import jakarta.jms.ConnectionFactory;
+import jakarta.jms.JMSConsumer;
+import jakarta.jms.JMSContext;
+import jakarta.jms.JMSException;
+import jakarta.jms.JMSProducer;
+import jakarta.jms.Message;
+import jakarta.transaction.Synchronization;
+import jakarta.transaction.TransactionSynchronizationRegistry;
+import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+import javax.naming.InitialContext;
+import javax.naming.NamingException;
+import javax.sql.DataSource;
+
+/** Runs steps such as {@code row Shop a;send out a} in the thread's transaction. */
+@SuppressWarnings("BanJNDI") // The tests choose the names.
+final class Script {
+  private final List<String> received = new ArrayList<>();
+  private final TransactionSynchronizationRegistry registry;
+  private final JMSContext jms;
+
+  private Script(JMSContext jms) throws NamingException {
+    this.registry = InitialContext.doLookup("java:comp/TransactionSynchronizationRegistry");
+    this.jms = jms;
+  }
+
+  /** Returns the texts that it has received. */
+  static List<String> run(String steps) throws NamingException, SQLException, JMSException {
+    ConnectionFactory factory = InitialContext.doLookup("java:/restante/ConnectionFactory");
+    try (JMSContext jms =
+        steps.startsWith("as ")
+            ? factory.createContext(steps.split("[ ;]", 3)[1], "")
+            : factory.createContext()) {
+      Script script = new Script(jms);
+      script.runAll(steps);
+      return script.received;
+    }
+  }
+
+  private void runAll(String steps) throws NamingException, SQLException, JMSException {
+    for (String step : steps.split(";", -1)) {
+      String[] words = step.split(" ", 3);
+      switch (words[0]) {
+        case "as" -> {}
+        case "row" -> sql(words[1], "INSERT INTO entry (text) VALUES ('" + words[2] + "')");
+        case "sql" -> sql(words[1], words[2]);
+        case "user" -> datasource(words[1]).getConnection(words[2], "other").close();
+        case "send" -> send(words[1], words[2].split(" ", -1));
+        case "showId" -> showId(words[1]);
+        case "receive" -> receive(words[1]);
+        case "handle" -> runAll(receive(words[1]));
+        case "open" -> Gates.pass(words[1]);
+        case "prepared" -> last(() -> Gates.pass(words[1]), () -> {});
+        case "ended" -> last(() -> {}, () -> Gates.pass(words[1]));
+        case "work" ->
+            last(() -> LockSupport.parkNanos(Long.parseLong(words[1]) * 1_000_000), () -> {});
+        case "fail" -> last(registry::setRollbackOnly, () -> {});
+        case "decide" -> last(() -> decide(words[1]), () -> {});
+        default -> throw new IllegalArgumentException(step);
+      }
+    }
+  }
+
+  /** Shows what it has received in the name of its gate. */
+  private void decide(String name) {
+    Gates.pass(name + "=" + String.join(",", received));
+    if (LedgerServlet.ABORTED.contains(name)) {
+      registry.setRollbackOnly();
+    }
+  }
+
+  private static DataSource datasource(String name) throws NamingException {
+    return InitialContext.doLookup(
+        name.startsWith("java:") ? name : "java:jboss/datasources/" + name);
+  }
+
+  private static void sql(String datasource, String sql) throws NamingException, SQLException {
+    try (Connection connection = datasource(datasource).getConnection();
+        Statement statement = connection.createStatement()) {
+      statement.execute(sql);
+    }
+  }
+
+  /**
+   * @param words the text, and options such as {@code times=3} or {@code JMSXGroupID=k}
+   */
+  private void send(String target, String[] words) {
+    Map<String, String> options = new HashMap<>();
+    Stream.of(words)
+        .skip(1)
+        .map(word -> word.split("=", 2))
+        .forEach(pair -> options.put(pair[0], pair[1]));
+    JMSProducer producer =
+        jms.createProducer()
+            .setTimeToLive(Long.parseLong(options.getOrDefault("ttl", "0")))
+            .setPriority(Integer.parseInt(options.getOrDefault("priority", "4")));
+    options.forEach(producer::setProperty);
+    String text = words[0].repeat(Integer.parseInt(options.getOrDefault("repeat", "1")));
+    for (int i = Integer.parseInt(options.getOrDefault("times", "1")); i > 0; i--) {
+      if (target.contains("mailboxes/")) {
+        producer.send(jms.createQueue(target), text.getBytes(StandardCharsets.UTF_8));
+      } else {
+        producer.send(jms.createQueue(target), text);
+      }
+    }
+  }
+
+  /** Sends a message, and waits at a gate with its generated id. */
+  private void showId(String target) throws JMSException {
+    Message message = jms.createTextMessage("generated");
+    jms.createProducer().send(jms.createQueue(target), message);
+    Gates.pass(message.getJMSMessageID());
+  }
+
+  private String receive(String source) throws JMSException {
+    try (JMSConsumer consumer = jms.createConsumer(jms.createQueue(source))) {
+      Message message = consumer.receive(30_000);
+      received.add(message.getBody(String.class));
+      return message.getBody(String.class);
+    }
+  }
+
+  /**
+   * Runs one task after Restante's preparation, and one after the commit, before Restante learns of
+   * it.
+   */
+  private void last(Runnable before, Runnable after) {
+    registry.registerInterposedSynchronization(
+        new Synchronization() {
+          private int calls;
+
+          @Override
+          public void beforeCompletion() {
+            if (++calls < 3) {
+              registry.registerInterposedSynchronization(this);
+            } else {
+              before.run();
+            }
+          }
+
+          @Override
+          public void afterCompletion(int status) {
+            after.run();
+          }
+        });
+  }
+}

@@ -1,0 +1,2 @@
+/** Applications that keep their datasource, whose commit decides about their messages. */
+package io.restante.test.decision;

@@ -1,0 +1,19 @@
+package io.restante.command.prepared;
+
+import io.restante.command.UnitOfWork;
+import java.util.List;
+import java.util.Optional;
+
+/** A send or an acknowledgement of an application, before it is prepared. */
+public interface PendingWrite {
+  /** Announces the rows that {@link #check} needs. */
+  void announce(UnitOfWork work);
+
+  /**
+   * Makes all checks of the usual command, and changes nothing. Returns nothing for a duplicate.
+   *
+   * @param before the parts of the same commit that have passed
+   * @throws RestanteException the refusal of that command
+   */
+  Optional<Part> check(UnitOfWork work, List<Part> before);
+}

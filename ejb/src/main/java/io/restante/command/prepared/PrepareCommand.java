@@ -1,0 +1,124 @@
+package io.restante.command.prepared;
+
+import io.restante.body.LargeMessages;
+import io.restante.command.Command;
+import io.restante.command.UnitOfWork;
+import io.restante.error.ErrorCode;
+import io.restante.error.RestanteException;
+import io.restante.keys.KeyedDigest;
+import io.restante.pipeline.RequestSize;
+import io.restante.prepared.PreparedCommit;
+import io.restante.prepared.Reservations;
+import io.restante.prepared.ReservedIdException;
+import io.restante.resource.ResourceId;
+import io.restante.resource.ResourceKind;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongSupplier;
+
+/**
+ * The command that prepares a commit: it checks all writes, reserves the room of the sends, pins
+ * the leases, and stores the rows. If one write is refused, it changes nothing.
+ *
+ * @param writer the commits of one writer finish in their order
+ * @param numbers gives the commit its place among those of this node
+ */
+public record PrepareCommand(
+    PreparedCommit commit, String writer, List<? extends Write> writes, LongSupplier numbers)
+    implements Command<PreparedParts> {
+  /** The deletion of old decisions relies on this limit. */
+  private static final Duration OLDEST = Duration.ofMinutes(5);
+
+  /** A write of the transaction. As a command, it does the same without a preparation. */
+  public interface Write extends Command<Void> {
+    PendingWrite pending();
+
+    /** Throws the error for the application, unless the write no longer matters. */
+    void refuse(RestanteException refusal, Instant now);
+  }
+
+  @Override
+  public List<ResourceId> resources() {
+    return writes.stream().flatMap(write -> write.resources().stream()).distinct().toList();
+  }
+
+  @Override
+  public RequestSize size() {
+    return writes.stream().map(Write::size).reduce(RequestSize.NONE, RequestSize::plus);
+  }
+
+  @Override
+  public boolean isLarge() {
+    return size().bytes() > LargeMessages.USUAL_BYTES;
+  }
+
+  @Override
+  public void announce(UnitOfWork work) {
+    writes.forEach(write -> write.pending().announce(work));
+  }
+
+  @Override
+  public PreparedParts execute(UnitOfWork work) {
+    if (commit.id().time().plus(OLDEST).isBefore(work.now())) {
+      throw new RestanteException(
+          ErrorCode.UNAVAILABLE,
+          "The commit has waited for five minutes. Nothing was changed. Try again.");
+    }
+    Map<ResourceId, Reservations> targets = new HashMap<>();
+    List<Part> checked;
+    try {
+      checked = checkAndReserve(work, targets);
+    } catch (RestanteException refusal) {
+      targets.values().forEach(reservations -> reservations.remove(commit.id()));
+      throw refusal;
+    }
+    List<Part> parts = checked.stream().map(part -> part.hold(work)).toList();
+    work.prepared().add(commit, parts.stream().map(Part::row).toList(), targets);
+    return new PreparedParts(
+        commit.id(),
+        parts.stream().map(Part::resource).distinct().toList(),
+        parts,
+        parts.size(),
+        numbers.getAsLong());
+  }
+
+  private List<Part> checkAndReserve(UnitOfWork work, Map<ResourceId, Reservations> targets) {
+    Map<List<?>, KeyedDigest> sent = new HashMap<>();
+    List<Part> parts = new ArrayList<>();
+    for (Write write : writes) {
+      try {
+        Part part = write.pending().check(work, parts).orElse(null);
+        if (part instanceof Part.Pinned) {
+          parts.add(part);
+        } else if (part instanceof Part.Send send && isFirstWithItsId(send, sent)) {
+          targets
+              .computeIfAbsent(send.resource(), same -> send.reservations(work))
+              .add(commit.id(), writer, send.claim().key(), send.claim().bytes());
+          parts.add(send);
+        }
+      } catch (ReservedIdException undecided) {
+        throw undecided;
+      } catch (RestanteException refusal) {
+        write.refuse(refusal, work.now());
+      }
+    }
+    return parts;
+  }
+
+  private static boolean isFirstWithItsId(Part.Send send, Map<List<?>, KeyedDigest> sent) {
+    KeyedDigest earlier =
+        sent.putIfAbsent(List.of(send.resource(), send.claim().itemId()), send.claim().digest());
+    if (earlier != null && !send.claim().digest().recognizes(earlier.toBytes())) {
+      throw new RestanteException(
+          send.resource().kind() == ResourceKind.QUEUE
+              ? ErrorCode.CONFLICT
+              : ErrorCode.MESSAGE_ID_CONFLICT,
+          "The transaction sends two different messages with one id. Give each its own.");
+    }
+    return earlier == null;
+  }
+}

@@ -1,0 +1,28 @@
+package io.restante.command.prepared;
+
+import io.restante.pipeline.RequestSize;
+import io.restante.prepared.CommitId;
+import io.restante.resource.ResourceId;
+import java.util.List;
+
+/**
+ * The parts of a commit that is prepared.
+ *
+ * @param resources those of all its rows, the sources first
+ * @param parts they may lack those of deleted resources
+ * @param rows the number of its rows. It is 0 if no write was left, so that nothing is stored
+ * @param number rises with each commit that this node prepares. 0 if the parts were read
+ */
+public record PreparedParts(
+    CommitId id, List<ResourceId> resources, List<Part> parts, int rows, long number) {
+  private static final int OVERHEAD = 512;
+
+  public RequestSize size() {
+    return new RequestSize(
+        Math.max(1, rows),
+        parts.stream()
+            .mapToLong(
+                part -> OVERHEAD + (part instanceof Part.Send send ? send.claim().bytes() : 0L))
+            .sum());
+  }
+}

@@ -1,0 +1,107 @@
+package io.restante.decision;
+
+import io.micrometer.core.instrument.Counter;
+import io.restante.access.service.AccessControl;
+import io.restante.config.WarningOnce;
+import io.restante.metrics.Meters;
+import io.restante.metrics.Metric;
+import io.restante.node.ThisNode;
+import io.restante.overview.Attention;
+import io.restante.overview.AttentionReason;
+import io.restante.overview.OverviewPart;
+import io.restante.overview.Survey;
+import io.restante.prepared.PreparedCommit;
+import jakarta.annotation.PostConstruct;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What operators see of the commits of applications: their paths, and those that are in doubt. */
+@ApplicationScoped
+public class CommitFindings implements OverviewPart {
+  static final Duration IN_DOUBT = Duration.ofMinutes(1);
+
+  private static final Duration TWO_PHASES_SHOWN = Duration.ofHours(1);
+  private static final Metric PATHS =
+      new Metric(
+          "restante_application_commits_total",
+          "Transactions of JMS on the server that began to commit, by their path");
+  private static final Metric DOUBTS =
+      new Metric(
+          "restante_commits_in_doubt", "Commits that have been prepared for more than a minute");
+
+  @Inject private PreparedCommits commits;
+  @Inject private SharedBatches batches;
+  @Inject private AccessControl access;
+  @Inject private ThisNode node;
+  @Inject private Meters meters;
+  @Inject private Clock clock;
+
+  private final Map<CommitPath, Counter> paths = new EnumMap<>(CommitPath.class);
+  private volatile Instant lastTwoPhases = Instant.EPOCH;
+
+  @PostConstruct
+  void start() {
+    for (CommitPath path : CommitPath.values()) {
+      paths.put(path, meters.counter(PATHS, "path", path.name()));
+    }
+    Recovery recovery = commits.recovery();
+    meters.gauge(DOUBTS, () -> inDoubt(recovery.commits()).count());
+  }
+
+  /** Creates this bean, and so its meters. */
+  public void prepare() {}
+
+  public void count(CommitPath path) {
+    paths.get(path).increment();
+  }
+
+  /** Notes a transaction whose rows and messages a crash could separate. */
+  public void warnOfTwoPhases(String obstacle) {
+    lastTwoPhases = clock.instant();
+    WarningOnce.log(
+        "A transaction commits its messages in two phases, so a crash can separate them from its other work. "
+            + obstacle
+            + " See the guide \"Move from Artemis\".");
+  }
+
+  /** The findings have a released reason, so that released clients can read them. */
+  @Override
+  public void addTo(Survey survey) {
+    if (!access.isAdministrator(survey.caller())) {
+      return;
+    }
+    inDoubt(batches.commits(Instant.EPOCH))
+        .collect(Collectors.groupingBy(PreparedCommit::node))
+        .forEach(
+            (name, own) ->
+                survey.add(
+                    new Attention(
+                        AttentionReason.NODE,
+                        "nodes/" + name,
+                        (long) own.size(),
+                        own.get(0).id().time(),
+                        "COMMITS_IN_DOUBT")));
+    if (lastTwoPhases.plus(TWO_PHASES_SHOWN).isAfter(clock.instant())) {
+      survey.add(
+          new Attention(
+              AttentionReason.NODE,
+              "nodes/" + node.name(),
+              null,
+              null,
+              CommitPath.TWO_PHASES.name()));
+    }
+  }
+
+  private Stream<PreparedCommit> inDoubt(List<PreparedCommit> prepared) {
+    Instant latest = clock.instant().minus(IN_DOUBT);
+    return prepared.stream().filter(commit -> commit.id().time().isBefore(latest));
+  }
+}

@@ -1,0 +1,117 @@
+package io.restante.decision;
+
+import io.restante.command.prepared.Ending;
+import io.restante.command.prepared.PreparedParts;
+import io.restante.database.DatabaseErrors;
+import io.restante.decision.table.Deciding;
+import io.restante.decision.table.DecisionFailure;
+import io.restante.decision.table.Decisions;
+import io.restante.prepared.PreparedCommit;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jboss.logging.Logger;
+
+/**
+ * A commit on the node of its transaction, from its preparation to its end.
+ *
+ * <ol>
+ *   <li>The transaction inserts its decision. A crash from here on rolls it back.
+ *   <li>A batch prepares the commit. A crash from here on leaves it to the {@link Recovery}.
+ *   <li>The transaction commits or not. Only its row tells which, unless the report is certain.
+ *   <li>A batch finishes or aborts the commit: see {@link Finishes}.
+ * </ol>
+ *
+ * <p>No method waits. After a timeout, the report can come before the end of the preparation.
+ */
+public final class OpenCommit {
+  private static final Logger LOG = Logger.getLogger(OpenCommit.class);
+
+  private final PreparedCommit commit;
+  private final CompletableFuture<PreparedParts> prepared;
+  private final CompletableFuture<Deciding.Report> report = new CompletableFuture<>();
+  private final CompletableFuture<Ending> decision;
+  private final CompletableFuture<Void> end;
+  private volatile boolean isAbandoned;
+
+  /**
+   * @param isAwaited whether the application waits for the end
+   */
+  OpenCommit(
+      PreparedCommit commit,
+      CompletableFuture<PreparedParts> prepared,
+      Decisions decisions,
+      Finishes finishes,
+      boolean isAwaited) {
+    this.commit = commit;
+    this.prepared = prepared;
+    decision =
+        prepared.thenCompose(parts -> report).thenCompose(reported -> decide(reported, decisions));
+    end =
+        decision.thenCompose(
+            ending -> finishes.add(prepared.join(), ending, isAwaited || !ending.finishes()));
+  }
+
+  public CompletionStage<PreparedParts> prepared() {
+    return prepared;
+  }
+
+  /** Notes that the transaction rolls back, because the preparation did not end in time. */
+  public void abandon() {
+    isAbandoned = true;
+  }
+
+  /** Notes the end of the transaction. */
+  public void report(Deciding.Report reported) {
+    report.complete(reported);
+  }
+
+  /** Returns a stage that fails if the commit was not prepared, or is in doubt. */
+  public CompletionStage<Ending> decision() {
+    return decision;
+  }
+
+  /** Returns a stage that fails if this node does not end the commit here. */
+  public CompletionStage<Void> end() {
+    return end;
+  }
+
+  PreparedCommit commit() {
+    return commit;
+  }
+
+  CompletionStage<Deciding.Report> reported() {
+    return report;
+  }
+
+  private CompletableFuture<Ending> decide(Deciding.Report reported, Decisions decisions) {
+    if (isAbandoned || reported.isCertain()) {
+      return CompletableFuture.completedFuture(isAbandoned ? Ending.RELEASE : Ending.FINISH);
+    }
+    return (reported.isCommitted() && reported.failure() == null
+            ? decisions.read(commit)
+            : decisions.probe(commit))
+        .thenApply(isCommitted -> ending(reported, isCommitted));
+  }
+
+  private Ending ending(Deciding.Report reported, boolean isCommitted) {
+    if (isCommitted != reported.isCommitted()) {
+      LOG.warnf(
+          "The transaction with the commit %s on %s is %s, although the server has reported the opposite. Its messages follow its rows.",
+          commit.id().text(), commit.datasource(), isCommitted ? "committed" : "rolled back");
+    }
+    if (isCommitted) {
+      return Ending.FINISH;
+    }
+    Throwable failure = reported.failure();
+    if (failure == null) {
+      return reported.isCommitted()
+          ? Ending.RELEASE
+          : new Ending(Ending.Kind.NACK, "The transaction was rolled back just before its commit.");
+    }
+    return DecisionFailure.isOutage(failure)
+        ? Ending.RELEASE
+        : new Ending(
+            Ending.Kind.NACK,
+            DatabaseErrors.rootCause(failure).map(Object::toString).orElseGet(failure::toString));
+  }
+}

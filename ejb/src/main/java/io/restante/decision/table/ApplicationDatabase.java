@@ -1,0 +1,174 @@
+package io.restante.decision.table;
+
+import io.restante.config.WarningOnce;
+import io.restante.prepared.CommitId;
+import io.restante.prepared.PreparedCommit;
+import java.sql.SQLException;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * The table of decisions behind one datasource. Each database has its own two {@link Line}s, so it
+ * delays no other. Applications wait for the first line. The recovery has the second one, because
+ * its probes may wait for open transactions.
+ */
+public final class ApplicationDatabase implements Decisions {
+  private static final int READ_AT_ONCE = 200;
+  private static final int DELETED_AT_ONCE = 2_000;
+
+  private final Datasource datasource;
+  private final Supplier<String> installation;
+  private final Line foreground;
+  private final Line background;
+  private final TableCheck check;
+  private final Queue<Read> unread = new ConcurrentLinkedQueue<>();
+  private final AtomicBoolean isReading = new AtomicBoolean();
+  private CompletableFuture<?> pruning = CompletableFuture.completedFuture(null);
+
+  private record Read(CommitId id, CompletableFuture<Boolean> isSeen) {}
+
+  /** What all databases of a node share. */
+  record Shared(
+      Supplier<String> installation, ThreadFactory threads, Clock clock, boolean createsTable) {}
+
+  ApplicationDatabase(Datasource datasource, Shared shared) {
+    this.datasource = datasource;
+    this.installation = shared.installation();
+    this.foreground = new Line(datasource, shared.threads());
+    this.background = new Line(datasource, shared.threads());
+    this.check = new TableCheck(datasource, foreground, shared.clock(), shared.createsTable());
+  }
+
+  Datasource datasource() {
+    return datasource;
+  }
+
+  TableCheck check() {
+    return check;
+  }
+
+  String installation() {
+    return installation.get();
+  }
+
+  @Override
+  public CompletableFuture<Boolean> probe(PreparedCommit commit) {
+    return foreground.run(table -> decide(commit, table));
+  }
+
+  /**
+   * Probes a commit whose transaction may still be open.
+   *
+   * @param exists false if the commit has ended while its probe waited behind others
+   */
+  CompletableFuture<Boolean> recover(PreparedCommit commit, Predicate<CommitId> exists) {
+    return background.run(
+        table -> {
+          if (!exists.test(commit.id())) {
+            throw DecisionFailure.outage("The commit has ended.");
+          }
+          return decide(commit, table);
+        });
+  }
+
+  private boolean decide(PreparedCommit commit, DecisionTable table) throws SQLException {
+    if (!commit.database().equals(check.databaseId(table))) {
+      throw DecisionFailure.outage(
+          "On this node, %s leads to another database than the one that decides the commit."
+              .formatted(datasource.name()));
+    }
+    return commit.isRestored()
+        ? table
+            .confirm(commit.id())
+            .orElseThrow(
+                () ->
+                    DecisionFailure.outage(
+                        "The commit is from before a restore, and has no decision. That may have been deleted."))
+        : table.probe(commit.id(), installation.get());
+  }
+
+  @Override
+  public CompletableFuture<Boolean> read(PreparedCommit commit) {
+    Read read = new Read(commit.id(), new CompletableFuture<>());
+    unread.add(read);
+    readNext();
+    return read.isSeen().thenCompose(isSeen -> isSeen ? read.isSeen() : probe(commit));
+  }
+
+  /**
+   * Begins to delete old decisions, unless that still runs. Only one thread may call this.
+   *
+   * @param before returns the time before which no decision of a database is needed
+   */
+  void prune(Function<String, Instant> before) {
+    if (pruning.isDone() && check.wasUsable()) {
+      pruning =
+          pruneBatches(before)
+              .exceptionally(
+                  failure -> {
+                    WarningOnce.log(
+                        "Old decisions are not deleted. " + failure.getCause().getMessage());
+                    return null;
+                  });
+    }
+  }
+
+  void closeIfIdle() {
+    foreground.closeIfIdle();
+    background.closeIfIdle();
+  }
+
+  void close() {
+    foreground.close();
+    background.close();
+  }
+
+  private CompletableFuture<Void> pruneBatches(Function<String, Instant> before) {
+    return background
+        .run(
+            table ->
+                table.deleteBefore(
+                    before.apply(check.databaseId(table)), installation.get(), DELETED_AT_ONCE))
+        .thenCompose(
+            deleted ->
+                deleted < DELETED_AT_ONCE
+                    ? CompletableFuture.completedFuture(null)
+                    : pruneBatches(before));
+  }
+
+  private void readNext() {
+    if (unread.isEmpty() || !isReading.compareAndSet(false, true)) {
+      return;
+    }
+    List<Read> batch =
+        Stream.generate(unread::poll).limit(READ_AT_ONCE).takeWhile(Objects::nonNull).toList();
+    var unused =
+        foreground
+            .run(
+                table ->
+                    batch.isEmpty()
+                        ? Set.<String>of()
+                        : table.committed(batch.stream().map(Read::id).toList()))
+            .whenComplete(
+                (seen, failure) -> {
+                  isReading.set(false);
+                  batch.forEach(
+                      read ->
+                          read.isSeen()
+                              .complete(failure == null && seen.contains(read.id().text())));
+                  readNext();
+                });
+  }
+}

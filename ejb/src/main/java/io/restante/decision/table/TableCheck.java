@@ -1,0 +1,169 @@
+package io.restante.decision.table;
+
+import io.restante.config.WarningOnce;
+import io.restante.database.DatabaseErrors;
+import io.restante.error.ErrorCode;
+import io.restante.prepared.CommitId;
+import io.restante.time.Deadline;
+import java.sql.SQLException;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import org.jboss.logging.Logger;
+
+/**
+ * Learns whether a datasource has the table of decisions, and may write it. This happens outside
+ * the transactions of the application, because on PostgreSQL a failed statement would end them.
+ */
+final class TableCheck {
+  private static final Logger LOG = Logger.getLogger(TableCheck.class);
+  private static final Duration FRESH = Duration.ofSeconds(10);
+  private static final Duration WAIT = Duration.ofSeconds(15);
+  private static final String READ_ONLY = "25006";
+
+  /** The SQL states of rollbacks and of waits for locks. */
+  private static final String CONFLICTS = "(40|55)...";
+
+  private static final Result OF_RESTANTE = new Result(DecisionTable.NAME, "restante", false, null);
+
+  private final Datasource datasource;
+  private final Line line;
+  private final Clock clock;
+  private final boolean createsTable;
+  private volatile Result last;
+  private volatile Deadline fresh = Deadline.in(Duration.ZERO);
+  private volatile boolean wasUsable;
+  private CompletableFuture<Result> running = CompletableFuture.completedFuture(null);
+
+  /**
+   * The result of a check.
+   *
+   * @param obstacle why the table cannot be used, and the cure; or null
+   */
+  record Result(String table, String databaseId, boolean isInMemory, String obstacle) {}
+
+  TableCheck(Datasource datasource, Line line, Clock clock, boolean createsTable) {
+    this.datasource = datasource;
+    this.line = line;
+    this.clock = clock;
+    this.createsTable = createsTable;
+  }
+
+  /**
+   * Returns the last result, and renews an old one in the background.
+   *
+   * @param needsTable whether the transaction fails without the table. Then a bad result is checked
+   *     again at once
+   * @throws DecisionFailure if there is no result, and the database is unavailable
+   */
+  Result result(boolean needsTable) {
+    if (datasource instanceof Datasource.OfRestante) {
+      return OF_RESTANTE;
+    }
+    Result known = last;
+    if (known != null && (known.obstacle() == null || !needsTable)) {
+      if (fresh.isOver()) {
+        var unused = renew();
+      }
+      return known;
+    }
+    try {
+      return renew().copy().orTimeout(WAIT.toMillis(), TimeUnit.MILLISECONDS).join();
+    } catch (CompletionException failure) {
+      throw DecisionFailure.unavailable(datasource.name(), failure.getCause());
+    }
+  }
+
+  /** Lets the next transaction wait for a new result. */
+  void forget() {
+    last = null;
+  }
+
+  boolean wasUsable() {
+    return wasUsable || datasource instanceof Datasource.OfRestante;
+  }
+
+  /** Returns the id of the database of a connection, or null if it has none. */
+  String databaseId(DecisionTable table) throws SQLException {
+    return datasource instanceof Datasource.OfRestante
+        ? OF_RESTANTE.databaseId()
+        : table.databaseId().orElse(null);
+  }
+
+  private synchronized CompletableFuture<Result> renew() {
+    if (running.isDone()) {
+      fresh = Deadline.in(FRESH);
+      running = line.run(this::check).exceptionally(this::obstacle).thenApply(this::keep);
+    }
+    return running;
+  }
+
+  private Result keep(Result result) {
+    wasUsable = result.obstacle() == null;
+    last = result;
+    return result;
+  }
+
+  private Result check(DecisionTable table) throws SQLException {
+    if (createsTable) {
+      createIfMissing(table);
+    }
+    String id = table.ensureDatabaseId(CommitId.at(clock.instant()));
+    table.requireRights(CommitId.at(clock.instant()));
+    return new Result(table.name(), id, table.isInMemory(), null);
+  }
+
+  private Result obstacle(Throwable failure) {
+    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    if (cause instanceof DecisionFailure refusal && lasts(refusal)) {
+      return new Result(
+          null,
+          null,
+          false,
+          refusal.getMessage()
+              + " The datasource needs SELECT, INSERT, UPDATE and DELETE on it. If it is missing, \"restantectl decision-table\" prints its SQL.");
+    }
+    throw new CompletionException(cause);
+  }
+
+  /**
+   * Vendors have no common state for a missing table. Another node may create it at this moment.
+   */
+  private void createIfMissing(DecisionTable table) throws SQLException {
+    try {
+      var unused = table.databaseId();
+    } catch (SQLException missing) {
+      if (DecisionFailure.isOutage(missing)) {
+        throw missing;
+      }
+      try {
+        table.create(table.dialect().orElseThrow(() -> missing));
+        LOG.infof("The table %s of %s is created.", table.name(), datasource.name());
+      } catch (SQLException refused) {
+        WarningOnce.log(
+            "A table of decisions is not created. "
+                + DecisionFailure.of(datasource.name(), refused).getMessage());
+      }
+    }
+  }
+
+  /**
+   * A read-only server is a replica for good, unless it has taken decisions. Then it is in a
+   * failover.
+   */
+  private boolean lasts(DecisionFailure refusal) {
+    if (hasState(refusal, READ_ONLY) || DatabaseErrors.isReadOnly(refusal)) {
+      return !wasUsable;
+    }
+    return refusal.code() != ErrorCode.UNAVAILABLE && !hasState(refusal, CONFLICTS);
+  }
+
+  private static boolean hasState(Throwable failure, String pattern) {
+    return DatabaseErrors.rootCause(failure)
+        .map(SQLException::getSQLState)
+        .filter(state -> state.matches(pattern))
+        .isPresent();
+  }
+}

@@ -1,0 +1,48 @@
+package io.restante.prepared;
+
+import io.restante.database.Row;
+import java.sql.SQLException;
+
+/**
+ * A prepared commit, and where it is decided.
+ *
+ * @param datasource the JNDI name
+ * @param database the random id in its table of decisions
+ * @param node the name of the node that has prepared the commit
+ * @param process null, unless the database is in the memory of a process
+ * @param isRestored whether it was prepared before a restore of Restante's database
+ */
+public record PreparedCommit(
+    CommitId id,
+    String datasource,
+    String database,
+    String node,
+    ServerProcess process,
+    boolean isRestored) {
+
+  /** One run of a server. */
+  public record ServerProcess(String server, String run) {
+    /** Returns true if this run proves that another one has ended. */
+    public boolean follows(ServerProcess other) {
+      return other != null && server.equals(other.server) && !run.equals(other.run);
+    }
+  }
+
+  static PreparedCommit read(Row row) throws SQLException {
+    CommitId id = new CommitId(row.number(), row.number());
+    Facts origin = Facts.parse(row.text());
+    return new PreparedCommit(
+        id,
+        origin.text(0),
+        origin.text(1),
+        origin.text(2),
+        origin.text(3) == null ? null : new ServerProcess(origin.text(3), origin.text(4)),
+        row.flag());
+  }
+
+  Facts origin() {
+    return process == null
+        ? Facts.of(datasource, database, node)
+        : Facts.of(datasource, database, node, process.server(), process.run());
+  }
+}

@@ -1,0 +1,197 @@
+package io.restante.prepared;
+
+import io.restante.database.BulkInsert;
+import io.restante.database.JsonList;
+import io.restante.database.Row;
+import io.restante.database.Sql;
+import io.restante.keys.Keys;
+import io.restante.resource.ResourceId;
+import io.restante.resource.ResourceKind;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.PersistenceContext;
+import jakarta.ws.rs.DELETE;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Table {@code prepared_part}, and the column {@code prepared} of the resources. The rows of a
+ * commit are inserted and deleted together, under the locks of all its resources. The table has no
+ * other index, because it only has the commits that are in flight or in doubt.
+ */
+@ApplicationScoped
+public class PreparedStore {
+  /** The row of a resource that has its reservations. */
+  static final Map<ResourceKind, Counters> COUNTERS =
+      Map.of(
+          ResourceKind.MAILBOX, new Counters("mailbox", "id"),
+          ResourceKind.TOPIC, new Counters("topic_counter", "topic_id"),
+          ResourceKind.QUEUE, new Counters("queue_counter", "queue_id"));
+
+  private static final String OF_ONE = " FROM prepared_part WHERE millis = ? AND nonce = ?";
+  private static final String OF_SEVERAL =
+      """
+       FROM JSON_TABLE(?, '$[*]' COLUMNS (millis BIGINT PATH '$[0]', nonce BIGINT PATH '$[1]')) k
+      STRAIGHT_JOIN prepared_part p FORCE INDEX (PRIMARY) ON p.millis = k.millis AND p.nonce = k.nonce
+      """;
+  private static final List<String> PART =
+      List.of(
+          "kind",
+          "resource_id",
+          "pinned",
+          "item_id",
+          "body_bytes",
+          "facts",
+          "purpose",
+          "encryption_key",
+          "body");
+  private static final BulkInsert<Numbered> INSERT =
+      BulkInsert.into(
+          "prepared_part",
+          Stream.concat(Stream.of("millis", "nonce", "part", "origin"), PART.stream()).toList(),
+          Numbered::bindTo);
+  private static final Sql DELETE_ONE = new Sql("DELETE" + OF_ONE);
+  private static final Sql DELETE = new Sql("DELETE p" + OF_SEVERAL);
+  private static final Sql EXISTING =
+      new Sql("SELECT p.millis, p.nonce" + OF_SEVERAL + " AND p.part = 0");
+  private static final Sql ITEM_IDS =
+      new Sql(
+          "SELECT p.item_id, p.millis, p.nonce"
+              + OF_SEVERAL
+              + " WHERE p.kind = ? AND p.resource_id = ? AND p.item_id IS NOT NULL");
+  private static final Sql PARTS =
+      new Sql("SELECT " + String.join(", ", PART) + OF_ONE + " ORDER BY part");
+  private static final Sql COMMITS =
+      new Sql(
+          "SELECT millis, nonce, origin, restored FROM prepared_part WHERE millis >= ? AND part = 0 ORDER BY millis, nonce LIMIT ?");
+  private static final Sql COUNTS = new Sql("SELECT COUNT(pinned), COUNT(item_id)" + OF_ONE);
+  private static final Sql PINNING =
+      new Sql(
+          "SELECT DISTINCT millis, nonce FROM prepared_part WHERE kind = ? AND resource_id = ? AND pinned IS NOT NULL LOCK IN SHARE MODE");
+  private static final Sql RESTORED =
+      new Sql("UPDATE prepared_part SET restored = TRUE WHERE part = 0");
+
+  @PersistenceContext private EntityManager entities;
+  @Inject private Keys keys;
+
+  record Counters(String table, String id) {}
+
+  /** The numbers of the parts of a commit. */
+  public record Counts(int acknowledgements, int sends) {}
+
+  /** A part with its key. */
+  record Numbered(PreparedCommit commit, int number, PartRow part) {
+    private void bindTo(PreparedStatement row) throws SQLException {
+      row.setLong(1, commit.id().millis());
+      row.setLong(2, commit.id().nonce());
+      row.setInt(3, number);
+      row.setString(4, number == 0 ? commit.origin().json() : null);
+      row.setString(5, part.resource().kind().name());
+      row.setLong(6, part.resource().id());
+      // A null number would have another type, at which the driver begins a new statement.
+      row.setString(7, Objects.toString(part.pinned(), null));
+      row.setString(8, part.itemId());
+      row.setInt(9, part.bytes());
+      row.setString(10, part.facts().json());
+      row.setString(11, part.body().purpose());
+      row.setString(12, Objects.toString(part.body().encryptionKey(), null));
+      row.setBytes(13, part.body().bytes());
+    }
+  }
+
+  /** Returns the commits from a time on, the oldest first. Takes no lock. */
+  public List<PreparedCommit> commits(Instant from, int limit) {
+    return COMMITS.list(entities, PreparedCommit::read, from.toEpochMilli(), limit);
+  }
+
+  public Counts counts(CommitId id) {
+    return COUNTS
+        .list(entities, row -> new Counts(row.integer(), row.integer()), id.millis(), id.nonce())
+        .get(0);
+  }
+
+  /**
+   * Returns the parts of a commit, or none if it has ended. Their bodies get the current key,
+   * because the tables of their resources may no longer be known to need an earlier one.
+   */
+  public List<PartRow> parts(CommitId id) {
+    return PARTS.list(
+        entities,
+        row ->
+            new PartRow(
+                ResourceKind.valueOf(row.text()).resource(row.number()),
+                row.numberOrNull(),
+                row.text(),
+                row.integer(),
+                Facts.parse(row.text()),
+                withCurrentKey(PartRow.Body.read(row))),
+        id.millis(),
+        id.nonce());
+  }
+
+  /**
+   * Returns the commits that pin messages of a source. Waits for the batches that are committing.
+   */
+  public Set<CommitId> pinning(ResourceId source) {
+    return Set.copyOf(PINNING.list(entities, PreparedStore::id, source.kind().name(), source.id()));
+  }
+
+  /** Returns those of some commits that have not ended. Takes no lock. */
+  public Set<CommitId> existing(Collection<CommitId> ids) {
+    return ids.isEmpty()
+        ? Set.of()
+        : Set.copyOf(
+            EXISTING.list(entities, PreparedStore::id, JsonList.of(ids, CommitId::writeTo)));
+  }
+
+  /** Notes that all present commits were prepared before a restore. */
+  public void markRestored() {
+    RESTORED.execute(entities);
+  }
+
+  /** Returns the ids that some commits take in a resource. */
+  List<Map.Entry<String, CommitId>> itemIds(ResourceId target, Collection<CommitId> ids) {
+    return ITEM_IDS.list(
+        entities,
+        row -> Map.entry(row.text(), id(row)),
+        JsonList.of(ids, CommitId::writeTo),
+        target.kind().name(),
+        target.id());
+  }
+
+  void insert(List<Numbered> rows) {
+    INSERT.run(entities, rows);
+  }
+
+  /** Returns the number of deleted parts. */
+  int delete(Collection<CommitId> ids) {
+    CommitId first = ids.iterator().next();
+    return ids.size() == 1
+        ? DELETE_ONE.execute(entities, first.millis(), first.nonce())
+        : DELETE.execute(entities, JsonList.of(ids, CommitId::writeTo));
+  }
+
+  void save(ResourceId target, Reservations reservations) {
+    Counters row = COUNTERS.get(target.kind());
+    new Sql("UPDATE " + row.table() + " SET prepared = ? WHERE " + row.id() + " = ?")
+        .execute(entities, reservations.column(), target.id());
+  }
+
+  private PartRow.Body withCurrentKey(PartRow.Body body) {
+    return body.encryptionKey() != null && keys.olderEncryptionKeys().contains(body.encryptionKey())
+        ? body.encryptedAgain(keys).orElse(body)
+        : body;
+  }
+
+  private static CommitId id(Row row) throws SQLException {
+    return new CommitId(row.number(), row.number());
+  }
+}

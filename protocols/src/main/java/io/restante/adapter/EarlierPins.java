@@ -1,0 +1,58 @@
+package io.restante.adapter;
+
+import io.restante.error.ErrorCode;
+import io.restante.error.RestanteException;
+import io.restante.prepared.CommitId;
+import io.restante.time.Deadline;
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
+
+/**
+ * Keeps a bean with one slot from receiving while an earlier message of its source is pinned: at
+ * its start, and after a commit that has failed. That message comes first if its commit is aborted.
+ */
+final class EarlierPins {
+  private static final Duration PATIENCE = Duration.ofSeconds(5);
+  private static final Duration NEXT_LOOK = Duration.ofMillis(100);
+
+  private final UnaryOperator<Set<CommitId>> pinning;
+  private final AtomicBoolean isExpected = new AtomicBoolean(true);
+
+  /**
+   * @param pinning returns those of some commits that pin a message of the source, or all for null
+   */
+  EarlierPins(UnaryOperator<Set<CommitId>> pinning) {
+    this.pinning = pinning;
+  }
+
+  void expect() {
+    isExpected.set(true);
+  }
+
+  /**
+   * Waits for the commits that pin messages now. Later ones are those of other consumers.
+   *
+   * @throws RestanteException UNAVAILABLE if one stays. The bean then opens its source again
+   */
+  void await(BooleanSupplier isClosed) {
+    if (!isExpected.getAndSet(false)) {
+      return;
+    }
+    Deadline deadline = Deadline.in(PATIENCE);
+    for (Set<CommitId> left = pinning.apply(null);
+        !left.isEmpty() && !isClosed.getAsBoolean();
+        left = pinning.apply(left)) {
+      if (deadline.isOver()) {
+        throw new RestanteException(
+            ErrorCode.UNAVAILABLE,
+            "The bean keeps its order, and waits for the commit %s. See GET /admin/commits."
+                .formatted(left.iterator().next().text()));
+      }
+      LockSupport.parkNanos(NEXT_LOOK.toNanos());
+    }
+  }
+}

@@ -1,0 +1,220 @@
+package io.restante.adapter;
+
+import io.restante.command.Detour;
+import io.restante.database.pool.CallersConnection;
+import io.restante.database.pool.Pools;
+import io.restante.decision.CommitFindings;
+import io.restante.decision.CommitPath;
+import io.restante.decision.OpenCommit;
+import io.restante.decision.PreparedCommits;
+import io.restante.decision.table.ApplicationDatabases;
+import io.restante.decision.table.Deciding;
+import io.restante.decision.table.Enlisted;
+import io.restante.error.ErrorCode;
+import io.restante.error.RestanteException;
+import io.restante.prepared.PreparedCommit;
+import io.restante.resource.ResourceId;
+import io.restante.time.Deadline;
+import jakarta.transaction.Status;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+
+/**
+ * Chooses the path of a commit after the flush of JPA, by the resources of its transaction. If a
+ * local commit can decide, it inserts the decision, and waits for the preparation (ADR 64).
+ */
+final class PathChoice implements Detour {
+  private static final Duration PREPARATION = Duration.ofSeconds(30);
+  private static final Duration EARLIER_COMMITS = Duration.ofSeconds(10);
+
+  private final Protocol protocol;
+  private final CallersConnection connection;
+  private final List<OneItem> writes = new ArrayList<>();
+  private Owner owner = Owner.NO_BEAN;
+  private String obstacle;
+  private volatile CommitPath path;
+  private volatile boolean isPrepared;
+  private volatile boolean hasMetOutage;
+  private Deciding transaction;
+  private OpenCommit open;
+  private boolean hasEnded;
+
+  /** Whose transaction it is. */
+  enum Owner {
+    NO_BEAN,
+    ONE_SLOT,
+    SEVERAL_SLOTS
+  }
+
+  /**
+   * What all transactions use.
+   *
+   * @param isActive whether the thread's transaction can still commit
+   */
+  record Protocol(
+      PreparedCommits commits,
+      ApplicationDatabases databases,
+      CommitFindings findings,
+      BooleanSupplier isActive) {
+    /** Waits until some writes cannot overtake earlier sends of this thread. */
+    void awaitEarlierCommits(List<OneItem> writes, String database) {
+      Set<ResourceId> targets =
+          writes.stream()
+              .filter(OneItem::isSend)
+              .flatMap(send -> send.resources().stream())
+              .collect(Collectors.toSet());
+      if (Waits.decision(
+                  commits.earlierCommits(Writers.current(), database, targets),
+                  Deadline.in(EARLIER_COMMITS))
+              .refusal()
+          != null) {
+        throw new RestanteException(
+            ErrorCode.UNAVAILABLE,
+            "An earlier commit of this thread is not finished, and must not be overtaken. Nothing was changed. If this lasts, see GET /admin/commits.");
+      }
+    }
+  }
+
+  PathChoice(Protocol protocol, CallersConnection connection) {
+    this.protocol = protocol;
+    this.connection = connection;
+  }
+
+  void add(OneItem write, Owner of) {
+    writes.add(write);
+    owner = of == Owner.NO_BEAN ? owner : of;
+  }
+
+  @Override
+  public boolean take() {
+    try {
+      path = choose();
+    } catch (RestanteException refusal) {
+      hasMetOutage = refusal.code() == ErrorCode.UNAVAILABLE;
+      throw refusal;
+    }
+    if (path != null) {
+      protocol.findings().count(path);
+    }
+    return isPrepared;
+  }
+
+  @Override
+  public Optional<String> obstacle() {
+    return Optional.ofNullable(obstacle);
+  }
+
+  /** Returns the path, or null if the transaction has none. */
+  CommitPath path() {
+    return path;
+  }
+
+  boolean hasMetOutage() {
+    return hasMetOutage;
+  }
+
+  /** Returns the commit if it is known to be prepared, or null. */
+  synchronized OpenCommit prepared() {
+    return isPrepared ? open : null;
+  }
+
+  /** Notes the end of the transaction. After a timeout, another thread does this. */
+  synchronized void end(int status) {
+    hasEnded = true;
+    if (open != null) {
+      Deciding.Report report = transaction.report(status == Status.STATUS_COMMITTED);
+      open.report(
+          new Deciding.Report(
+              report.isCommitted(),
+              report.isCertain() && connection.isCommitted(status),
+              report.failure()));
+    }
+  }
+
+  private CommitPath choose() {
+    String refusal = refusalOfAnyDatasource();
+    Enlisted enlisted = protocol.databases().enlisted(refusal);
+    if (enlisted instanceof Enlisted.OfApplication own) {
+      prepare(own.transaction());
+      return CommitPath.OWN_DATASOURCE;
+    }
+    if (enlisted instanceof Enlisted.Unfit unfit) {
+      return unfit(unfit);
+    }
+    if (refusal == null && gainsByPreparation()) {
+      prepare(((Enlisted.OfRestante) enlisted).transaction());
+      return CommitPath.RESTANTE_DS_PREPARED;
+    }
+    protocol.awaitEarlierCommits(writes, null);
+    return CommitPath.RESTANTE_DS;
+  }
+
+  private String refusalOfAnyDatasource() {
+    if (!protocol.commits().isOn()) {
+      return "Switch on the feature prepared-commits, when all nodes are upgraded.";
+    }
+    return connection.mayHaveLocks()
+        ? "It also uses a session bean of Restante or the inbox, which need the application's tables on RestanteDS."
+        : null;
+  }
+
+  /**
+   * Without it, the commits of a bean would hold the lock of a topic or group one after another.
+   */
+  private boolean gainsByPreparation() {
+    return owner == Owner.SEVERAL_SLOTS
+        && writes.stream().anyMatch(write -> write.atCommit() == null)
+        && writes.stream().noneMatch(OneItem::hasKey)
+        && Pools.hasOwn();
+  }
+
+  private CommitPath unfit(Enlisted.Unfit resources) {
+    obstacle = resources.obstacle();
+    protocol.awaitEarlierCommits(writes, null);
+    if (!resources.isXa()) {
+      return null;
+    }
+    protocol.findings().warnOfTwoPhases(obstacle);
+    return CommitPath.TWO_PHASES;
+  }
+
+  private void prepare(Deciding deciding) {
+    PreparedCommit commit = protocol.commits().newCommit(deciding);
+    protocol.awaitEarlierCommits(writes, commit.database());
+    deciding.record(commit.id());
+    OpenCommit begun = begin(deciding, commit);
+    RestanteException refusal =
+        Waits.decision(begun.prepared(), Deadline.in(PREPARATION)).refusal();
+    if (refusal != null) {
+      begun.abandon();
+      throw refusal.code() == ErrorCode.UNKNOWN_OUTCOME
+          ? new RestanteException(
+              ErrorCode.UNAVAILABLE,
+              "Restante's database did not answer in time, so the transaction is rolled back. Try again.")
+          : refusal;
+    }
+    isPrepared = true;
+  }
+
+  /** After a timeout, the insert of the decision may have been committed by itself. */
+  private synchronized OpenCommit begin(Deciding deciding, PreparedCommit commit) {
+    if (hasEnded || !protocol.isActive().getAsBoolean()) {
+      throw new IllegalStateException("The transaction has timed out, or is marked for rollback.");
+    }
+    transaction = deciding;
+    open =
+        protocol
+            .commits()
+            .prepare(
+                commit,
+                deciding.decisions(),
+                new PreparedCommits.Writer(Writers.current(), owner == Owner.NO_BEAN),
+                List.copyOf(writes));
+    return open;
+  }
+}
