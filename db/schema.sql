@@ -78,6 +78,23 @@ CREATE TABLE `collection` (
   CONSTRAINT `collection_counters` CHECK (`record_count` >= 0 and `record_bytes` >= 0 and `next_revision` >= 1)
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
 
+CREATE TABLE `dead_letter_route` (
+  `id` bigint(20) NOT NULL AUTO_INCREMENT,
+  `queue_id` bigint(20) DEFAULT NULL,
+  `group_id` bigint(20) DEFAULT NULL,
+  `of_expired` tinyint(1) NOT NULL,
+  `target` varchar(128) CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,
+  `runs_as` varchar(36) CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,
+  `failing_since` datetime(3) DEFAULT NULL,
+  `last_error` varchar(128) CHARACTER SET ascii COLLATE ascii_nopad_bin DEFAULT NULL,
+  `error_detail` text DEFAULT NULL,
+  PRIMARY KEY (`id`),
+  KEY `dead_letter_route_queue` (`queue_id`),
+  KEY `dead_letter_route_group` (`group_id`),
+  CONSTRAINT `dead_letter_route_group` FOREIGN KEY (`group_id`) REFERENCES `topic_group` (`id`) ON DELETE CASCADE,
+  CONSTRAINT `dead_letter_route_queue` FOREIGN KEY (`queue_id`) REFERENCES `queue` (`id`) ON DELETE CASCADE
+) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
+
 CREATE TABLE `domain` (
   `id` bigint(20) NOT NULL AUTO_INCREMENT,
   `name` varchar(128) CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,
@@ -425,6 +442,12 @@ CREATE TABLE `queue` (
   `temporary_until` datetime(3) DEFAULT NULL,
   `max_in_flight_per_key` int(11) DEFAULT NULL,
   `max_leases_per_second` double DEFAULT NULL,
+  `default_ttl_seconds` bigint(20) DEFAULT NULL,
+  `parks_expired` tinyint(1) NOT NULL DEFAULT 0,
+  `dead_letter_queue` varchar(128) CHARACTER SET ascii COLLATE ascii_nopad_bin DEFAULT NULL,
+  `expiry_queue` varchar(128) CHARACTER SET ascii COLLATE ascii_nopad_bin DEFAULT NULL,
+  `max_replace_delay_seconds` bigint(20) DEFAULT NULL,
+  `is_last_value` tinyint(1) NOT NULL DEFAULT 0,
   PRIMARY KEY (`id`),
   UNIQUE KEY `queue_name` (`domain_id`,`name`),
   KEY `queue_temporary` (`temporary_until`),
@@ -486,6 +509,7 @@ CREATE TABLE `queue_counter` (
   `rate_until` bigint(20) DEFAULT NULL,
   `has_gate` tinyint(1) NOT NULL DEFAULT 0,
   `prepared` text CHARACTER SET ascii COLLATE ascii_nopad_bin DEFAULT NULL,
+  `expired_messages` bigint(20) NOT NULL DEFAULT 0,
   PRIMARY KEY (`queue_id`),
   KEY `queue_counter_inconsistent_since` (`inconsistent_since`),
   CONSTRAINT `queue_counter_queue` FOREIGN KEY (`queue_id`) REFERENCES `queue` (`id`) ON DELETE CASCADE,
@@ -571,6 +595,11 @@ CREATE TABLE `queue_message` (
   `priority` tinyint(4) DEFAULT NULL,
   `fairness_key` varchar(128) CHARACTER SET ascii COLLATE ascii_nopad_bin DEFAULT NULL,
   `marked_at` datetime(3) DEFAULT NULL,
+  `replace_key` varchar(128) CHARACTER SET ascii COLLATE ascii_nopad_bin DEFAULT NULL,
+  `replace_sender` varchar(36) CHARACTER SET ascii COLLATE ascii_nopad_bin DEFAULT NULL,
+  `replaces_others` tinyint(1) DEFAULT NULL,
+  `replace_rank` bigint(20) DEFAULT NULL,
+  `chain_since` datetime(3) DEFAULT NULL,
   PRIMARY KEY (`queue_id`,`sequence`),
   UNIQUE KEY `queue_message_id` (`queue_id`,`message_id`),
   CONSTRAINT `queue_message_state` CHECK (`state` between 0 and 7),
@@ -637,6 +666,15 @@ CREATE TABLE `queue_redrive` (
   CONSTRAINT `queue_redrive_queue` FOREIGN KEY (`queue_id`) REFERENCES `queue` (`id`) ON DELETE CASCADE,
   CONSTRAINT `queue_redrive_bounds` CHECK (`max_messages` >= 1 and `rate_per_second` >= 1 and `done_parked` >= 0 and `last_parked` >= 0 and `redriven` between 0 and `max_messages` and `skipped` >= 0),
   CONSTRAINT `queue_redrive_end` CHECK (`next_at` is null = (`finished_at` is not null))
+) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
+
+CREATE TABLE `queue_replaceable` (
+  `queue_id` bigint(20) NOT NULL,
+  `replace_key` varchar(128) CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,
+  `sender` varchar(36) CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,
+  `ordering_key` varchar(128) CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,
+  `sequence` bigint(20) NOT NULL,
+  PRIMARY KEY (`queue_id`,`replace_key`,`sender`,`ordering_key`)
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
 
 CREATE TABLE `queue_timer` (
@@ -796,6 +834,7 @@ CREATE TABLE `sample_counter` (
   `leased_at` datetime DEFAULT NULL,
   `parked_at` datetime DEFAULT NULL,
   `total_expired` bigint(20) NOT NULL DEFAULT 0,
+  `expired_at` datetime DEFAULT NULL,
   PRIMARY KEY (`kind`,`subject`)
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
 
@@ -1065,6 +1104,7 @@ CREATE TABLE `topic_group` (
   `created_at` datetime(3) NOT NULL,
   `subscription` binary(32) DEFAULT NULL,
   `temporary_until` datetime(3) DEFAULT NULL,
+  `dead_letter_queue` varchar(128) CHARACTER SET ascii COLLATE ascii_nopad_bin DEFAULT NULL,
   PRIMARY KEY (`id`),
   UNIQUE KEY `topic_group_name` (`topic_id`,`name`),
   KEY `topic_group_subscription` (`subscription`),

@@ -191,6 +191,19 @@ groups:
           summary: "The queue {{ $labels.domain }}/{{ $labels.name }} has new dead letters, {{ $value }} in all."
           description: Repair the cause, and redrive them.
           runbook: on-call.md#dead-letters
+      - alert: RestanteQueueMessagesExpire
+        expr: |
+          max by (job, domain, name) (
+            restante_queue_expired_messages > min_over_time(restante_queue_expired_messages[15m])
+            or (restante_queue_expired_messages > 0 unless restante_queue_expired_messages offset 15m)
+              and on (job, instance)
+              restante_queues_expired_messages > min_over_time(restante_queues_expired_messages[15m]))
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "Messages of the queue {{ $labels.domain }}/{{ $labels.name }} have expired, {{ $value }} so far."
+          description: Its consumers are too slow for the time to live. With onExpiry PARK, such messages are kept.
+          runbook: on-call.md#symptoms
       - alert: RestanteForwardFailing
         expr: max by (job, domain, name) (restante_queue_forward_failing) == 1
         for: 5m

@@ -30,6 +30,7 @@
  * @property {string} [hint]
  * @property {number | string | null} [usual] the default of a setting. Null stands for no limit
  * @property {boolean} [required]
+ * @property {boolean} [removable] true if an empty text removes the setting
  * @property {(value: any, change: (value: any) => void) => View} [editor] replaces the usual input
  */
 

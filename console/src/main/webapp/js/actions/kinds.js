@@ -60,6 +60,12 @@ export const QUEUE_FIELDS = [
   numberField("maxDeadLetterMessages", T.deadLetterLimit, null),
   numberField("maxDeadLetterBytes", T.deadLetterSizeLimit, null),
   numberField("payloadLimitBytes", T.largestPayload, 256 * KIB),
+  numberField("defaultTtlSeconds", T.timeToLive, 0),
+  choiceField("onExpiry", T.onExpiry, ["DELETE", "PARK"]),
+  { name: "deadLetterQueue", label: T.deadLetterQueue, removable: true },
+  { name: "expiryQueue", label: T.expiryQueue, removable: true },
+  numberField("maxReplaceDelaySeconds", T.longestDebounce, 0),
+  { name: "lastValue", label: T.lastValue, type: "flag" },
 ];
 
 export const GROUP_FIELDS = [
@@ -67,6 +73,7 @@ export const GROUP_FIELDS = [
   choiceField("parkedHead", T.afterADeadLetter, ["CONTINUE", "BLOCK", "PAUSE"]),
   numberField("maxWindow", T.windowSize, 10_000),
   numberField("maxDeadLetters", T.deadLetterLimit, 1_000),
+  { name: "deadLetterQueue", label: T.deadLetterQueue, removable: true },
 ];
 
 /** @type {Field[]} */

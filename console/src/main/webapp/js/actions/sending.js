@@ -39,7 +39,14 @@ export function sendMessage(queue) {
       ...sending(resource, queue, "messages", T.sendMeans),
       label: T.sendMessage,
       title: fill(T.sendTo, { resource }),
-      fields: [PAYLOAD, FORMAT, ...keys, { name: "messageId", label: T.messageId, required: true }, HEADERS],
+      fields: [
+        PAYLOAD,
+        FORMAT,
+        ...keys,
+        { name: "messageId", label: T.messageId, required: true },
+        { name: "replaceKey", label: T.replaceKey },
+        HEADERS,
+      ],
       values: { messageId: newId() },
       next: may("queue:inspect", resource)
         ? (values) => pageLink(messagePath(queue.queue, values.messageId))

@@ -107,7 +107,7 @@ export function choicesOf(states) {
  * @param {string} text
  */
 function valueOf(field, text) {
-  if (text.trim() === "") return undefined;
+  if (text.trim() === "") return field.removable ? "" : undefined;
   if (field.type === "time") return new Date(text).toJSON() ?? undefined;
   return (field.type ?? "") in NUMBERS ? readNumber(field, text.trim()) : text.trim();
 }

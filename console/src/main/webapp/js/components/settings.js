@@ -11,6 +11,8 @@ const UNLIMITED_IF_0 = [
   "retainSeconds",
   "pinSeconds",
   "ttlSeconds",
+  "defaultTtlSeconds",
+  "maxReplaceDelaySeconds",
   "maxInFlightPerKey",
   "maxLeasesPerSecond",
   "maxPendingCountPerSender",
@@ -36,6 +38,7 @@ export function Settings({ of, fields, more = [] }) {
  */
 function settingText(name, value) {
   if (typeof value === "boolean") return value ? T.yes : T.no;
+  if (name.endsWith("Queue")) return value || undefined;
   if (typeof value === "string") return /^[A-Z_]{4,}$/.test(value) ? stateText(value) : value;
   if (typeof value !== "number") return undefined;
   if (value === 0 && UNLIMITED_IF_0.includes(name)) return T.noLimit;

@@ -81,13 +81,13 @@ const REASONS = {
 export const ATTENTION_COLUMNS = [
   {
     label: T.reason,
-    cell: (entry) => html`<${Badge} tone=${REASONS[entry.reason]?.tone}>${labelOf(entry)}<//>`,
+    cell: (entry) => html`<${Badge} tone=${REASONS[entry.reason]?.tone ?? "warn"}>${labelOf(entry)}<//>`,
   },
   { label: T.resource, cell: (entry) => html`<a class="name" href=${linkOf(entry)}>${entry.resource}</a>` },
   {
     label: T.whatHappens,
     style: "wide",
-    cell: (entry) => REASONS[entry.reason]?.explain(entry, html`<${Time} of=${entry.since} />`),
+    cell: (entry) => REASONS[entry.reason]?.explain(entry, html`<${Time} of=${entry.since} />`) ?? entry.detail,
   },
   actionColumn(({ reason, resource }) => {
     if (reason === "INCONSISTENT") return checkAndRepair(resource);

@@ -41,7 +41,7 @@ const CHARTS = [
     lines: [
       { field: "sent", label: T.accepted, color: 1, rate: true },
       { field: "finished", label: T.finalized, color: 2, rate: true },
-      { field: "expired", label: T.expiredEnvelopes, color: 3, rate: true },
+      { field: "expired", label: T.expiredItems, color: 3, rate: true },
     ],
   },
   { title: T.backlog, lines: [{ field: "stored", label: T.envelopes, color: 1 }] },
@@ -75,7 +75,7 @@ export function MailboxPage({ name }) {
             of=${[
               [T.envelopes, numberText(mailbox.pendingCount)],
               [T.size, sizeText(mailbox.pendingBytes)],
-              [T.expiredEnvelopes, numberText(mailbox.expiredCount)],
+              [T.expiredItems, numberText(mailbox.expiredCount)],
               [T.receiverSeen, mailbox.receiverSeenAt ? ageOf(mailbox.receiverSeenAt) : T.neverSeen],
               [T.quarantined, numberText(mailbox.quarantinedCount)],
               [

@@ -26,7 +26,7 @@ const COLUMNS = [
   },
   numberColumn(T.envelopes, "pendingCount", { sorts: true }),
   numberColumn(T.size, "pendingBytes", { format: sizeText }),
-  numberColumn(T.expiredEnvelopes, "expiredCount"),
+  numberColumn(T.expiredItems, "expiredCount"),
   numberColumn(T.quarantined, "quarantinedCount", { sorts: true }),
   FULL_COLUMN,
 ];

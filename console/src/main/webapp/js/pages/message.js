@@ -89,6 +89,7 @@ function factsOf(queue, message) {
     [T.orderingKey, key && html`<${Link} to=${`queues/${queue}`} query=${{ show: "search", key }} text=${key} />`],
     [T.priority, message.priority === undefined ? undefined : numberText(message.priority)],
     [T.fairnessKey, message.fairnessKey],
+    [T.replaceKey, message.replaceKey],
     [T.lastFailure, message.reason],
     [T.expires, message.expiresAt && html`<${Time} of=${message.expiresAt} />`],
     [T.finished, message.finishedAt && html`<${Time} of=${message.finishedAt} />`],

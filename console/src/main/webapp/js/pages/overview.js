@@ -38,13 +38,13 @@ export function OverviewPage() {
   return html`
     <${Page} title=${T.overview}>
       <${Loaded} state=${useData(inDomain("overview"))}>
-        ${(/** @type {Item} */ { attention, totals }) => html`
+        ${(/** @type {Item} */ { attention, findings = [], totals }) => html`
           <${Totals} totals=${totals} />
-          <${Panel} title=${T.needsAttention} note=${attention.length === 100 && T.firstHundred}>
+          <${Panel} title=${T.needsAttention} note=${[attention.length, findings.length].includes(100) && T.firstHundred}>
             <${Table}
               label=${T.needsAttention}
-              rows=${attention}
-              keyOf=${(/** @type {Item} */ entry) => entry.reason + entry.resource}
+              rows=${[...attention, ...findings]}
+              keyOf=${(/** @type {Item} */ entry) => entry.reason + entry.resource + entry.detail}
               columns=${ATTENTION_COLUMNS}
               empty=${T.allWell}
             />

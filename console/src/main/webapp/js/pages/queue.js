@@ -37,6 +37,12 @@ import { Subqueues } from "./queue-subqueues.js";
 /** After this time without a receive, a queue stands still. */
 export const STILL_SECONDS = 300;
 
+const [RATES, BACKLOG] = QUEUE_CHARTS;
+const CHARTS = [
+  { ...RATES, lines: [...RATES.lines, { field: "expired", label: T.expiredItems, color: 3, rate: true }] },
+  BACKLOG,
+];
+
 /** If the oldest message has waited for this time, the page says why. */
 const EXPLAINED_SECONDS = 60;
 
@@ -104,10 +110,11 @@ function QueueBody({ queue, push }) {
         [T.inFlight, numberText(queue.inFlightMessages)],
         [T.scheduled, numberText(queue.scheduledMessages)],
         [T.deadLetters, numberText(queue.deadLetterMessages)],
+        [T.expiredItems, queue.expiredMessages > 0 ? numberText(queue.expiredMessages) : undefined],
         [T.quotaUsedText, html`<${Fullness} percent=${percent} />`],
       ]}
     />
-    <${Charts} path=${inDomain(`${resource}/samples`)} charts=${QUEUE_CHARTS} />
+    <${Charts} path=${inDomain(`${resource}/samples`)} charts=${CHARTS} />
     ${may("queue:inspect", resource) && html`<${Subqueues} queue=${queue} />`}
     <${QueueMessages} queue=${queue} />
     <${ResourceAccess} resource=${resource} />

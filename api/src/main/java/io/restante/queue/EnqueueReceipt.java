@@ -1,6 +1,7 @@
 package io.restante.queue;
 
 import java.time.Instant;
+import java.util.List;
 
 /**
  * The result of {@link Queues#enqueue}.
@@ -10,9 +11,20 @@ import java.time.Instant;
  *     only be delivered later. For a duplicate, the current state of the stored message
  * @param enqueuedAt the time at which the server accepted the message
  * @param duplicate true if an earlier call has stored the message
+ * @param replaced the ids of the messages that this one has replaced. Empty for a duplicate
  */
 public record EnqueueReceipt(
-    String messageId, MessageState state, Instant enqueuedAt, boolean duplicate) {
+    String messageId,
+    MessageState state,
+    Instant enqueuedAt,
+    boolean duplicate,
+    List<String> replaced) {
+  /** Creates the receipt of a message that has replaced none. */
+  public EnqueueReceipt(
+      String messageId, MessageState state, Instant enqueuedAt, boolean duplicate) {
+    this(messageId, state, enqueuedAt, duplicate, List.of());
+  }
+
   /**
    * Creates the receipt of a message that is no duplicate.
    *

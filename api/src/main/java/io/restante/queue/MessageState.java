@@ -13,11 +13,11 @@ public enum MessageState {
   /** A consumer has processed the message. */
   ACKED(3),
   /**
-   * The message is parked, because its last attempt failed or its body cannot be decrypted. An
-   * administrator can redrive or cancel it.
+   * The message is parked, because its last attempt failed, its body cannot be decrypted, or it
+   * expired with {@link OnExpiry#PARK}. An administrator can redrive or cancel it.
    */
   DEAD_LETTERED(4),
-  /** An administrator has cancelled the message. */
+  /** An administrator has cancelled the message, or it was moved or replaced. */
   CANCELLED(5),
   /** The message reached its expiry time before a consumer had processed it. */
   EXPIRED(6),

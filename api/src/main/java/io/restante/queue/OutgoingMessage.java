@@ -32,6 +32,9 @@ import java.util.Objects;
  *     Payloads}
  * @param amqp null, unless an AMQP client has sent it
  * @param subqueue the priority and the fairness key. Null for {@link Subqueue#PLAIN}
+ * @param replaceKey an identifier, or null. The message replaces the ready or scheduled message
+ *     with this key, if the same principal has sent it or the sender has {@code queue:cancel}. The
+ *     key is stored unencrypted
  */
 public record OutgoingMessage(
     QueueAddress queue,
@@ -44,7 +47,8 @@ public record OutgoingMessage(
     MessageOrigin origin,
     String contentType,
     AmqpForm amqp,
-    Subqueue subqueue) {
+    Subqueue subqueue,
+    String replaceKey) {
   /**
    * @throws ValidationFailedException if a field is absent or out of bounds
    */
@@ -59,9 +63,40 @@ public record OutgoingMessage(
     if (orderingKey != null) {
       Ids.require("orderingKey", orderingKey);
     }
+    if (replaceKey != null) {
+      Ids.require("replaceKey", replaceKey);
+    }
     notBefore = Times.require("notBefore", notBefore);
     expiresAt = Times.require("expiresAt", expiresAt);
     subqueue = Objects.requireNonNullElse(subqueue, Subqueue.PLAIN);
+  }
+
+  /** Creates a message without a replace key. */
+  public OutgoingMessage(
+      QueueAddress queue,
+      String messageId,
+      String payload,
+      Map<String, String> headers,
+      String orderingKey,
+      Instant notBefore,
+      Instant expiresAt,
+      MessageOrigin origin,
+      String contentType,
+      AmqpForm amqp,
+      Subqueue subqueue) {
+    this(
+        queue,
+        messageId,
+        payload,
+        headers,
+        orderingKey,
+        notBefore,
+        expiresAt,
+        origin,
+        contentType,
+        amqp,
+        subqueue,
+        null);
   }
 
   /** Creates a message with the default priority and without a fairness key. */
@@ -167,6 +202,11 @@ public record OutgoingMessage(
     return toBuilder().subqueue(new Subqueue(subqueue.priority(), fairnessKey)).build();
   }
 
+  /** Returns this message with a key by which it replaces a message that still waits. */
+  public OutgoingMessage withReplaceKey(String replaceKey) {
+    return toBuilder().replaceKey(replaceKey).build();
+  }
+
   /** Returns a builder of a message with these required components. */
   public static Builder builder(QueueAddress queue, String messageId, String payload) {
     return new Builder(queue, messageId, payload);
@@ -182,7 +222,8 @@ public record OutgoingMessage(
         .origin(origin)
         .contentType(contentType)
         .amqp(amqp)
-        .subqueue(subqueue);
+        .subqueue(subqueue)
+        .replaceKey(replaceKey);
   }
 
   /** Collects the components of a message. {@link OutgoingMessage} describes each of them. */
@@ -198,6 +239,7 @@ public record OutgoingMessage(
     private String contentType;
     private AmqpForm amqp;
     private Subqueue subqueue;
+    private String replaceKey;
 
     private Builder(QueueAddress queue, String messageId, String payload) {
       this.queue = queue;
@@ -246,6 +288,11 @@ public record OutgoingMessage(
       return this;
     }
 
+    public Builder replaceKey(String replaceKey) {
+      this.replaceKey = replaceKey;
+      return this;
+    }
+
     /**
      * Returns the message.
      *
@@ -263,7 +310,8 @@ public record OutgoingMessage(
           origin,
           contentType,
           amqp,
-          subqueue);
+          subqueue,
+          replaceKey);
     }
   }
 }

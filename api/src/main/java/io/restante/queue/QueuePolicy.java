@@ -4,6 +4,7 @@ import io.restante.error.ErrorCode;
 import io.restante.error.Ranges;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
+import io.restante.identifier.Identifiers;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
 
@@ -41,6 +42,18 @@ import java.util.random.RandomGenerator;
  *     without this limit has null. In a request, 0 removes the limit, and null keeps it
  * @param maxLeasesPerSecond the greatest rate of leases, 0.001 to 10,000, for all consumers
  *     together. Null and 0 are as in {@code maxInFlightPerKey}
+ * @param defaultTtlSeconds the time to live of messages without {@code expiresAt}, at most 366
+ *     days. It begins when the message is due. Null and 0 are as in {@code maxInFlightPerKey}
+ * @param onExpiry what happens to an expired message. A queue that deletes it has null. In a
+ *     request, null keeps the setting, unless the request names an {@code expiryQueue}
+ * @param deadLetterQueue the queue of the same domain to which dead letters are moved. A queue
+ *     without one has null. In a request, an empty name removes the setting, and null keeps it
+ * @param expiryQueue as {@code deadLetterQueue}, for expired messages. It implies {@link
+ *     OnExpiry#PARK}
+ * @param maxReplaceDelaySeconds a message with a replace key is due at most this long after the
+ *     first send of its chain, at most 366 days. Null and 0 are as in {@code maxInFlightPerKey}
+ * @param lastValue whether the JMS property {@code _AMQ_LVQ_NAME} is a replace key. A queue without
+ *     this setting has null. In a request, false removes it, and null keeps it
  */
 public record QueuePolicy(
     int maxAttempts,
@@ -59,7 +72,13 @@ public record QueuePolicy(
     ParkedHead parkedHead,
     int payloadLimitBytes,
     Integer maxInFlightPerKey,
-    Double maxLeasesPerSecond) {
+    Double maxLeasesPerSecond,
+    Long defaultTtlSeconds,
+    OnExpiry onExpiry,
+    String deadLetterQueue,
+    String expiryQueue,
+    Long maxReplaceDelaySeconds,
+    Boolean lastValue) {
 
   /** The greatest size of a message that is not large. See {@link #LARGEST_PAYLOAD_LIMIT}. */
   public static final int LARGEST_PAYLOAD = 1 << 20;
@@ -77,6 +96,7 @@ public record QueuePolicy(
 
   private static final int MAX_ATTEMPTS = 1_000;
   private static final int LONGEST_LEASE = 43_200;
+  private static final long LONGEST_SECONDS = 366L * 24 * 60 * 60;
   private static final double LOWEST_RATE = 0.001;
   private static final double HIGHEST_RATE = 10_000;
 
@@ -107,6 +127,62 @@ public record QueuePolicy(
         && !(maxLeasesPerSecond >= LOWEST_RATE && maxLeasesPerSecond <= HIGHEST_RATE)) {
       Ranges.exceeded("maxLeasesPerSecond", "must be 0.001 to 10000, or 0 for no limit");
     }
+    requireSeconds("defaultTtlSeconds", defaultTtlSeconds);
+    requireSeconds("maxReplaceDelaySeconds", maxReplaceDelaySeconds);
+    if (deadLetterQueue != null && !deadLetterQueue.isEmpty()) {
+      Identifiers.require("deadLetterQueue", deadLetterQueue);
+    }
+    if (expiryQueue != null && !expiryQueue.isEmpty()) {
+      Identifiers.require("expiryQueue", expiryQueue);
+      if (onExpiry == OnExpiry.DELETE) {
+        Ranges.exceeded("onExpiry", "must be PARK while the queue has an expiryQueue");
+      }
+    }
+  }
+
+  /** Creates a policy that does not set expiry, queues for dead letters, or replacement. */
+  public QueuePolicy(
+      int maxAttempts,
+      long maxStoredMessages,
+      long maxStoredBytes,
+      long maxInFlightMessages,
+      long maxInFlightBytes,
+      int maxLeaseSeconds,
+      long retryBaseMillis,
+      long retryMaxMillis,
+      double retryFactor,
+      RetryJitter retryJitter,
+      Long maxDeadLetterMessages,
+      Long maxDeadLetterBytes,
+      QueueOrdering ordering,
+      ParkedHead parkedHead,
+      int payloadLimitBytes,
+      Integer maxInFlightPerKey,
+      Double maxLeasesPerSecond) {
+    this(
+        maxAttempts,
+        maxStoredMessages,
+        maxStoredBytes,
+        maxInFlightMessages,
+        maxInFlightBytes,
+        maxLeaseSeconds,
+        retryBaseMillis,
+        retryMaxMillis,
+        retryFactor,
+        retryJitter,
+        maxDeadLetterMessages,
+        maxDeadLetterBytes,
+        ordering,
+        parkedHead,
+        payloadLimitBytes,
+        maxInFlightPerKey,
+        maxLeasesPerSecond,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null);
   }
 
   /** Creates a policy that does not set the limits for keys and for the rate. */
@@ -177,7 +253,13 @@ public record QueuePolicy(
         .parkedHead(parkedHead)
         .payloadLimitBytes(payloadLimitBytes)
         .maxInFlightPerKey(maxInFlightPerKey)
-        .maxLeasesPerSecond(maxLeasesPerSecond);
+        .maxLeasesPerSecond(maxLeasesPerSecond)
+        .defaultTtlSeconds(defaultTtlSeconds)
+        .onExpiry(onExpiry)
+        .deadLetterQueue(deadLetterQueue)
+        .expiryQueue(expiryQueue)
+        .maxReplaceDelaySeconds(maxReplaceDelaySeconds)
+        .lastValue(lastValue);
   }
 
   /** Returns the greatest number of parked messages. */
@@ -267,6 +349,12 @@ public record QueuePolicy(
     private int payloadLimitBytes = 256 << 10;
     private Integer maxInFlightPerKey;
     private Double maxLeasesPerSecond;
+    private Long defaultTtlSeconds;
+    private OnExpiry onExpiry;
+    private String deadLetterQueue;
+    private String expiryQueue;
+    private Long maxReplaceDelaySeconds;
+    private Boolean lastValue;
 
     private Builder() {}
 
@@ -340,6 +428,36 @@ public record QueuePolicy(
       return this;
     }
 
+    public Builder defaultTtlSeconds(Long defaultTtlSeconds) {
+      this.defaultTtlSeconds = defaultTtlSeconds;
+      return this;
+    }
+
+    public Builder onExpiry(OnExpiry onExpiry) {
+      this.onExpiry = onExpiry;
+      return this;
+    }
+
+    public Builder deadLetterQueue(String deadLetterQueue) {
+      this.deadLetterQueue = deadLetterQueue;
+      return this;
+    }
+
+    public Builder expiryQueue(String expiryQueue) {
+      this.expiryQueue = expiryQueue;
+      return this;
+    }
+
+    public Builder maxReplaceDelaySeconds(Long maxReplaceDelaySeconds) {
+      this.maxReplaceDelaySeconds = maxReplaceDelaySeconds;
+      return this;
+    }
+
+    public Builder lastValue(Boolean lastValue) {
+      this.lastValue = lastValue;
+      return this;
+    }
+
     /**
      * Returns the policy.
      *
@@ -363,7 +481,13 @@ public record QueuePolicy(
           parkedHead,
           payloadLimitBytes,
           maxInFlightPerKey,
-          maxLeasesPerSecond);
+          maxLeasesPerSecond,
+          defaultTtlSeconds,
+          onExpiry,
+          deadLetterQueue,
+          expiryQueue,
+          maxReplaceDelaySeconds,
+          lastValue);
     }
   }
 
@@ -386,6 +510,12 @@ public record QueuePolicy(
   private static void requireShare(String field, Long share, long whole) {
     if (share != null) {
       requireWithin(field, share, 1, whole);
+    }
+  }
+
+  private static void requireSeconds(String field, Long seconds) {
+    if (seconds != null) {
+      requireWithin(field, seconds, 0, LONGEST_SECONDS);
     }
   }
 }

@@ -15,6 +15,7 @@ import java.time.Instant;
  * @param createdAt the time at which the queue was created
  * @param backlog the messages that wait
  * @param protection the protected fields and headers
+ * @param expiredMessages the number of messages that have expired so far, also the parked ones
  */
 public record QueueState(
     QueueAddress address,
@@ -24,7 +25,20 @@ public record QueueState(
     QueueCounters counters,
     Instant createdAt,
     QueueBacklog backlog,
-    Protection protection) {
+    Protection protection,
+    long expiredMessages) {
+  /** Creates the state of a queue in which no message has expired. */
+  public QueueState(
+      QueueAddress address,
+      QueuePolicy policy,
+      boolean paused,
+      boolean inconsistent,
+      QueueCounters counters,
+      Instant createdAt,
+      QueueBacklog backlog,
+      Protection protection) {
+    this(address, policy, paused, inconsistent, counters, createdAt, backlog, protection, 0);
+  }
 
   /** Creates the state of a queue without protected parts. */
   public QueueState(
@@ -59,7 +73,8 @@ public record QueueState(
         counters,
         createdAt,
         new QueueBacklog(backlog.readyMessages(), backlog.scheduledMessages(), seconds),
-        protection);
+        protection,
+        expiredMessages);
   }
 
   /**

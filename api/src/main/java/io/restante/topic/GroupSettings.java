@@ -2,6 +2,7 @@ package io.restante.topic;
 
 import io.restante.error.Ranges;
 import io.restante.error.ValidationFailedException;
+import io.restante.identifier.Identifiers;
 import io.restante.queue.QueueOrdering;
 import io.restante.queue.RetryPolicy;
 import java.time.Duration;
@@ -22,6 +23,8 @@ import java.util.Objects;
  * @param maxAttempts the attempts before an event becomes a dead letter
  * @param maxLeaseSeconds the longest lease
  * @param retry the delays after failed attempts
+ * @param deadLetterQueue the queue of the same domain to which dead letters are moved. A group
+ *     without one has null. In a request, an empty name removes the setting, and null keeps it
  */
 public record GroupSettings(
     EventFilter filter,
@@ -31,7 +34,8 @@ public record GroupSettings(
     int maxDeadLetters,
     int maxAttempts,
     int maxLeaseSeconds,
-    RetryPolicy retry) {
+    RetryPolicy retry,
+    String deadLetterQueue) {
   /** The settings of a group that is created without any. */
   public static final GroupSettings DEFAULT =
       new GroupSettings(
@@ -57,6 +61,31 @@ public record GroupSettings(
     requireWithin("maxDeadLetters", maxDeadLetters, 100_000);
     requireWithin("maxAttempts", maxAttempts, 1_000);
     requireWithin("maxLeaseSeconds", maxLeaseSeconds, 43_200);
+    if (deadLetterQueue != null && !deadLetterQueue.isEmpty()) {
+      Identifiers.require("deadLetterQueue", deadLetterQueue);
+    }
+  }
+
+  /** Creates settings that do not set a queue for dead letters. */
+  public GroupSettings(
+      EventFilter filter,
+      QueueOrdering ordering,
+      ParkedEvent parkedHead,
+      int maxWindow,
+      int maxDeadLetters,
+      int maxAttempts,
+      int maxLeaseSeconds,
+      RetryPolicy retry) {
+    this(
+        filter,
+        ordering,
+        parkedHead,
+        maxWindow,
+        maxDeadLetters,
+        maxAttempts,
+        maxLeaseSeconds,
+        retry,
+        null);
   }
 
   /** Returns these settings with another filter. */
@@ -69,7 +98,22 @@ public record GroupSettings(
         maxDeadLetters,
         maxAttempts,
         maxLeaseSeconds,
-        retry);
+        retry,
+        deadLetterQueue);
+  }
+
+  /** Returns these settings with another queue for dead letters. */
+  public GroupSettings withDeadLetterQueue(String queue) {
+    return new GroupSettings(
+        filter,
+        ordering,
+        parkedHead,
+        maxWindow,
+        maxDeadLetters,
+        maxAttempts,
+        maxLeaseSeconds,
+        retry,
+        queue);
   }
 
   /** Returns true if the group delivers the events of a key one after another. */

@@ -3,7 +3,10 @@ package io.restante.body;
 import io.restante.content.AmqpForm;
 import io.restante.content.Payloads;
 import io.restante.error.ValidationFailedException;
+import io.restante.identifier.Headers;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -53,6 +56,35 @@ public final class AmqpBodies {
    */
   public static byte[] sections(MessageBody content, Properties properties) {
     return content.amqp() != null ? content.amqp().bytes() : encode(null, content, properties);
+  }
+
+  /** Returns content whose AMQP form, if it has one, does not expire. */
+  public static MessageBody withoutExpiry(MessageBody content) {
+    if (content.amqp() == null
+        || AmqpMessage.readHead(content.amqp()).expiresAt(Instant.EPOCH) == null) {
+      return content;
+    }
+    AmqpMessage message = AmqpMessage.read(content.amqp().bytes());
+    return content(message.withoutExpiry(message.properties().getTo(), Map.of()));
+  }
+
+  /**
+   * Returns content for another queue: without its expiry and its address, and with more headers.
+   * If it would have too many headers, it becomes an AMQP message, whose properties have no such
+   * limit.
+   *
+   * @param more a value that is null removes its header
+   */
+  public static MessageBody moved(MessageBody content, String id, Map<String, Object> more) {
+    Map<String, String> headers = new HashMap<>(content.headers());
+    more.forEach(
+        (name, value) -> headers.compute(name, (same, old) -> Objects.toString(value, null)));
+    if (content.amqp() == null && headers.size() <= Headers.MOST) {
+      return new MessageBody(content.payload(), headers, content.contentType(), null);
+    }
+    Properties properties = new Properties();
+    properties.setMessageId(id);
+    return content(AmqpMessage.read(sections(content, properties)).withoutExpiry(null, more));
   }
 
   /** Returns the section for a payload. Text is a string, so that it needs no charset. */

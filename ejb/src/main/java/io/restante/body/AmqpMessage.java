@@ -6,6 +6,7 @@ import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.Date;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -32,6 +33,9 @@ import org.apache.qpid.proton.amqp.messaging.Properties;
 public final class AmqpMessage {
   /** The start of the annotations that Restante sets for receivers. */
   public static final String OWN_ANNOTATIONS = "x-opt-restante-";
+
+  /** The application property by which Artemis keeps only the last message of a name. */
+  public static final String LAST_VALUE = "_AMQ_LVQ_NAME";
 
   private static final Symbol JMS_TYPE = Symbol.valueOf("x-opt-jms-msg-type");
   private static final byte ANNOTATIONS = 0x72;
@@ -85,6 +89,11 @@ public final class AmqpMessage {
   /** Reads the sections of a stored message up to its properties. */
   public static AmqpMessage readHead(AmqpForm stored) {
     return new AmqpMessage(stored.bytes(), 0, HEAD::contains);
+  }
+
+  /** Reads the sections before the body of a stored message. */
+  public static AmqpMessage readUpToBody(AmqpForm stored) {
+    return readUpToBody(stored.bytes(), 0);
   }
 
   /** Reads the sections before the body of a stored message that begins at an index. */
@@ -165,6 +174,12 @@ public final class AmqpMessage {
     return time == null || time.getTime() == 0 ? null : time.toInstant();
   }
 
+  /** Returns the replace key for {@link #LAST_VALUE}, or null if the message has none. */
+  public String lastValueKey() {
+    String name = Objects.toString(applicationProperties().get(LAST_VALUE), "");
+    return name.isEmpty() ? null : JmsNames.id(name);
+  }
+
   public Map<?, ?> applicationProperties() {
     return first(ApplicationProperties.class)
         .<Map<?, ?>>map(ApplicationProperties::getValue)
@@ -233,6 +248,37 @@ public final class AmqpMessage {
             ? copy(AmqpMessage::isBody)
             : AmqpCodec.encode(AmqpBodies.section(null, json)));
     return new AmqpForm(message.toByteArray());
+  }
+
+  /**
+   * Returns the message without its expiry, and without its footer, which may have a hash of it.
+   *
+   * @param to the address that it names, or null
+   * @param more application properties to set. A value that is null removes one
+   */
+  AmqpMessage withoutExpiry(String to, Map<String, Object> more) {
+    Header header = new Header(header());
+    header.setTtl(null);
+    Properties properties = new Properties(properties());
+    properties.setAbsoluteExpiryTime(null);
+    properties.setTo(to);
+    Map<String, Object> added = new LinkedHashMap<>(more);
+    added.values().removeIf(Objects::isNull);
+    ByteArrayOutputStream message = new ByteArrayOutputStream();
+    message.writeBytes(AmqpCodec.encode(header));
+    message.writeBytes(copy(MessageAnnotations.class::isInstance));
+    message.writeBytes(AmqpCodec.encode(properties));
+    message.writeBytes(
+        more.isEmpty()
+            ? copy(ApplicationProperties.class::isInstance)
+            : AmqpCodec.changeMap(
+                APPLICATION_PROPERTIES,
+                bytes,
+                placed(ApplicationProperties.class).orElse(null),
+                key -> !more.containsKey(String.valueOf(key)),
+                added));
+    message.writeBytes(copy(AmqpMessage::isBody));
+    return read(message.toByteArray());
   }
 
   private byte[] annotationsWith(Predicate<Object> keeps, Map<Symbol, Object> more) {

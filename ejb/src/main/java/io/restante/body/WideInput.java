@@ -7,8 +7,8 @@ import jakarta.inject.Inject;
 import java.util.stream.Stream;
 
 /**
- * The input that builds before migration 018, 022, 023, 026 or 028 cannot read. While such a build
- * runs, each method throws UNAVAILABLE for this input. Otherwise the methods look at nothing.
+ * The input that builds before migration 018, 022, 023, 026, 028 or 033 cannot read. While such a
+ * build runs, each method throws UNAVAILABLE for this input. Otherwise the methods look at nothing.
  */
 @ApplicationScoped
 public class WideInput {
@@ -18,6 +18,7 @@ public class WideInput {
   private static final int SUBQUEUES_MIGRATION = 23;
   private static final int JMS_MIGRATION = 26;
   private static final int SELECTORS_MIGRATION = 28;
+  private static final int REPLACEMENT_MIGRATION = 33;
 
   @Inject private MixedVersions versions;
 
@@ -80,6 +81,15 @@ public class WideInput {
    */
   public void requireSelectors(String feature) {
     versions.require(SELECTORS_MIGRATION, feature);
+  }
+
+  /**
+   * Requires that all nodes know replace keys, and the settings for expiry and for moves.
+   *
+   * @param feature the subject of a sentence
+   */
+  public void requireExpiryAndReplacement(String feature) {
+    versions.require(REPLACEMENT_MIGRATION, feature);
   }
 
   /** Requires that all nodes can read the size limit of a queue or a topic. */

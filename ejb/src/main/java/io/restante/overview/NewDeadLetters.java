@@ -1,6 +1,7 @@
 package io.restante.overview;
 
 import io.restante.sample.SampleReader;
+import io.restante.sample.Series;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -28,7 +29,8 @@ public class NewDeadLetters {
             Stream.concat(Stream.of(counters.condition()), Stream.of(others))
                 .toArray(Condition[]::new));
     Map<Long, Long> sampled =
-        samples.recentlyParked(
+        samples.recently(
+            Series.PARKED,
             counters.kind(),
             found.stream().filter(NewDeadLetters::isOfDeadLetters).map(Survey.Found::id).toList());
     for (Survey.Found each : found) {

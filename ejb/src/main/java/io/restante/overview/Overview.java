@@ -8,4 +8,5 @@ import java.util.Map;
  *
  * @param totals has a value for each total
  */
-public record Overview(List<Attention> attention, Map<Total, Long> totals) {}
+public record Overview(
+    List<Attention> attention, List<OverviewFinding> findings, Map<Total, Long> totals) {}

@@ -28,6 +28,7 @@ public final class Survey {
   private final Instant now;
   private final Function<List<Capability>, List<String>> grants;
   private final List<Attention> attention = new ArrayList<>();
+  private final List<OverviewFinding> findings = new ArrayList<>();
   private final Map<Total, Long> totals = new EnumMap<>(Total.class);
 
   /** An entry, and the id of its resource. */
@@ -79,10 +80,20 @@ public final class Survey {
     attention.add(entry);
   }
 
+  public void add(OverviewFinding finding) {
+    findings.add(finding);
+  }
+
   Overview result() {
     return new Overview(
         attention.stream()
             .sorted(Comparator.comparing(Attention::reason).thenComparing(Attention::resource))
+            .limit(MAX_ENTRIES)
+            .toList(),
+        findings.stream()
+            .sorted(
+                Comparator.comparing(OverviewFinding::resource)
+                    .thenComparing(OverviewFinding::reason))
             .limit(MAX_ENTRIES)
             .toList(),
         totals);
@@ -140,6 +151,17 @@ public final class Survey {
             return true;
           });
       return this;
+    }
+
+    /**
+     * Returns the first 100 rows by name. Each begins with its resource, such as {@code
+     * queues/orders}.
+     */
+    public <T> List<T> first(String columns, Sql.Reader<T> reader) {
+      return select(
+          "CONCAT('%s/', %s), %s".formatted(collection, name, columns),
+          " ORDER BY " + name + " LIMIT " + MAX_ENTRIES,
+          reader);
     }
 
     /** Adds the entries that {@link #find} returns. */

@@ -24,7 +24,7 @@ public class LastSamples {
       """
       SELECT n.id, n.sent, n.leased, n.finished, n.parked, n.stored, n.dead, n.oldest_seconds, %3$s,
           s.total_sent, s.total_leased, s.total_finished, s.total_parked, s.stored, s.dead,
-          s.oldest_seconds, s.total_expired, s.leased_at, s.parked_at
+          s.oldest_seconds, s.total_expired, s.leased_at, s.parked_at, s.expired_at
         FROM (%1$s) n%2$s
         WHERE n.id > ?2 AND (s.sent + s.leased + s.finished + s.parked > 0
           OR n.sent <> COALESCE(s.total_sent, 0) OR n.leased <> COALESCE(s.total_leased, 0)
@@ -51,7 +51,8 @@ public class LastSamples {
           "parked",
           "minutes",
           "leased_at",
-          "parked_at");
+          "parked_at",
+          "expired_at");
 
   private static final BulkInsert<Last> SAVE =
       BulkInsert.into(
@@ -78,7 +79,13 @@ public class LastSamples {
   @PersistenceContext private EntityManager entities;
 
   /** The counters of a resource now, and at its last sample. */
-  record Changed(long subject, Sample now, Sample before, Instant leasedAt, Instant parkedAt) {}
+  record Changed(
+      long subject,
+      Sample now,
+      Sample before,
+      Instant leasedAt,
+      Instant parkedAt,
+      Instant expiredAt) {}
 
   /** A row of the table. */
   record Last(int kind, Changed counters, Sample step, long minutes, Instant at) {
@@ -95,6 +102,8 @@ public class LastSamples {
       row.setObject(16, BulkInsert.utc(leased ? at : counters.leasedAt()), Types.TIMESTAMP);
       row.setObject(
           17, BulkInsert.utc(step.parked() > 0 ? at : counters.parkedAt()), Types.TIMESTAMP);
+      row.setObject(
+          18, BulkInsert.utc(step.expired() > 0 ? at : counters.expiredAt()), Types.TIMESTAMP);
     }
   }
 
@@ -115,7 +124,12 @@ public class LastSamples {
             entities,
             row ->
                 new Changed(
-                    row.number(), Sample.read(row), Sample.read(row), row.instant(), row.instant()),
+                    row.number(),
+                    Sample.read(row),
+                    Sample.read(row),
+                    row.instant(),
+                    row.instant(),
+                    row.instant()),
             now,
             after,
             limit);

@@ -39,12 +39,12 @@ record Sample(
   }
 
   /** Returns the step from earlier counters to these. A repair may have lowered a counter. */
-  Sample since(Sample before) {
+  Sample since(Sample before, boolean finishesByExpiry) {
     long sentSince = Math.max(0, sent - before.sent);
     long expiredSince = Math.max(0, expired - before.expired);
     long finishedSince =
         finished == null
-            ? sentSince - (stored - before.stored) - expiredSince
+            ? sentSince - (stored - before.stored) - (finishesByExpiry ? 0 : expiredSince)
             : finished - Objects.requireNonNullElse(before.finished, 0L);
     return new Sample(
         sentSince,

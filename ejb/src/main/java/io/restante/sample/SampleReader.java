@@ -20,7 +20,7 @@ import java.util.Map;
 @Stateless
 @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
 public class SampleReader {
-  /** The time in which new dead letters need attention. */
+  /** The time in which new dead letters and expired messages need attention. */
   public static final Duration RECENT = Duration.ofHours(1);
 
   private static final Duration USUAL_RANGE = Duration.ofHours(3);
@@ -84,11 +84,13 @@ public class SampleReader {
     return List.of(steps);
   }
 
-  /** Returns how many messages the samples of the last hour count as parked, by resource. */
-  public Map<Long, Long> recentlyParked(int kind, List<Long> subjects) {
+  /**
+   * Returns how many messages the samples of the last hour count as parked or expired, by resource.
+   */
+  public Map<Long, Long> recently(Series series, int kind, List<Long> subjects) {
     Instant now = clock.instant();
     return subjects.isEmpty()
         ? Map.of()
-        : samples.parked(Span.MINUTE.steps(now.minus(RECENT), now), kind, subjects);
+        : samples.sum(series, Span.MINUTE.steps(now.minus(RECENT), now), kind, subjects);
   }
 }

@@ -13,6 +13,7 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
@@ -47,12 +48,11 @@ class SampleStore {
               + AT_STEPS
               + "?");
 
-  private static final Sql PARKED =
-      new Sql(
-          "SELECT x.subject, SUM(x.parked)"
-              + " FROM JSON_TABLE(?, '$[*]' COLUMNS (id BIGINT PATH '$')) k STRAIGHT_JOIN"
-              + AT_STEPS
-              + "k.id GROUP BY x.subject");
+  private static final String SUM =
+      "SELECT x.subject, SUM(x.%s)"
+          + " FROM JSON_TABLE(?, '$[*]' COLUMNS (id BIGINT PATH '$')) k STRAIGHT_JOIN"
+          + AT_STEPS
+          + "k.id GROUP BY x.subject";
 
   @PersistenceContext private EntityManager entities;
   @Inject private FirstEntries firstEntries;
@@ -100,18 +100,18 @@ class SampleStore {
         .collect(Collectors.toMap(Step::end, step -> step));
   }
 
-  /** Returns how many messages were parked in some minutes, by the ids of their resources. */
-  Map<Long, Long> parked(List<Instant> minutes, int kind, List<Long> subjects) {
-    return PARKED
-        .list(
-            entities,
-            row -> Map.entry(row.number(), row.number()),
-            JsonList.ofIds(subjects),
-            json(minutes),
-            Span.MINUTE.minutes(),
-            kind)
-        .stream()
-        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+  /** Returns the sum of a series in some minutes, by the ids of their resources. */
+  Map<Long, Long> sum(Series series, List<Instant> minutes, int kind, List<Long> subjects) {
+    return new Sql(SUM.formatted(series.name().toLowerCase(Locale.ROOT)))
+            .list(
+                entities,
+                row -> Map.entry(row.number(), row.number()),
+                JsonList.ofIds(subjects),
+                json(minutes),
+                Span.MINUTE.minutes(),
+                kind)
+            .stream()
+            .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
   }
 
   /** Deletes up to {@code limit} rows of a span that no chart shows. Returns how many. */

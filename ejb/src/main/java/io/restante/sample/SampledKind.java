@@ -23,14 +23,20 @@ public interface SampledKind<A extends Address> {
    *   <li>{@code sent}, {@code leased}, {@code finished} and {@code parked}, which only rise. If
    *       {@code finished} is NULL, it follows from {@code sent} and {@code stored}
    *   <li>{@code stored}, {@code dead} and {@code oldest_seconds}, which may be NULL
-   *   <li>{@code expired}, if the kind has this series. It only rises, and is not finished
+   *   <li>{@code expired}, if the kind has this series. It only rises
    * </ul>
    *
    * @param code the stored number of the kind. A round stores the kinds in this order
    * @param table has a row with the column {@code id} for each resource
    * @param series the values that have a meaning for this kind
+   * @param finishesByExpiry whether {@code finished} includes the expired items that are gone
    */
-  record Source(int code, String table, String counters, Set<Series> series) {}
+  record Source(
+      int code, String table, String counters, Set<Series> series, boolean finishesByExpiry) {
+    public Source(int code, String table, String counters, Set<Series> series) {
+      this(code, table, counters, series, false);
+    }
+  }
 
   Source source();
 

@@ -44,19 +44,22 @@ public class Sampler {
       do {
         long after = page.isEmpty() ? 0 : page.get(page.size() - 1).subject();
         page = last.changed(kind, clock.instant(), after, PAGE);
-        store(kind.code(), page, round, minute);
+        store(kind, page, round, minute);
       } while (page.size() == PAGE);
     }
     rounds.save(round.next(minute));
   }
 
-  private void store(int kind, List<LastSamples.Changed> page, Round round, Instant minute) {
+  private void store(
+      SampledKind.Source source, List<LastSamples.Changed> page, Round round, Instant minute) {
+    int kind = source.code();
     List<LastSamples.Last> rows = new ArrayList<>();
     List<SampleStore.Step> steps = new ArrayList<>();
     for (LastSamples.Changed counters : page) {
       Sample now = counters.now();
       Sample before = counters.before();
-      Sample step = round.comparable() ? now.since(before) : now.since(before).onlyParked();
+      Sample growth = now.since(before, source.finishesByExpiry());
+      Sample step = round.comparable() ? growth : growth.onlyParked();
       rows.add(new LastSamples.Last(kind, counters, step, round.minutesUntil(minute), minute));
       if (before.oldestSeconds() != null
           || !step.equals(Sample.quiet(before.stored(), before.dead(), null))) {

@@ -77,18 +77,15 @@ final class MemoryQueue implements PushSource {
     for (int i = 0; i < count; i++) {
       MessageTerms terms =
           new MessageTerms("m" + messages.size(), KeyedDigest.NONE, 2, null, null, null, null);
-      store(QueueMessage.send(terms, policy, counters, now()));
+      store(QueueMessage.takeIn(terms, counters, now()));
     }
   }
 
   /** Sends a message whose id the queue has forgotten. */
   void sendAgain(String id) {
     store(
-        QueueMessage.send(
-            new MessageTerms(id, KeyedDigest.NONE, 2, null, null, null, null),
-            policy,
-            counters,
-            now()));
+        QueueMessage.takeIn(
+            new MessageTerms(id, KeyedDigest.NONE, 2, null, null, null, null), counters, now()));
   }
 
   /** Lets another consumer receive and acknowledge a message. */

@@ -5,6 +5,7 @@ import io.restante.access.service.AccessControl;
 import io.restante.body.LargeMessages;
 import io.restante.decision.CommitFindings;
 import io.restante.node.LeaseHolders;
+import io.restante.protocol.resource.DeadLetterDefaults;
 import io.restante.protocol.resource.TemporaryResources;
 import io.restante.time.Ticker;
 import jakarta.annotation.Resource;
@@ -17,6 +18,7 @@ import java.util.List;
 @ApplicationScoped
 public class AdapterNode {
 
+  @Inject private DeadLetterDefaults defaults;
   @Inject private AccessControl access;
   @Inject private Applications applications;
   @Inject private Sends sends;
@@ -40,6 +42,7 @@ public class AdapterNode {
 
   void start() {
     findings.prepare();
+    defaults.prepare();
     if (hasModule()) {
       // The threads of applications call these two beans directly, and must not create them.
       applications.prepare();

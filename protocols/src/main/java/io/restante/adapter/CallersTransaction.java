@@ -29,7 +29,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Predicate;
+import java.util.function.BiPredicate;
 
 /**
  * The sends and acknowledgements in the transaction of an application. All of them pass this class.
@@ -125,15 +125,17 @@ class CallersTransaction {
    * @throws RestanteException if the transaction or the node has no room for it
    */
   boolean send(OneItem command, Amount size) {
-    return add(command, PathChoice.Owner.NO_BEAN, work -> work.tally(command.resource(), size));
+    return add(
+        command, PathChoice.Owner.NO_BEAN, (work, choice) -> work.tally(command.resource(), size));
   }
 
   /** Adds an acknowledgement, as {@link #send} adds a send. */
   boolean acknowledge(OneItem command, PathChoice.Owner owner, Completion then) {
-    return add(command, owner, work -> work.add(owner, then));
+    return add(command, owner, (work, choice) -> work.add(choice, then));
   }
 
-  private boolean add(OneItem command, PathChoice.Owner owner, Predicate<Work> lastStep) {
+  private boolean add(
+      OneItem command, PathChoice.Owner owner, BiPredicate<Work, PathChoice> lastStep) {
     try {
       Work work = work();
       work.count(command);
@@ -142,13 +144,14 @@ class CallersTransaction {
       } else {
         queues.add(command.atCommit(), command);
       }
-      deferred.detour(PathChoice.class, work::newChoice).add(command, owner);
+      PathChoice choice = deferred.detour(PathChoice.class, work::newChoice);
+      choice.add(command, owner);
       // WildFly drops a synchronization without a word if the transaction was marked before.
       if (state() != State.ACTIVE) {
         work.freeMemory();
         return false;
       }
-      return lastStep.test(work);
+      return lastStep.test(work, choice);
     } catch (IllegalStateException ended) {
       return false;
     }
@@ -166,7 +169,7 @@ class CallersTransaction {
 
   /** After a timeout, another thread ends the transaction. */
   private final class Work implements Synchronization {
-    private final List<Completion> completions = new ArrayList<>();
+    private final List<Map.Entry<Completion, PathChoice>> completions = new ArrayList<>();
     private final Map<Address, Amount> sent = new HashMap<>();
     private final CallersConnection connection;
 
@@ -175,7 +178,6 @@ class CallersTransaction {
      */
     private final List<PathChoice> choices = new CopyOnWriteArrayList<>();
 
-    private boolean isOfBean;
     private long bytes;
     private boolean ended;
 
@@ -212,9 +214,8 @@ class CallersTransaction {
       return choice;
     }
 
-    synchronized boolean add(PathChoice.Owner owner, Completion completion) {
-      isOfBean |= owner != PathChoice.Owner.NO_BEAN;
-      return !ended && completions.add(completion);
+    synchronized boolean add(PathChoice choice, Completion completion) {
+      return !ended && completions.add(Map.entry(completion, choice));
     }
 
     synchronized void freeMemory() {
@@ -235,10 +236,10 @@ class CallersTransaction {
       boolean isCommitted = connection.isCommitted(status);
       CompletableFuture<?>[] settlements =
           completions.stream()
-              .map(completion -> completion.after(new End(isCommitted, sent, choices.get(0))))
+              .map(each -> each.getKey().after(new End(isCommitted, sent, each.getValue())))
               .toArray(CompletableFuture<?>[]::new);
       Waits.decision(CompletableFuture.allOf(settlements), Deadline.in(NACKS));
-      if (!isOfBean) {
+      if (choices.stream().noneMatch(PathChoice::isOfBean)) {
         Deadline deadline = Deadline.in(isCommitted ? FINISH : NACKS);
         choices.stream()
             .map(PathChoice::prepared)

@@ -70,8 +70,8 @@ record OneItem(
   }
 
   /**
-   * A message may expire before the commit. And an application may close its connection before the
-   * commit, which deletes its temporary resources.
+   * A message may expire before the commit, and find its queue full. And an application may close
+   * its connection before the commit, which deletes its temporary resources.
    */
   private boolean isWithoutEffect(RestanteException refusal, Instant now) {
     return refusal instanceof ValidationFailedException invalid

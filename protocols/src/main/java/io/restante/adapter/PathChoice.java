@@ -35,7 +35,7 @@ final class PathChoice implements Detour {
   private final Protocol protocol;
   private final CallersConnection connection;
   private final List<OneItem> writes = new ArrayList<>();
-  private Owner owner = Owner.NO_BEAN;
+  private volatile Owner owner = Owner.NO_BEAN;
   private String obstacle;
   private volatile CommitPath path;
   private volatile boolean isPrepared;
@@ -112,6 +112,10 @@ final class PathChoice implements Detour {
   /** Returns the path, or null if the transaction has none. */
   CommitPath path() {
     return path;
+  }
+
+  boolean isOfBean() {
+    return owner != Owner.NO_BEAN;
   }
 
   boolean hasMetOutage() {

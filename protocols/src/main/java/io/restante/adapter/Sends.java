@@ -99,7 +99,9 @@ class Sends {
       return OneItem.ofQueue(
           queues.sendAtCommit(caller, item.message(), item.hasDuplicateId()),
           item.message().expiresAt(),
-          sent.groupKey() != null);
+          sent.groupKey() != null
+              || item.message().replaceKey() != null
+              || sent.lastValueKey() != null);
     }
     if (item.event() != null) {
       return OneItem.of(

@@ -76,7 +76,7 @@ class ArchitectureTest {
           "kinds",
           "mailbox queue record retention topic",
           "edges",
-          "atomic decision due health inbox node push saga schedule transfer webhook",
+          "atomic decision due health inbox move node push saga schedule transfer webhook",
           "web",
           "adapter amqp protocol web");
 

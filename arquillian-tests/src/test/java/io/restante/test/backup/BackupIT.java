@@ -50,6 +50,7 @@ class BackupIT {
           "purge the inbox",
           "apply due transitions of messages",
           "take in messages of applications",
+          "move dead letters to their queues",
           "delete old receipts",
           "delete the correlation ids of finished messages",
           "delete abandoned temporary topics",

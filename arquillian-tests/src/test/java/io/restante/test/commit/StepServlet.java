@@ -137,6 +137,7 @@ public class StepServlet extends HttpServlet {
                 .withOrderingKey(call.getString("orderingKey", null))
                 .withNotBefore(time(call, "notBefore"))
                 .withExpiresAt(time(call, "expiresAt"))
+                .withReplaceKey(call.getString("replaceKey", null))
                 .withPriority(call.getInt("priority", 4))
                 .withFairnessKey(call.getString("fairnessKey", null));
     if (call.containsKey("messageId")) {

@@ -5,12 +5,14 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.restante.test.fixture.TestDomain;
+import io.restante.test.harness.TestServer;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -242,5 +244,21 @@ class MessageCommandsIT {
         domain.admin().post(path + "/receive", "{}").json().at("/deliveries/0/token").asText();
     Map<String, String> nack = Map.of("token", token, "reason", reason, "detail", "bad\n\033[2J");
     domain.admin().post(path + "/deliveries/nack", Map.of("items", List.of(nack))).expect(200);
+  }
+
+  @Test
+  void expiryAndReplacementAreSetShownAndExported() {
+    ctl.ok("create queue prices --set defaultTtlSeconds=60 --set expiryQueue=missing");
+    ctl.ok("send prices 1 --id old --replace-key lamp");
+    assertThat(ctl.ok("send prices 2 --replace-key lamp")).contains("It replaces old.");
+
+    TestServer.advanceClock(Duration.ofSeconds(61));
+    ctl.run("receive prices").expect(0);
+
+    assertThat(ctl.run("status").out()).contains("queues/prices: 1 message has expired");
+    assertThat(ctl.ok("export --domain " + domain.domain()))
+        .containsOnlyOnce("expiryQueue")
+        .containsOnlyOnce("onExpiry")
+        .doesNotContain("lastValue");
   }
 }

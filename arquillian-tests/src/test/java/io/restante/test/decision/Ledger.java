@@ -172,7 +172,7 @@ public final class Ledger {
   }
 
   /** Starts a transaction, and returns when it is prepared or has failed. */
-  Held hold(String steps) {
+  public Held hold(String steps) {
     String name = TestDomain.unique("held");
     CompletableFuture<String> result = start(steps + ";decide " + name);
     Optional<String> gate =
@@ -187,7 +187,7 @@ public final class Ledger {
   /**
    * @param gate null if the preparation has failed
    */
-  record Held(Ledger ledger, String gate, CompletableFuture<String> result) {
+  public record Held(Ledger ledger, String gate, CompletableFuture<String> result) {
     String received() {
       return requireGate().split("=", 2)[1];
     }
@@ -201,11 +201,11 @@ public final class Ledger {
       return result.join();
     }
 
-    void commit() {
+    public void commit() {
       assertThat(proceed()).isEqualTo(COMMITTED);
     }
 
-    void abort() {
+    public void abort() {
       ledger.call("/abort", requireGate().split("=", 2)[0]).join();
       assertThat(proceed()).contains("RollbackException");
     }

@@ -12,16 +12,16 @@ import org.junit.jupiter.api.TestInstance;
 
 /** Tests with the ledger on the shared server. Its datasource {@code Shop} is on WildFly's H2. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-abstract class OnH2 {
+public abstract class OnH2 {
   static final String ENTRY = "CREATE TABLE entry (text VARCHAR(200))";
 
   Host host;
-  Ledger ledger;
-  TestDomain domain;
+  protected Ledger ledger;
+  protected TestDomain domain;
   private String user;
 
   @BeforeAll
-  void deploy() {
+  protected void deploy() {
     host = Host.shared();
     ledger = new Ledger(host, Map.of());
     withTable("Shop");
@@ -30,7 +30,7 @@ abstract class OnH2 {
   }
 
   @AfterAll
-  void undeploy() {
+  protected void undeploy() {
     ledger.waiting().forEach(ledger::open);
     host.close();
   }
@@ -54,7 +54,7 @@ abstract class OnH2 {
    * address.
    */
   @SuppressWarnings("AnnotateFormatMethod")
-  String steps(String pattern, Object... values) {
+  protected String steps(String pattern, Object... values) {
     return "as "
         + user
         + ";row Shop x;"

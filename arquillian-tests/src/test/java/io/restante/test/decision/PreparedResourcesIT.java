@@ -315,4 +315,73 @@ class PreparedResourcesIT extends OnH2 {
       return statement.executeUpdate(sql);
     }
   }
+
+  @Test
+  void lastValuesFinishInTheOrderOfTheirPreparationInAFullQueue() {
+    RestQueue queue = RestQueue.in(domain, Map.of("maxStoredMessages", 1));
+    ledger.commit(steps("send %s v1 restanteReplaceKey=k", queue));
+    Held first = ledger.hold(steps("send %s v2 restanteReplaceKey=k", queue));
+    Held second = ledger.hold(steps("send %s v3 restanteReplaceKey=k", queue));
+
+    second.commit();
+    first.commit();
+
+    patiently()
+        .until(
+            () ->
+                queue.caller().get(queue.path() + "/messages").json().path("messages").size() == 3);
+    assertThat(Ledger.take(queue)).containsExactly("v3");
+  }
+
+  @Test
+  void pinnedMessageIsReplacedOnlyWhenItsCommitIsAborted() {
+    RestQueue queue = RestQueue.in(domain, Map.of("lastValue", true, "retryBaseMillis", 0));
+    ledger.commit(steps("send %s old _AMQ_LVQ_NAME=Grüße", queue));
+    Held held = ledger.hold(steps("receive %s", queue));
+    ledger.commit(steps("send %s new _AMQ_LVQ_NAME=Grüße", queue));
+    assertThat(queue.counter("storedMessages")).isEqualTo(2);
+
+    held.abort();
+
+    assertThat(Ledger.take(queue)).containsExactly("new");
+  }
+
+  @Test
+  void lastValueNameHasNoEffectWithoutTheSetting() {
+    RestQueue queue = RestQueue.in(domain, Map.of());
+    ledger.commit(steps("send %s same _AMQ_LVQ_NAME=k times=2", queue));
+
+    assertThat(Ledger.take(queue)).hasSize(2);
+  }
+
+  @Test
+  void messageThatExpiresInItsTransactionIsParkedAndComesAfterARedrive() {
+    RestQueue queue = RestQueue.in(domain, Map.of("onExpiry", "PARK"));
+    CompletableFuture<String> result =
+        ledger.start(steps("send %s late ttl=1 _AMQ_DUPL_ID=late;open slow", queue));
+    ledger.awaitGate("slow");
+    ledger.open("slow");
+    assertThat(result.join()).isEqualTo(COMMITTED);
+    patiently().until(() -> queue.counter("deadLetterMessages") == 1);
+
+    queue.act("redrive", "late").expect(200);
+
+    Held held = ledger.hold(steps("receive %s", queue));
+    assertThat(held.received()).isEqualTo("late");
+    held.commit();
+  }
+
+  @Test
+  void neitherALateFinishNorAnExpiredMessageReplacesTheLastValue() {
+    RestQueue queue = RestQueue.in(domain, Map.of());
+    Held overtaken = ledger.hold(steps("send %s old restanteReplaceKey=k _AMQ_DUPL_ID=old", queue));
+    queue.enqueue("new", Map.of("replaceKey", "k")).expect(201);
+
+    overtaken.commit();
+    ledger.commit(steps("send %s expired restanteReplaceKey=k ttl=1;work 5", queue));
+
+    patiently().until(() -> queue.counter("expiredMessages") == 1);
+    assertThat(queue.inspect("old").text("reason")).isEqualTo("REPLACED");
+    assertThat(queue.drain()).containsExactly("new");
+  }
 }

@@ -47,6 +47,7 @@ record GuidesIT(TestDomain domain) {
       strings = {
         "queues.md",
         "fairness.md",
+        "expiry.md",
         "mailboxes.md",
         "protected.md",
         "topics.md",

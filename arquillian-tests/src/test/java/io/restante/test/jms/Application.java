@@ -86,9 +86,16 @@ public final class Application implements AutoCloseable {
     for (String property : properties) {
       all.put(property.split("=", 2)[0], property.split("=", 2)[1]);
     }
+    beans.append(descriptorOf("Bean" + ++count, ScriptedBean.class, all));
+    return this;
+  }
+
+  /** Returns the element of a bean in {@code ejb-jar.xml}. */
+  static String descriptorOf(String name, Class<?> type, Map<String, String> all) {
+    StringBuilder beans = new StringBuilder();
     beans.append(
-        "<message-driven><ejb-name>Bean%d</ejb-name><ejb-class>%s</ejb-class>"
-            .formatted(++count, ScriptedBean.class.getName()));
+        "<message-driven><ejb-name>%s</ejb-name><ejb-class>%s</ejb-class>"
+            .formatted(name, type.getName()));
     beans.append("<messaging-type>jakarta.jms.MessageListener</messaging-type><activation-config>");
     all.forEach(
         (key, value) ->
@@ -100,8 +107,7 @@ public final class Application implements AutoCloseable {
                 </activation-config-property>
                 """
                     .formatted(key, value)));
-    beans.append("</activation-config></message-driven>");
-    return this;
+    return beans.append("</activation-config></message-driven>").toString();
   }
 
   Application withoutTransactions() {

@@ -3,6 +3,7 @@ package io.restante.test.jms;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.test.harness.JmsServer;
+import io.restante.test.harness.LiveSettings;
 import io.restante.test.harness.Management;
 import io.restante.test.harness.OnJmsServer;
 import io.restante.test.harness.OwnServer;
@@ -10,6 +11,7 @@ import java.net.URI;
 import java.sql.Connection;
 import java.sql.SQLException;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 
 /** With the optional script, the archives for Artemis use Restante. */
 @OnJmsServer
@@ -47,5 +49,14 @@ class OnRestanteIT extends PortableApplicationsContract {
                 .json()
                 .path("messages"))
         .hasSize(messages);
+  }
+
+  @Test
+  @Override
+  void beansOnDlqAndExpiryQueueGetWhatHasFailedOrExpired() {
+    try (LiveSettings settings = own.settings(0)) {
+      settings.set("restante.jms.dead-letter-queues", "true").apply();
+      super.beansOnDlqAndExpiryQueueGetWhatHasFailedOrExpired();
+    }
   }
 }

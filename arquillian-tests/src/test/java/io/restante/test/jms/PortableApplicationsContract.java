@@ -12,11 +12,15 @@ import io.restante.test.jms.portable.Invoices;
 import io.restante.test.jms.portable.Manager;
 import io.restante.test.jms.portable.OfQueue;
 import io.restante.test.jms.portable.OfTopic;
+import io.restante.test.jms.portable.ParcelBean;
+import io.restante.test.jms.portable.Parcels;
 import io.restante.test.jms.scripted.Booking;
 import io.restante.test.jms.scripted.Gates;
 import java.net.URI;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.Map;
 import org.jboss.dmr.ModelNode;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.asset.Asset;
@@ -96,6 +100,67 @@ abstract class PortableApplicationsContract {
     } finally {
       management().remove("customers.war");
     }
+  }
+
+  @Test
+  void beansOnDlqAndExpiryQueueGetWhatHasFailedOrExpired() {
+    String beans =
+        parcelBean("Queue", "java:/queue/parcels", Map.of())
+            + parcelBean(
+                "Topic",
+                "java:/topic/scans",
+                Map.of(
+                    "destinationType",
+                    "jakarta.jms.Topic",
+                    "subscriptionDurability",
+                    "Durable",
+                    "clientId",
+                    "depot",
+                    "subscriptionName",
+                    "scans"))
+            + parcelBean(
+                "Dead",
+                "java:/jms/queue/DLQ",
+                Map.of(
+                    "messageSelector",
+                    "_AMQ_ORIG_ADDRESS IN ('jms.queue.Parcels', 'jms.topic.Scans')"))
+            + parcelBean(
+                "Late", "java:/jms/queue/ExpiryQueue", Map.of("messageSelector", "weight = 17"));
+    management()
+        .deploy(
+            ShrinkWrap.create(WebArchive.class, "parcels.war")
+                .addClasses(Parcels.class, ParcelBean.class)
+                .addAsWebInfResource(EmptyAsset.INSTANCE, "beans.xml")
+                .addAsWebInfResource(
+                    new StringAsset(
+                        "<ejb-jar xmlns='https://jakarta.ee/xml/ns/jakartaee' version='4.0'><enterprise-beans>"
+                            + beans
+                            + "</enterprise-beans></ejb-jar>"),
+                    "ejb-jar.xml"));
+    try {
+      RestClient application = RestClient.at(root().resolve("/parcels"));
+      application.post("/parcels", null).expect(200);
+
+      String rest = ": order parcel 17, priority 7, same id true, expiration 0, delivery 1";
+      assertThat(
+              patiently()
+                  .until(
+                      () -> application.get("/parcels").text().lines().toList(),
+                      lines -> lines.size() == 3))
+          .containsExactlyInAnyOrder(
+              "failed in DLQ from jms.queue.Parcels jms.queue.Parcels, expired false" + rest,
+              "published in DLQ from jms.topic.Scans depot.scans, expired false" + rest,
+              "expired in ExpiryQueue from jms.queue.Unread jms.queue.Unread, expired true" + rest);
+      assertCarried("Parcels", 1);
+    } finally {
+      management().remove("parcels.war");
+    }
+  }
+
+  private static String parcelBean(String name, String lookup, Map<String, String> more) {
+    Map<String, String> all = new HashMap<>(more);
+    all.put("destinationLookup", lookup);
+    return Application.descriptorOf(name, ParcelBean.class, all);
   }
 
   final long addedInArtemis(String queue) {

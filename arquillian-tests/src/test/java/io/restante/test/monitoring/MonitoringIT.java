@@ -173,6 +173,8 @@ class MonitoringIT {
         .atMost(LIMIT)
         .until(() -> !prometheus.query("restante_queues_dead_letter_messages == 0").isEmpty());
 
+    RestQueue expiring = RestQueue.in(domain, Map.of("defaultTtlSeconds", 1));
+    expiring.enqueue("1").expect(201);
     filling.enqueueAll(List.of("1", "2"));
     failing.enqueue("1").expect(201);
     failing.result("nack", failing.take());
@@ -183,6 +185,9 @@ class MonitoringIT {
     awaitAlerts(source, "RestanteForwardFailing");
     awaitAlertsOfNode("alertname='RestantePushFailing'", 1);
 
+    awaitAlerts(expiring, "RestanteQueueMessagesExpire");
+
+    expiring.delete(false).expect(204);
     filling.drain();
     failing.act("redrive", "1").expect(200);
     failing.drain();
@@ -193,6 +198,7 @@ class MonitoringIT {
     awaitAlerts(filling);
     awaitAlerts(failing);
     awaitAlerts(source);
+    awaitAlerts(expiring);
   }
 
   @Test

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.restante.client.json.JsonObject;
 import io.restante.ctl.api.Kind;
 import io.restante.mailbox.MailboxSettings;
+import io.restante.queue.OnExpiry;
 import io.restante.queue.QueuePolicy;
 import io.restante.topic.GroupSettings;
 import io.restante.topic.TopicSettings;
@@ -82,12 +83,18 @@ class SettingListsTest {
             .maxDeadLetterBytes(1L)
             .maxInFlightPerKey(1)
             .maxLeasesPerSecond(1.0)
+            .defaultTtlSeconds(1L)
+            .onExpiry(OnExpiry.PARK)
+            .deadLetterQueue("dead")
+            .expiryQueue("late")
+            .maxReplaceDelaySeconds(1L)
+            .lastValue(true)
             .build();
     return Stream.of(
         Arguments.of(queue, "QueueRequest", "protected"),
         Arguments.of(MailboxSettings.defaults().withSharePerSender(1, 1), "MailboxRequest", ""),
         Arguments.of(TopicSettings.DEFAULT, "TopicRequest", "protected"),
-        Arguments.of(GroupSettings.DEFAULT, "GroupRequest", "start"));
+        Arguments.of(GroupSettings.DEFAULT.withDeadLetterQueue("dead"), "GroupRequest", "start"));
   }
 
   @ParameterizedTest

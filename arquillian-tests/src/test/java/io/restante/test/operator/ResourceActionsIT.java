@@ -330,7 +330,9 @@ class ResourceActionsIT extends BrowserCase {
     String id = StuckCommit.store();
     Application.patiently().until(() -> domain.admin().get("/admin/commits").text().contains(id));
 
-    open("health").shows("This node has no datasource java:/<b>Gone</b>.");
+    open("health")
+        .shows("This node has no datasource java:/<b>Gone</b>.")
+        .inspect("commit-in-doubt");
     tab.begin(tab.row("java:/<b>Gone</b>"), "Abort").says(id).confirm("Abort");
 
     tab.shows("No commit is in doubt.");

@@ -76,6 +76,24 @@ record SamplesIT(TestDomain domain) {
 
   @Test
   @Tag("slow")
+  void expiredMessagesStillCountAsFinishedAndAreAFindingForAnHour() {
+    RestQueue queue = RestQueue.in(domain, Map.of("defaultTtlSeconds", 1));
+    Instant first = Rounds.begin();
+    queue.enqueueAll(List.of("m1", "m2"));
+    TestServer.advanceClock(Duration.ofSeconds(2));
+    assertThat(queue.drain()).isEmpty();
+    Rounds.next();
+
+    assertThat(step(queue.path(), first))
+        .containsEntry("expired", 2L)
+        .containsEntry("finished", 2L);
+    assertThat(queue.finding("EXPIRED").path("count").asInt()).isEqualTo(2);
+    Rounds.runAfter(Duration.ofMinutes(61));
+    assertThat(queue.finding("EXPIRED")).isEmpty();
+  }
+
+  @Test
+  @Tag("slow")
   void eachKindHasItsValuesAndADomainHasTheSumsOfItsQueues() {
     RestQueue kept = RestQueue.in(domain, Map.of());
     RestQueue deleted = RestQueue.in(domain, Map.of());

@@ -9,12 +9,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * A simple model of a queue, in memory. {@link QueueModelIT} compares the real queue with it. The
  * answers are states and error codes.
  */
 final class ModelQueue {
+
+  private static final AtomicLong RANKS = new AtomicLong();
 
   static final String OK = "OK";
   static final String DUPLICATE = "DUPLICATE";
@@ -27,6 +30,9 @@ final class ModelQueue {
   private final Map<String, Message> messages = new LinkedHashMap<>();
   private final ModelTurns turns = new ModelTurns();
   private int perKey;
+  private Expiry expiry = new Expiry(0, false, 0);
+  private long expired;
+  private List<String> replaced = List.of();
 
   /** The rate is one lease in this time, or unlimited if it is 0. */
   private long leaseMillis;
@@ -56,11 +62,24 @@ final class ModelQueue {
       int deadBytes,
       int payload) {}
 
+  /** The settings for expiry and debounce. A time of 0 seconds is none. */
+  record Expiry(int ttl, boolean parks, int longestDelay) {}
+
+  /** A replace key. There are two senders, of which one may cancel. */
+  record Replacing(String key, boolean mayCancel) {}
+
   static final class Message {
     final String id;
     final String key;
-    final int bytes;
-    final Instant expiresAt;
+    int bytes;
+    Instant expiresAt;
+    Replacing replacing;
+    Instant chainSince;
+
+    /** Rises with each send or preparation. */
+    final long rank = RANKS.incrementAndGet();
+
+    boolean isParkedByExpiry;
     ModelTurns.Name subqueue;
 
     /** Whether it is ready, and known to be the first of its ordering key. */
@@ -93,6 +112,7 @@ final class ModelQueue {
       leaseUntil = null;
       placed = false;
       marked = false;
+      isParkedByExpiry &= isParked();
     }
 
     String shownState() {
@@ -107,7 +127,7 @@ final class ModelQueue {
       return List.of("ACKED", "CANCELLED", "EXPIRED").contains(state);
     }
 
-    private boolean isParked() {
+    boolean isParked() {
       return List.of("DEAD_LETTERED", "PENDING_DEAD_LETTER").contains(state);
     }
 
@@ -156,6 +176,29 @@ final class ModelQueue {
       int bytes,
       Instant notBefore,
       Instant expiresAt) {
+    return enqueue(draft(id, key, subqueue, bytes, notBefore, expiresAt));
+  }
+
+  static Message draft(
+      String id,
+      String key,
+      ModelTurns.Name subqueue,
+      int bytes,
+      Instant notBefore,
+      Instant expiresAt) {
+    Message message = new Message(id, key, bytes, expiresAt);
+    message.subqueue = subqueue;
+    message.notBefore = notBefore;
+    return message;
+  }
+
+  String enqueue(Message message) {
+    String id = message.id;
+    String key = message.key;
+    int bytes = message.bytes;
+    Instant notBefore = message.notBefore;
+    Instant expiresAt = message.expiresAt;
+    replaced = List.of();
     Message earlier = messages.get(id);
     if (earlier != null) {
       return earlier.bytes == bytes && Objects.equals(earlier.key, key) ? DUPLICATE : "CONFLICT";
@@ -167,18 +210,110 @@ final class ModelQueue {
         && (!expiresAt.isAfter(now) || (notBefore != null && !expiresAt.isAfter(notBefore)))) {
       return "VALIDATION_FAILED";
     }
-    if (stored() >= limits.stored() || storedBytes() + bytes > limits.storedBytes()) {
+    if (hasConflict(message)) {
+      return "CONFLICT";
+    }
+    List<Message> older = covered(message);
+    if (stored() - older.size() >= limits.stored()
+        || storedBytes() + bytes - older.stream().mapToLong(m -> m.bytes).sum()
+            > limits.storedBytes()) {
       return "RESOURCE_EXHAUSTED";
     }
-    Message message = new Message(id, key, bytes, expiresAt);
+    store(message);
+    return OK;
+  }
+
+  boolean hasConflict(Message message) {
+    return covered(message).stream().anyMatch(m -> !Objects.equals(m.key, message.key));
+  }
+
+  /** Stores a message that was checked before. */
+  void store(Message message) {
+    List<Message> older =
+        covered(message).stream()
+            .filter(m -> m.rank < message.rank && Objects.equals(m.key, message.key))
+            .toList();
+    older.forEach(this::replace);
+    replaced = older.stream().map(m -> m.id).toList();
+    message.chainSince =
+        older.stream().map(m -> m.chainSince).min(Comparator.naturalOrder()).orElse(now);
+    Instant due = message.notBefore == null ? now : message.notBefore;
+    Instant latest = message.chainSince.plusSeconds(expiry.longestDelay());
+    if (message.replacing != null && expiry.longestDelay() > 0 && due.isAfter(latest)) {
+      due = latest;
+    }
+    if (message.expiresAt == null && expiry.ttl() > 0) {
+      message.expiresAt = (due.isAfter(now) ? due : now).plusSeconds(expiry.ttl());
+    }
     message.sequence = ++sequence;
     message.order = message.sequence;
-    begin(message, notBefore);
-    message.subqueue = subqueue;
-    messages.put(id, message);
+    begin(message, due);
+    messages.put(message.id, message);
     changed(message);
+    replaceOutdated();
     placeHeads();
-    return OK;
+  }
+
+  /** Returns the ids of the messages that the last send has replaced. */
+  List<String> replaced() {
+    return replaced;
+  }
+
+  long expired() {
+    return expired;
+  }
+
+  Instant now() {
+    return now;
+  }
+
+  void set(Expiry settings) {
+    expiry = settings;
+  }
+
+  /** Returns the messages that a selector may lease. */
+  List<Message> available() {
+    return messages.values().stream().filter(m -> m.placed && limitOfLeases(m).isEmpty()).toList();
+  }
+
+  private List<Message> covered(Message newer) {
+    return newer.replacing == null
+        ? List.of()
+        : replaceable().stream()
+            .filter(m -> m.replacing.key().equals(newer.replacing.key()))
+            .filter(m -> newer.replacing.mayCancel() || !m.replacing.mayCancel())
+            .toList();
+  }
+
+  private List<Message> replaceable() {
+    return messages.values().stream()
+        .filter(m -> m.replacing != null && m.replacing.key() != null)
+        .filter(m -> List.of("READY", "SCHEDULED").contains(m.state))
+        .toList();
+  }
+
+  private void replaceOutdated() {
+    for (Message newer : replaceable()) {
+      covered(newer).stream()
+          .filter(m -> m.rank < newer.rank && Objects.equals(m.key, newer.key))
+          .forEach(this::replace);
+    }
+  }
+
+  private void replace(Message older) {
+    older.become("CANCELLED");
+    changed(older);
+  }
+
+  private void expire(Message message) {
+    expired++;
+    if (expiry.parks()) {
+      park(message);
+      message.isParkedByExpiry = true;
+      message.expiresAt = null;
+    } else {
+      message.become("EXPIRED");
+    }
   }
 
   /** Leases messages. Returns their ids in order. */
@@ -192,16 +327,20 @@ final class ModelQueue {
         break;
       }
       bytes += next.bytes;
-      next.become("LEASED");
-      next.attempts++;
-      next.leases++;
-      next.leaseUntil = endOfLease(lease);
-      nextLease = now.plusMillis(leaseMillis);
       turns.use(next.subqueue);
-      changed(next);
+      lease(next, lease);
       got.add(next.id);
     }
     return got;
+  }
+
+  void lease(Message next, Duration lease) {
+    next.become("LEASED");
+    next.attempts++;
+    next.leases++;
+    next.leaseUntil = endOfLease(lease);
+    nextLease = now.plusMillis(leaseMillis);
+    changed(next);
   }
 
   /** Returns true if a lease of a message can be settled. */
@@ -242,6 +381,7 @@ final class ModelQueue {
       }
     }
     changed(message);
+    replaceOutdated();
     placeHeads();
     return message.state;
   }
@@ -293,6 +433,8 @@ final class ModelQueue {
       return "CONFLICT";
     }
     message.generation++;
+    message.replacing = message.replacing == null ? null : new Replacing(null, false);
+    message.isParkedByExpiry = false;
     message.attempts = 0;
     message.leases++;
     message.order = ++sequence;
@@ -340,17 +482,21 @@ final class ModelQueue {
   }
 
   private void pass(Message message) {
+    if (message.isTerminal()) {
+      return;
+    }
     if (message.marked) {
       message.become("ACKED");
     } else if (message.state.equals("LEASED") && message.attempts >= maxAttempts) {
       park(message);
     } else if (isExpired(message)) {
-      message.become("EXPIRED");
+      expire(message);
     } else {
       message.become("READY");
       message.place = ++readySequence;
     }
     changed(message);
+    replaceOutdated();
   }
 
   private void changed(Message message) {
@@ -435,7 +581,7 @@ final class ModelQueue {
     return !strict
         || messages.values().stream()
             .filter(m -> m.key.equals(message.key) && m.order < message.order)
-            .noneMatch(m -> !m.isTerminal() && (block || !m.isParked()));
+            .noneMatch(m -> !m.isTerminal() && !m.isParkedByExpiry && (block || !m.isParked()));
   }
 
   /** Leases end at full tenths of a second. */
@@ -443,7 +589,7 @@ final class ModelQueue {
     return Instant.ofEpochMilli((now.plus(length).toEpochMilli() + 99) / 100 * 100);
   }
 
-  private boolean isExpired(Message message) {
+  boolean isExpired(Message message) {
     return message.expiresAt != null && !message.expiresAt.isAfter(now);
   }
 }

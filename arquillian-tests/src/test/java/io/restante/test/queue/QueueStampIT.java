@@ -29,6 +29,7 @@ record QueueStampIT(TestDomain domain) {
           "queue_body",
           "queue_place",
           "queue_order",
+          "queue_replaceable",
           "subqueue",
           "subqueue_place",
           "queue_timer");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Together;
 import io.restante.test.queue.RestQueue.Given;
+import io.restante.test.request.Rows;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -179,5 +180,20 @@ class StrictOrderIT {
     return RestQueue.deliveries(queue.receive(Map.of("maxMessages", most))).stream()
         .map(Given::messageId)
         .toList();
+  }
+
+  @Test
+  void orderHoldsAfterSkippedSequencesAndACancel() {
+    RestQueue restored = RestQueue.in(TestDomain.newDomain(), Map.of("ordering", "STRICT_PER_KEY"));
+    Rows.change(
+        "UPDATE queue_counter SET next_sequence = next_sequence + 1000, stamp = 1 WHERE queue_id = ?",
+        QueueRows.key(restored));
+    restored
+        .enqueue("head", Map.of("orderingKey", "k", "notBefore", "2999-01-01T00:00:00Z"))
+        .expect(201);
+    restored.enqueue("old", Map.of("orderingKey", "k", "replaceKey", "r")).expect(201);
+    restored.enqueue("new", Map.of("orderingKey", "k", "replaceKey", "r")).expect(201);
+
+    assertThat(restored.drain()).isEmpty();
   }
 }

@@ -155,4 +155,11 @@ public final class Rows {
     }
     return rows;
   }
+
+  /** Returns how many pages the whole database has read so far. */
+  public static long pagesRead() {
+    return count(
+        "SELECT CAST(variable_value AS SIGNED) FROM information_schema.global_status"
+            + " WHERE variable_name = 'INNODB_BUFFER_POOL_READ_REQUESTS'");
+  }
 }

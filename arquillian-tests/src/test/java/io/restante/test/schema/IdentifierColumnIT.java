@@ -24,6 +24,7 @@ class IdentifierColumnIT {
       Set.of(
           "access_token.label",
           "collection.protection",
+          "dead_letter_route.error_detail",
           "lease_holder.node_name",
           "node.checks",
           "node.name",

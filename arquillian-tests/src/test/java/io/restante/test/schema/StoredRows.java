@@ -34,7 +34,9 @@ final class StoredRows {
     TestDomain fixture = TestDomain.newDomain();
     TestPrincipal sender = fixture.sender();
     RestMailbox mailbox = fixture.mailbox(Map.of("maxPendingCountPerSender", 10));
-    RestQueue queue = RestQueue.in(fixture, Map.of("ordering", "STRICT_PER_KEY", "maxAttempts", 1));
+    RestQueue queue =
+        RestQueue.in(
+            fixture, Map.of("ordering", "STRICT_PER_KEY", "maxAttempts", 1, "expiryQueue", "late"));
     domain = fixture.domain();
     domainId = Rows.count("SELECT id FROM domain WHERE name = ?", domain);
     principalId = Rows.count("SELECT id FROM principal WHERE principal_id = ?", sender.id());
@@ -108,7 +110,9 @@ final class StoredRows {
     queue.result("nack", queue.take());
     queue.enqueueOrdered("leased", "b").expect(201);
     queue.take(Map.of("requestId", "r1"));
-    queue.enqueue("keyed", Map.of("orderingKey", "c", "fairnessKey", "k")).expect(201);
+    queue
+        .enqueue("keyed", Map.of("orderingKey", "c", "fairnessKey", "k", "replaceKey", "r"))
+        .expect(201);
     queue.caller().post(queue.path() + "/dead-letters/redrive", Map.of("max", 1)).expect(202);
   }
 
@@ -162,7 +166,7 @@ final class StoredRows {
       case "lease_holder" -> "node_name = '" + domain + "'";
       case "node" -> "name = '" + domain + "'";
       case "outbox" -> "subject_type = 'queue' AND subject_id = " + queueId;
-      case "push", "subqueue", "subqueue_place" -> "queue_id = " + queueId;
+      case "push", "dead_letter_route", "subqueue", "subqueue_place" -> "queue_id = " + queueId;
       case "queue_message" -> "state = 2 AND queue_id = " + queueId;
       case "topic_delivery", "topic_failure", "topic_busy_key", "topic_receipt", "topic_consumer" ->
           "group_id = (SELECT id FROM topic_group WHERE topic_id = %d)".formatted(topicId);

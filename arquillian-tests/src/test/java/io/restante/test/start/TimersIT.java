@@ -31,6 +31,7 @@ class TimersIT {
     "apply due transitions of messages, *",
     "take in messages of applications, *",
     "recover prepared commits, *",
+    "move dead letters to their queues, *",
     "delete old decisions, 8/10",
     "delete old receipts, 4/10",
     "count the backlogs of queues, 7/10",

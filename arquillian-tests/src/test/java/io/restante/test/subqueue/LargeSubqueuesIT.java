@@ -68,17 +68,11 @@ class LargeSubqueuesIT {
     long least = Long.MAX_VALUE;
     for (int i = 0; i < RECEIVES; i++) {
       Rows.forgetQueues();
-      long before = pages();
+      long before = Rows.pagesRead();
       Given given = queue.take();
-      least = Math.min(least, pages() - before);
+      least = Math.min(least, Rows.pagesRead() - before);
       queue.result("ack", given);
     }
     return least;
-  }
-
-  private static long pages() {
-    return Rows.count(
-        "SELECT CAST(variable_value AS SIGNED) FROM information_schema.global_status"
-            + " WHERE variable_name = 'INNODB_BUFFER_POOL_READ_REQUESTS'");
   }
 }

@@ -10,11 +10,12 @@ import java.util.Map;
 import java.util.function.IntFunction;
 
 /** Messages with priorities and fairness keys. */
-final class Sends {
+public final class Sends {
   private Sends() {}
 
   /** Sends messages in batches. Their ids are the prefix and a number. */
-  static void all(RestQueue queue, String prefix, int count, IntFunction<Map<String, ?>> fields) {
+  public static void all(
+      RestQueue queue, String prefix, int count, IntFunction<Map<String, ?>> fields) {
     for (int from = 0; from < count; from += 100) {
       List<Map<String, Object>> items = new ArrayList<>();
       for (int i = from; i < Math.min(count, from + 100); i++) {

@@ -15,12 +15,16 @@ import java.sql.Statement;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Supplier;
 
 /** Compares lives of messages with priorities, keys and limits with those of plain messages. */
 public final class SubqueueBench {
   private static final String PLAIN = "plain";
   private static final String KEYED = "keyed";
   private static final String SHARED = "shared";
+  private static final String SENT = "sent";
+  private static final String REPLACED = "replaced";
+  private static final int REPLACE_KEYS = 1_000;
   private static final int BACKLOG = 100_000;
   private static final int BATCH = QueueSystem.BATCH;
   private static final int SMALL_MESSAGES = 1_000;
@@ -40,6 +44,16 @@ public final class SubqueueBench {
   }
 
   public void run() {
+    List<String> cases = form.select(List.of("backlog", "life", "replace"));
+    if (cases.contains("backlog") || cases.contains("life")) {
+      lives(cases);
+    }
+    if (cases.contains("replace")) {
+      replace();
+    }
+  }
+
+  private void lives(List<String> cases) {
     queues.make(PLAIN);
     queues.make(KEYED);
     try (HttpConnection connection = queues.connect()) {
@@ -57,7 +71,7 @@ public final class SubqueueBench {
               dropped.add(PLAIN, plain().perSecond());
               dropped.add(KEYED, keyed().perSecond());
             });
-    List<String> cases = form.select(List.of("backlog", "life"));
+
     if (cases.contains("backlog")) {
       behindBacklog();
     }
@@ -67,6 +81,40 @@ public final class SubqueueBench {
         withSnapshot();
       }
     }
+  }
+
+  /** Compares sends of which nearly each replaces a stored message with plain sends. */
+  private void replace() {
+    queues.make(SENT);
+    queues.make(REPLACED);
+    Supplier<Load> plain = () -> sends(SENT, () -> "");
+    Supplier<Load> replacing =
+        () ->
+            sends(
+                REPLACED,
+                () ->
+                    ",\"replaceKey\":\"k"
+                        + ThreadLocalRandom.current().nextInt(REPLACE_KEYS)
+                        + "\"");
+    new WarmUp(figures, form.warmUp())
+        .rounds(
+            form.warmUp(),
+            dropped -> {
+              dropped.add(SENT, plain.get().perSecond());
+              dropped.add(REPLACED, replacing.get().perSecond());
+            });
+    Costs costs = new Costs(servers, figures);
+    form.alternate(
+        () -> costs.measure("replace.plain", plain),
+        () -> costs.measure("replace.keyed", replacing));
+    figures.ratio("replace.vsPlain", "replace.keyed.restante", "replace.plain.restante");
+  }
+
+  private Load sends(String queue, Supplier<String> fields) {
+    return Load.closed(
+        form.connections(),
+        form.round(),
+        i -> QueueClient.enqueuer(queues.openWith(queue, fields)));
   }
 
   /** Measures how long the messages of one key take while another key has a backlog. */

@@ -103,6 +103,12 @@ final class SendCommand implements Action {
   String fairnessKey;
 
   @Option(
+      names = "--replace-key",
+      paramLabel = "KEY",
+      description = "Replace the waiting message with this key.")
+  String replaceKey;
+
+  @Option(
       names = "--not-before",
       paramLabel = "TIME",
       description = "Delay a message until then, or for a time such as 10m.")
@@ -119,6 +125,7 @@ final class SendCommand implements Action {
     }
     if (to.kind() != Kind.QUEUE) {
       refuse("--priority or --fairness-key", "a topic or a mailbox", priority, fairnessKey);
+      refuse("--replace-key", "a topic or a mailbox", replaceKey);
     }
     Request request =
         switch (to.kind()) {
@@ -136,7 +143,10 @@ final class SendCommand implements Action {
     session.result(
         receipt,
         (receipt.flag("duplicate") ? "%s was sent to %s before." : "Sent %s to %s.")
-            .formatted(id, to));
+                .formatted(id, to)
+            + (receipt.has("replaced")
+                ? " It replaces " + String.join(", ", receipt.texts("replaced")) + "."
+                : ""));
     return ExitCode.OK;
   }
 
@@ -147,6 +157,7 @@ final class SendCommand implements Action {
         .with("orderingKey", key)
         .with("priority", priority)
         .with("fairnessKey", fairnessKey)
+        .with("replaceKey", replaceKey)
         .with("notBefore", Moments.future("--not-before", notBefore))
         .with("expiresAt", Moments.future("--expires-at", expiresAt))
         .with("contentType", contentType)

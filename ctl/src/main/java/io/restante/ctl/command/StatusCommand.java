@@ -105,6 +105,12 @@ final class StatusCommand implements Action {
       overview.objects("attention").stream()
           .filter(entry -> entry.has("code") && entry.text("code").startsWith("maxPending"))
           .forEach(entry -> lines.addAll(List.of("", limitOfMailbox(entry))));
+      add(lines, "FINDING=reason resource count code since", overview.objects("findings"));
+      overview
+          .objects("findings")
+          .forEach(
+              found ->
+                  lines.addAll(List.of("", found.text("resource") + ": " + found.text("detail"))));
     } else if (status.has("caller")) {
       lines.addAll(List.of("", "The domain does not exist, or you have no grant in it."));
     }

@@ -16,6 +16,26 @@ import java.util.stream.Stream;
 
 /** Writes the definitions of a server, sorted by name and with all their settings. */
 public final class Export {
+  /** A release cannot read these settings, so an export has them only if they are on. */
+  private static final Map<String, String> OFF =
+      Map.of(
+          "maxPendingCountPerSender",
+          "0",
+          "maxPendingBytesPerSender",
+          "0",
+          "defaultTtlSeconds",
+          "0",
+          "onExpiry",
+          "DELETE",
+          "deadLetterQueue",
+          "",
+          "expiryQueue",
+          "",
+          "maxReplaceDelaySeconds",
+          "0",
+          "lastValue",
+          "false");
+
   private final Map<Section, List<Present>> sections;
 
   private final Set<String> variables = new TreeSet<>();
@@ -95,18 +115,13 @@ public final class Export {
   private Map<String, Object> fields(Present thing) {
     Map<String, Object> fields = new LinkedHashMap<>(thing.settings());
     List<String> names = thing.address().names();
+    fields
+        .entrySet()
+        .removeIf(field -> field.getValue().toString().equals(OFF.get(field.getKey())));
     switch (thing.address().kind()) {
       case DOMAIN ->
           Section.OF_DOMAIN.forEach(
               kind -> fields.put(kind.plural(), members(new Section(kind, names))));
-      // A release cannot read these fields, so only a mailbox with a share has them.
-      case MAILBOX ->
-          fields
-              .entrySet()
-              .removeIf(
-                  field ->
-                      field.getKey().endsWith("PerSender")
-                          && field.getValue().toString().equals("0"));
       case TOPIC -> fields.put("groups", members(new Section(Kind.GROUP, names)));
       case QUEUE, GROUP ->
           Stream.of(Kind.FORWARD, Kind.PUSH)

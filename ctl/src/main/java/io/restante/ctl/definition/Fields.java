@@ -19,6 +19,7 @@ import io.restante.ctl.api.Kind;
 import io.restante.ctl.yaml.Node;
 import io.restante.mailbox.Acknowledgements;
 import io.restante.mailbox.Retention;
+import io.restante.queue.OnExpiry;
 import io.restante.queue.ParkedHead;
 import io.restante.queue.QueueOrdering;
 import io.restante.queue.RetryJitter;
@@ -104,6 +105,11 @@ final class Fields {
               .add(LONG, "maxDeadLetterMessages maxDeadLetterBytes")
               .add(INT, "payloadLimitBytes maxInFlightPerKey")
               .add(DECIMAL, "maxLeasesPerSecond")
+              .add(LONG, "defaultTtlSeconds")
+              .add(choice(OnExpiry.values()), "onExpiry")
+              .add(TEXT, "deadLetterQueue expiryQueue")
+              .add(LONG, "maxReplaceDelaySeconds")
+              .add(FLAG, "lastValue")
               .add(PROTECTED, "protected");
       case MAILBOX ->
           fields
@@ -132,7 +138,8 @@ final class Fields {
               .add(FILTER, "filter")
               .add(START, "start")
               .delivery(ParkedEvent.values())
-              .add(INT, "maxWindow maxDeadLetters");
+              .add(INT, "maxWindow maxDeadLetters")
+              .add(TEXT, "deadLetterQueue");
       case PRINCIPAL ->
           fields
               .add(choice(List.of("DEVICE", "APPLICATION", "OPERATOR")), "kind")

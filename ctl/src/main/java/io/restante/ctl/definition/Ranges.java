@@ -5,6 +5,7 @@ import io.restante.client.json.JsonObject;
 import io.restante.ctl.terminal.Json;
 import io.restante.error.ValidationFailedException;
 import io.restante.mailbox.MailboxSettings;
+import io.restante.queue.OnExpiry;
 import io.restante.queue.QueuePolicy;
 import io.restante.queue.RetryPolicy;
 import io.restante.schedule.SchedulePolicy;
@@ -13,6 +14,7 @@ import io.restante.topic.GroupSettings;
 import io.restante.topic.TopicSettings;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -36,12 +38,14 @@ final class Ranges {
     Map<String, Object> merged = new HashMap<>(present == null ? Map.of() : present.settings());
     // The server drops this field itself if the retention changes.
     merged.remove("defaultTtlSeconds");
+    // An expiryQueue changes this field.
+    merged.remove("onExpiry");
     merged.putAll(wanted.settings());
     merged.remove("send");
     Ranges ranges = new Ranges(Json.object(merged));
     ranges.values.object("protected", p -> new Protection(p.texts("fields"), p.texts("headers")));
     switch (wanted.address().kind()) {
-      case QUEUE -> ranges.queue();
+      case QUEUE -> ranges.queue(wanted.address().name());
       case MAILBOX -> ranges.mailbox();
       case TOPIC -> ranges.topic();
       case GROUP -> ranges.group();
@@ -52,7 +56,13 @@ final class Ranges {
     }
   }
 
-  private void queue() {
+  private void queue(String name) {
+    for (String setting : List.of("deadLetterQueue", "expiryQueue")) {
+      if (name.equals(values.text(setting))) {
+        throw new ValidationFailedException(
+            setting, "must be another queue, and not this queue itself");
+      }
+    }
     QueuePolicy usual = QueuePolicy.DEFAULT;
     RetryPolicy retry = retry();
     var unused =
@@ -73,7 +83,13 @@ final class Ranges {
             word("parkedHead", usual.parkedHead()),
             small("payloadLimitBytes", usual.payloadLimitBytes()),
             values.integer("maxInFlightPerKey"),
-            values.decimal("maxLeasesPerSecond"));
+            values.decimal("maxLeasesPerSecond"),
+            values.number("defaultTtlSeconds"),
+            values.constant("onExpiry", OnExpiry.class),
+            values.text("deadLetterQueue"),
+            values.text("expiryQueue"),
+            values.number("maxReplaceDelaySeconds"),
+            values.flag("lastValue"));
   }
 
   private void mailbox() {
@@ -124,7 +140,8 @@ final class Ranges {
             small("maxDeadLetters", usual.maxDeadLetters()),
             small("maxAttempts", usual.maxAttempts()),
             small("maxLeaseSeconds", usual.maxLeaseSeconds()),
-            retry());
+            retry(),
+            values.text("deadLetterQueue"));
   }
 
   private void collection() {

@@ -22,6 +22,7 @@ import io.restante.queue.QueueState;
 import io.restante.queue.intake.GateStore;
 import io.restante.queue.intake.IntakeStore;
 import io.restante.queue.message.QueueCounterRow;
+import io.restante.queue.route.Routes;
 import io.restante.queue.service.LockedQueue;
 import io.restante.queue.service.QueueChange;
 import io.restante.queue.service.QueueDirectory;
@@ -42,6 +43,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * The administration of queues. Each change locks the counters of the queue. A deletion and a
@@ -59,6 +61,7 @@ public class QueueAdministration {
   @Inject private QueueBacklogs backlogs;
   @Inject private AllSubqueues subqueues;
   @Inject private WideInput wide;
+  @Inject private Routes routes;
   @Inject private DomainService domains;
   @Inject private AccessControl access;
   @Inject private ProtectedContent protectedContent;
@@ -103,6 +106,11 @@ public class QueueAdministration {
       // This call also stores the policy, which the review of the turns reads.
       store.notifyConsumers(queue.id());
       followLimits(earlier, queue, counters);
+      setRoutes(
+          caller,
+          address,
+          queue,
+          policy.apply(earlier.toBuilder().deadLetterQueue(null).expiryQueue(null).build()));
       directory.forget(address);
       audit.record(entry(caller, "queue.change", address).withDetail(detail));
       return Change.existing(queue.state(address, counters));
@@ -130,6 +138,7 @@ public class QueueAdministration {
     queue.protect(protection);
     requireKnownLimits(queue.policy());
     store.add(queue);
+    setRoutes(caller, address, queue, wanted);
     directory.forget(address);
     audit.record(
         entry(caller, "queue.create", address)
@@ -162,7 +171,8 @@ public class QueueAdministration {
         state.counters(),
         state.createdAt(),
         backlog,
-        state.protection());
+        state.protection(),
+        state.expiredMessages());
   }
 
   /** Requires that the caller may see a queue, and that it exists. */
@@ -259,6 +269,24 @@ public class QueueAdministration {
     if (policy.maxInFlightPerKey() != null || policy.maxLeasesPerSecond() != null) {
       wide.requireSubqueues("maxInFlightPerKey and maxLeasesPerSecond");
     }
+    if (Stream.of(
+            policy.defaultTtlSeconds(),
+            policy.onExpiry(),
+            policy.maxReplaceDelaySeconds(),
+            policy.lastValue())
+        .anyMatch(Objects::nonNull)) {
+      wide.requireExpiryAndReplacement(
+          "defaultTtlSeconds, onExpiry, maxReplaceDelaySeconds and lastValue");
+    }
+  }
+
+  /** Sets the routes of a policy that has only those targets which the request names. */
+  private void setRoutes(Caller caller, QueueAddress address, Queue queue, QueuePolicy named) {
+    Routes.Source source =
+        new Routes.Source(
+            ResourceKind.QUEUE.resource(queue.id()), address, address, queue.protection());
+    routes.set(caller, source, false, named.deadLetterQueue());
+    routes.set(caller, source, true, named.expiryQueue());
   }
 
   private void followLimits(QueuePolicy earlier, Queue queue, QueueCounterRow counters) {

@@ -77,7 +77,7 @@ public class QueueBacklogs {
     }
     if (state.policy().ordering() == QueueOrdering.COMPETING && counters.turns().subqueues() == 0) {
       messages
-          .unread(queueId, starts.nextUnread(), 1, -1)
+          .unread(counters, starts.nextUnread(), 1, -1)
           .forEach(next -> first.add(next.message()));
     } else {
       // A message that waits for its ordering key has no place yet. Subqueues have too many orders.

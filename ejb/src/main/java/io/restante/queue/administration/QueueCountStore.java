@@ -7,6 +7,8 @@ import io.restante.prepared.Pin;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.QueueCounters;
 import io.restante.queue.intake.GateStore;
+import io.restante.queue.message.MessageStatus;
+import io.restante.queue.replace.ReplaceableStore;
 import io.restante.queue.store.QueueEntry;
 import io.restante.queue.store.QueueStore;
 import io.restante.queue.subqueue.AllSubqueues;
@@ -28,7 +30,9 @@ class QueueCountStore extends CountStore<QueueTotals> {
   /** The messages that later ones with the same ordering key wait for. */
   private static final String BLOCKING =
       "x.ordering_key IS NOT NULL AND (x.state IN (0, 1, 2)"
-          + " OR x.state IN (4, 7) AND r.parked_head = 'BLOCK')";
+          + " OR x.state IN (4, 7) AND r.parked_head = 'BLOCK'"
+          + " AND NOT (x.reason <=> 'EXPIRED' AND x.holder = '%s'))"
+              .formatted(MessageStatus.EXPIRY);
 
   private static final String DUE =
       "CASE x.state WHEN 0 THEN LEAST(x.state_time, COALESCE(x.expires_at, x.state_time))"
@@ -84,7 +88,11 @@ class QueueCountStore extends CountStore<QueueTotals> {
         WHERE x.queue_id = ?1) p
       """
           .formatted(
-              BLOCKING, DUE, HEADS, AllSubqueues.FAULTS + " + " + GateStore.FAULTS, ORPHAN_PIN);
+              BLOCKING,
+              DUE,
+              HEADS,
+              AllSubqueues.FAULTS + " + " + GateStore.FAULTS + " + " + ReplaceableStore.FAULTS,
+              ORPHAN_PIN);
 
   private static final Sql COUNT =
       Sql.numbered(
@@ -199,6 +207,7 @@ class QueueCountStore extends CountStore<QueueTotals> {
   @Inject private AllSubqueues subqueues;
   @Inject private BacklogStore backlogs;
   @Inject private GateStore gates;
+  @Inject private ReplaceableStore replaceable;
 
   @Override
   protected Tables tables() {
@@ -239,6 +248,7 @@ class QueueCountStore extends CountStore<QueueTotals> {
         totals.nextFence());
     subqueues.rebuild(id);
     gates.repair(id);
+    replaceable.rebuild(id);
     store.notifyConsumers(id);
     backlogs.count(id);
   }

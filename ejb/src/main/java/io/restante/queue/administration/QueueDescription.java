@@ -92,7 +92,8 @@ public class QueueDescription
       SELECT c.queue_id AS id, c.sent_messages AS sent, c.next_fence - 1 AS leased,
           NULL AS finished, c.parked_messages AS parked, c.stored_messages AS stored,
           c.dead_letter_messages AS dead,
-          %s AS oldest_seconds
+          %s AS oldest_seconds,
+        c.expired_messages AS expired
         FROM queue_counter c FORCE INDEX (PRIMARY)
       """
           .formatted(ReadyAge.SECONDS);
@@ -174,8 +175,7 @@ public class QueueDescription
 
   @Override
   public Source source() {
-    return new Source(
-        SAMPLE_CODE, "queue", COUNTERS, EnumSet.complementOf(EnumSet.of(Series.EXPIRED)));
+    return new Source(SAMPLE_CODE, "queue", COUNTERS, EnumSet.allOf(Series.class), true);
   }
 
   @Override
@@ -198,6 +198,8 @@ public class QueueDescription
                 STORED),
             Measure.sum("in_flight_messages", "Leased messages", IN_FLIGHT),
             Measure.sum("dead_letter_messages", "Dead letters", DEAD),
+            Measure.sum(
+                "expired_messages", "Messages that have expired so far", "c.expired_messages"),
             Measure.largest(
                 "oldest_ready_seconds",
                 "Time for which the oldest ready message has waited, or 0",

@@ -84,7 +84,8 @@ final class QueueWrites {
     Amount amount = Amount.NONE;
     for (AtCommit.Send send : sends) {
       MessageTerms terms = send.terms().apply(look.policy());
-      if (!terms.isValid(look.policy(), now)) {
+      // Only the lock tells which message a send replaces, and how much room it needs.
+      if (terms.replacement() != null || !terms.isValid(look.policy(), now)) {
         return false;
       }
       rows.add(

@@ -31,7 +31,9 @@ class BlockedKeys implements OverviewPart {
                 WHERE queue_id = ? AND state = ? ORDER BY queue_id, state, place LIMIT 1000) p
               STRAIGHT_JOIN queue_message m FORCE INDEX (PRIMARY)
               ON m.queue_id = p.queue_id AND m.sequence = p.sequence
-            WHERE (SELECT o.sequence FROM queue_order o FORCE INDEX (PRIMARY)
+            STRAIGHT_JOIN queue_order own FORCE INDEX (PRIMARY) ON own.queue_id = m.queue_id
+            AND own.ordering_key = m.ordering_key AND own.place = m.key_place AND own.sequence = m.sequence
+          WHERE (SELECT o.sequence FROM queue_order o FORCE INDEX (PRIMARY)
               WHERE o.queue_id = m.queue_id AND o.ordering_key = m.ordering_key
               LIMIT 1 OFFSET 1) IS NOT NULL
           """);

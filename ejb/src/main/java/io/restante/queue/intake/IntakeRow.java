@@ -8,7 +8,7 @@ import io.restante.queue.store.ReadyMessages.Amount;
 import java.time.Instant;
 
 /**
- * A message in the intake. It has no ordering key and no origin.
+ * A message in the intake. It has no ordering key, no replace key and no origin.
  *
  * @param number its place among the messages of its node
  * @param body null if it was too large to be read with other rows

@@ -280,7 +280,8 @@ public class IntakeStore {
             row.instant(),
             null,
             false,
-            Subqueue.of(row.integerOrNull(), row.text()));
+            Subqueue.of(row.integerOrNull(), row.text()),
+            null);
     EncryptedBody body = EncryptedBody.of(row);
     return new Stored(
         epoch, new IntakeRow(queueId, number, sentAt, terms, body.bytes() == null ? null : body));

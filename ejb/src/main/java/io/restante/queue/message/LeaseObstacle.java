@@ -26,7 +26,7 @@ public record LeaseObstacle(Obstacle why, Instant until, String head, String lim
     PAUSED,
     /** The counters of the queue are inconsistent, so it waits for a repair. */
     INCONSISTENT,
-    /** The message has expired. It is removed soon. */
+    /** The message has expired. It is removed or parked soon. */
     OVERDUE,
     /**
      * The message has no attempts left. If it waits for room to be parked, {@code limit} says which

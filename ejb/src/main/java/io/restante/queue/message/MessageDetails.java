@@ -34,7 +34,8 @@ public record MessageDetails(
     Instant finishedAt,
     LeaseObstacle obstacle,
     String detail,
-    Subqueue subqueue) {
+    Subqueue subqueue,
+    String replaceKey) {
   static MessageDetails of(QueueMessage message, LeaseObstacle obstacle, String detail) {
     MessageStatus status = message.status();
     MessageState state = status.state();
@@ -55,6 +56,7 @@ public record MessageDetails(
         state.isTerminal() ? status.time() : null,
         obstacle,
         detail,
-        message.subqueue());
+        message.subqueue(),
+        message.replacement() == null ? null : message.replacement().key());
   }
 }

@@ -9,7 +9,7 @@ import java.time.Instant;
  *
  * @param version rises by one with each transition
  * @param fence the number of the last lease, or 0 if there was none
- * @param holder the principal that had the last lease, or {@link #NO_HOLDER}
+ * @param holder the principal that had the last lease, {@link #NO_HOLDER} or {@link #EXPIRY}
  * @param time the end of the lease if the message is leased. When it becomes ready if it is
  *     scheduled. Otherwise, when it got its state
  * @param place the place among the ready messages, or among the dead letters
@@ -31,6 +31,9 @@ public record MessageStatus(
     String reason,
     Long forwardFence) {
   static final String NO_HOLDER = "00000000-0000-0000-0000-000000000000";
+
+  /** The holder of a message that its expiry has parked. A consumer could give the same reason. */
+  public static final String EXPIRY = "00000000-0000-0000-0000-000000000001";
 
   /** Returns the status of a new message. */
   static MessageStatus first(MessageState state, Instant time, long place, Long keyPlace) {

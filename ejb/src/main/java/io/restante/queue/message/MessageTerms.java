@@ -7,6 +7,9 @@ import io.restante.queue.QueueOrdering;
 import io.restante.queue.QueuePolicy;
 import io.restante.queue.Subqueue;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
 
 /**
  * The properties that a producer gives to a message.
@@ -19,6 +22,7 @@ import java.time.Instant;
  * @param origin null unless the message was forwarded
  * @param keyIfNeeded whether a queue without order ignores the key. A forward or an AMQP client
  *     does not know the order of its target
+ * @param replacement null if the message has no replace key
  */
 public record MessageTerms(
     String messageId,
@@ -29,7 +33,11 @@ public record MessageTerms(
     Instant expiresAt,
     MessageOrigin origin,
     boolean keyIfNeeded,
-    Subqueue subqueue) {
+    Subqueue subqueue,
+    Replacement replacement) {
+  /** The database cannot store a later time. */
+  private static final Instant LAST_TIME = Instant.parse("9999-12-31T23:59:59.999Z");
+
   /** Creates the terms of a plain message that no AMQP client has sent. */
   public MessageTerms(
       String messageId,
@@ -48,7 +56,8 @@ public record MessageTerms(
         expiresAt,
         origin,
         origin != null,
-        Subqueue.PLAIN);
+        Subqueue.PLAIN,
+        null);
   }
 
   /**
@@ -65,7 +74,7 @@ public record MessageTerms(
               + policy.payloadLimitBytes()
               + " bytes with headers, the payloadLimitBytes of the queue");
     }
-    if (expiresAt != null && !expiresAt.isAfter(now)) {
+    if (isExpired(now)) {
       throw new ValidationFailedException("expiresAt", "must be in the future");
     }
     if (expiresAt != null && notBefore != null && !expiresAt.isAfter(notBefore)) {
@@ -102,13 +111,85 @@ public record MessageTerms(
     return keyIfNeeded ? withKey(null) : this;
   }
 
+  /** Returns true if the time to live of an AMQP or JMS message has ended since its send. */
+  public boolean isLate(Instant now) {
+    return keyIfNeeded && origin == null && isExpired(now);
+  }
+
+  public boolean isExpired(Instant now) {
+    return expiresAt != null && !expiresAt.isAfter(now);
+  }
+
+  /** Returns the terms with the {@linkplain Replacement#rank rank} of their replace key. */
+  public MessageTerms ranked(long nextSequence) {
+    return replacement == null ? this : withReplacement(replacement.ranked(nextSequence));
+  }
+
+  /**
+   * Returns the terms as a queue stores them: with the limit of its debounce, and with its default
+   * time to live.
+   *
+   * @param replaced the messages that this one replaces
+   */
+  public MessageTerms stored(QueuePolicy policy, List<QueueMessage> replaced, Instant sentAt) {
+    if (replacement == null && policy.defaultTtlSeconds() == null) {
+      return this;
+    }
+    Replacement chain = replacement == null ? null : replacement.after(replaced, sentAt);
+    Instant due = Objects.requireNonNullElse(notBefore, sentAt);
+    if (chain != null && policy.maxReplaceDelaySeconds() != null) {
+      due =
+          Collections.min(
+              List.of(due, chain.chainSince().plusSeconds(policy.maxReplaceDelaySeconds())));
+    }
+    due = Collections.max(List.of(due, sentAt));
+    Instant end = expiresAt;
+    if (end == null && policy.defaultTtlSeconds() != null) {
+      end = Collections.min(List.of(due.plusSeconds(policy.defaultTtlSeconds()), LAST_TIME));
+    }
+    return new MessageTerms(
+        messageId, digest, bytes, orderingKey, due, end, origin, keyIfNeeded, subqueue, chain);
+  }
+
+  public MessageTerms withReplacement(Replacement other) {
+    return new MessageTerms(
+        messageId,
+        digest,
+        bytes,
+        orderingKey,
+        notBefore,
+        expiresAt,
+        origin,
+        keyIfNeeded,
+        subqueue,
+        other);
+  }
+
   public MessageTerms withId(String id) {
     return new MessageTerms(
-        id, digest, bytes, orderingKey, notBefore, expiresAt, origin, keyIfNeeded, subqueue);
+        id,
+        digest,
+        bytes,
+        orderingKey,
+        notBefore,
+        expiresAt,
+        origin,
+        keyIfNeeded,
+        subqueue,
+        replacement);
   }
 
   private MessageTerms withKey(String key) {
     return new MessageTerms(
-        messageId, digest, bytes, key, notBefore, expiresAt, origin, keyIfNeeded, subqueue);
+        messageId,
+        digest,
+        bytes,
+        key,
+        notBefore,
+        expiresAt,
+        origin,
+        keyIfNeeded,
+        subqueue,
+        replacement);
   }
 }

@@ -58,7 +58,8 @@ public class QueueCounterRow {
           "turns",
           "rate_until",
           "has_gate",
-          "prepared");
+          "prepared",
+          "expired_messages");
 
   @Id
   @Column(name = "queue_id")
@@ -96,12 +97,15 @@ public class QueueCounterRow {
   @Column(updatable = false)
   private long arrivals;
 
-  /** This counter and the next one only rise. Samples read them, and no decision does. */
+  /** This counter and the next two only rise. Samples read them, and no decision does. */
   @Column(name = "sent_messages", updatable = false)
   private long sentMessages;
 
   @Column(name = "parked_messages", updatable = false)
   private long parkedMessages;
+
+  @Column(name = "expired_messages", updatable = false)
+  private long expiredMessages;
 
   /** See {@link Turns}. It changes only after the last mark of a transaction. */
   @Column(updatable = false)
@@ -157,6 +161,7 @@ public class QueueCounterRow {
     rateUntil = row.numberOrNull();
     hasGate = row.flag();
     prepared = row.text();
+    expiredMessages = row.number();
     if (waitingMessages() == 0) {
       backlog.clear(stamp);
     }
@@ -198,6 +203,7 @@ public class QueueCounterRow {
     nextFence = other.nextFence;
     sentMessages = other.sentMessages;
     parkedMessages = other.parkedMessages;
+    expiredMessages = other.expiredMessages;
     starts.copy(other.starts);
     backlog.copy(other.backlog);
   }
@@ -272,7 +278,7 @@ public class QueueCounterRow {
                 arrivals));
     values.addAll(starts.values());
     values.addAll(backlog.values());
-    values.addAll(Arrays.asList(sentMessages, parkedMessages, turns, rateUntil));
+    values.addAll(Arrays.asList(sentMessages, parkedMessages, turns, rateUntil, expiredMessages));
     return values;
   }
 
@@ -360,13 +366,6 @@ public class QueueCounterRow {
         && bytes <= policy.maxStoredBytes() - storedBytes - reserved.bytes();
   }
 
-  /** Throws RESOURCE_EXHAUSTED if the queue has no room for a new message. */
-  void requireRoom(long bytes, QueuePolicy policy) {
-    if (!hasRoom(1, bytes, policy)) {
-      throw full();
-    }
-  }
-
   /** Returns the refusal of a message for which the queue has no room. */
   public static RestanteException full() {
     return new RestanteException(
@@ -426,6 +425,14 @@ public class QueueCounterRow {
     parkedMessages++;
     deadLetterMessages++;
     deadLetterBytes += bytes;
+  }
+
+  void countExpired() {
+    expiredMessages++;
+  }
+
+  public long expiredMessages() {
+    return expiredMessages;
   }
 
   void unpark(long bytes) {

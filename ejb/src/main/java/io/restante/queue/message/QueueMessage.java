@@ -1,6 +1,8 @@
 package io.restante.queue.message;
 
 import com.github.f4b6a3.uuid.UuidCreator;
+import io.restante.body.AmqpBodies;
+import io.restante.body.MessageBody;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
@@ -8,6 +10,7 @@ import io.restante.failure.Failure;
 import io.restante.prepared.Pin;
 import io.restante.queue.MessageOrigin;
 import io.restante.queue.MessageState;
+import io.restante.queue.OnExpiry;
 import io.restante.queue.ParkedHead;
 import io.restante.queue.QueuePolicy;
 import io.restante.queue.RetryJitter;
@@ -30,6 +33,7 @@ import java.util.random.RandomGenerator;
  * @param finishedBy the digest of the atomic command that acknowledged the message. Otherwise empty
  *     or zeros
  * @param markedAt when an application has acknowledged the lease, as the row has it; or null
+ * @param replacement null if the message has no replace key. A redrive drops the key
  */
 public record QueueMessage(
     MessageKey key,
@@ -43,27 +47,22 @@ public record QueueMessage(
     MessageStatus status,
     byte[] finishedBy,
     Subqueue subqueue,
-    Instant markedAt) {
+    Instant markedAt,
+    Replacement replacement) {
   /**
    * Leases end at full tenths of a second, so that one timer is enough for those that begin at
    * about the same time.
    */
   private static final long LEASE_STEP_MILLIS = 100;
 
-  /**
-   * Returns a new message.
-   *
-   * @throws ValidationFailedException if the queue cannot deliver it
-   * @throws RestanteException RESOURCE_EXHAUSTED if the queue is full
-   */
-  public static QueueMessage send(
-      MessageTerms terms, QueuePolicy policy, QueueCounterRow counters, Instant now) {
-    terms.require(policy, now);
-    counters.requireRoom(terms.bytes(), policy);
-    return takeIn(terms, counters, now);
+  private static final String EXPIRED = "EXPIRED";
+
+  public QueueMessage {
+    // The row keeps the key, so that no transition has to write its columns.
+    replacement = status.generation() == 1 ? replacement : null;
   }
 
-  /** Returns a new message without a check, because the transaction of its sender has made them. */
+  /** Returns a new message, and counts it. The caller has checked its terms and its room. */
   public static QueueMessage takeIn(MessageTerms terms, QueueCounterRow counters, Instant sentAt) {
     counters.store(terms.bytes());
     long sequence = counters.takeSequence();
@@ -91,7 +90,8 @@ public record QueueMessage(
             terms.orderingKey() == null ? null : sequence),
         new byte[0],
         terms.subqueue(),
-        null);
+        null,
+        terms.replacement());
   }
 
   /** Returns the place among all messages that were ever sent to the queue. It never changes. */
@@ -181,6 +181,30 @@ public record QueueMessage(
     return status.time();
   }
 
+  /** Returns true if the message is ready or scheduled. */
+  public boolean isWaiting() {
+    return state() == MessageState.READY || state() == MessageState.SCHEDULED;
+  }
+
+  public boolean isReplaceable() {
+    return replacement != null && isWaiting();
+  }
+
+  /** Returns true if the message is parked because it has expired. */
+  public boolean isParkedByExpiry() {
+    return state().isParked()
+        && EXPIRED.equals(reason())
+        && status.holder().equals(MessageStatus.EXPIRY);
+  }
+
+  /**
+   * Returns the content for a consumer. AMQP clients would drop a redriven message by its old
+   * expiry.
+   */
+  public MessageBody delivered(MessageBody stored) {
+    return generation() > 1 && expiresAt == null ? AmqpBodies.withoutExpiry(stored) : stored;
+  }
+
   public boolean isExpired(Instant now) {
     return expiresAt != null && !expiresAt.isAfter(now);
   }
@@ -200,6 +224,7 @@ public record QueueMessage(
   public boolean blocksKey(QueuePolicy policy) {
     return orderingKey != null
         && !state().isTerminal()
+        && !isParkedByExpiry()
         && (!state().isParked() || policy.parkedHead() == ParkedHead.BLOCK);
   }
 
@@ -233,7 +258,7 @@ public record QueueMessage(
     if (state() == MessageState.LEASED) {
       return isMarked() ? finishMarked(counters) : expireLease(policy, counters, random, now);
     }
-    return isExpired(now) ? finish(MessageState.EXPIRED, counters, now) : ready(counters, now);
+    return isExpired(now) ? expire(policy, counters, now) : ready(counters, now);
   }
 
   /** Leases the message, which must be ready and not expired. */
@@ -398,6 +423,12 @@ public record QueueMessage(
     require(!isExpired(now), "The message has expired. You can only cancel it.");
   }
 
+  /** Cancels a waiting message, because a newer one has its replace key. */
+  public QueueMessage replaced(QueueCounterRow counters, Instant now) {
+    require(isReplaceable(), "The message does not wait.");
+    return with(status.withReason("REPLACED")).finish(MessageState.CANCELLED, counters, now);
+  }
+
   /** Cancels a parked message, of which another queue has got a copy. */
   public QueueMessage moved(QueueCounterRow counters, Instant now) {
     unpark(counters);
@@ -467,6 +498,29 @@ public record QueueMessage(
     }
   }
 
+  private QueueMessage expire(QueuePolicy policy, QueueCounterRow counters, Instant now) {
+    counters.countExpired();
+    if (policy.onExpiry() != OnExpiry.PARK) {
+      return finish(MessageState.EXPIRED, counters, now);
+    }
+    MessageStatus expired = status.withReason(EXPIRED).withHolder(MessageStatus.EXPIRY);
+    return new QueueMessage(
+            key,
+            messageId,
+            contentHash,
+            bytes,
+            enqueuedAt,
+            orderingKey,
+            null,
+            hops,
+            expired,
+            finishedBy,
+            subqueue,
+            markedAt,
+            replacement)
+        .park(policy, counters, now);
+  }
+
   private QueueMessage expireLease(
       QueuePolicy policy, QueueCounterRow counters, RandomGenerator random, Instant now) {
     counters.endLease(bytes);
@@ -475,7 +529,7 @@ public record QueueMessage(
       return failed.park(policy, counters, now);
     }
     if (isExpired(now)) {
-      return failed.finish(MessageState.EXPIRED, counters, now);
+      return failed.expire(policy, counters, now);
     }
     return policy.retryJitter() == RetryJitter.NONE && policy.retryBaseMillis() > 0
         ? failed.ready(counters, now)
@@ -532,7 +586,8 @@ public record QueueMessage(
         next,
         digest,
         subqueue,
-        mark);
+        mark,
+        replacement);
   }
 
   private static Instant endOfLease(Duration length, Instant now) {

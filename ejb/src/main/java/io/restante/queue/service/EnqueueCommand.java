@@ -16,7 +16,9 @@ import io.restante.queue.EnqueueReceipt;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.QueuePolicy;
 import io.restante.queue.message.MessageTerms;
+import io.restante.queue.message.QueueCounterRow;
 import io.restante.queue.message.QueueMessage;
+import io.restante.queue.message.Replacement;
 import io.restante.queue.store.QueueEntry;
 import io.restante.queue.store.SentId;
 import io.restante.resource.ResourceId;
@@ -55,6 +57,7 @@ record EnqueueCommand(
    * @param orderingKey null if the message has none, or if it could not be read
    * @param amqpKey the key of an AMQP message without an ordering key, in a queue that needs one;
    *     or null
+   * @param lastValue the replacement for {@code _AMQ_LVQ_NAME}, or null
    * @param refusal why the message was refused before the transaction, or null
    */
   record Item(
@@ -64,6 +67,7 @@ record EnqueueCommand(
       EncryptedBody body,
       OrderingKey orderingKey,
       String amqpKey,
+      Replacement lastValue,
       RestanteException refusal) {
     private boolean isUndecided() {
       return refusal == null;
@@ -114,6 +118,8 @@ record EnqueueCommand(
     for (Item item : open) {
       queues.expect(item.queue());
       queues.expectRoom(item.queue().id(), item.terms().bytes());
+      queues.expectKey(item.queue().id(), item.terms().replacement());
+      queues.expectLastValue(item.queue().id(), item.lastValue());
     }
     queues.expectIds(open.stream().map(Item::id).toList());
   }
@@ -156,7 +162,7 @@ record EnqueueCommand(
     Optional<QueueMessage> earlier = queues.sent(item.id());
     if (earlier.isPresent()) {
       requireSame(queues, earlier.get(), item);
-      return receipt(earlier.get(), true);
+      return receipt(earlier.get(), true, List.of());
     }
     if (refused.contains(item.orderingKey())) {
       throw new RestanteException(
@@ -165,13 +171,17 @@ record EnqueueCommand(
     }
     queues.requireFreeId(item.queue(), item.terms().messageId());
     MessageTerms terms = termsFor(item, queue.policy());
-    terms.require(queue.policy(), queue.now());
-    QueueMessage message = queues.decide(() -> queue.enqueue(terms, item.body()));
+    queue.requireValid(terms);
+    if (!queue.hasRoom(terms)) {
+      throw QueueCounterRow.full();
+    }
+    List<String> replaced = queue.replacedBy(terms).stream().map(QueueMessage::messageId).toList();
+    QueueMessage message = queues.decide(() -> queue.store(terms, item.body()));
     queues.addSent(message);
-    return receipt(message, false);
+    return receipt(message, false, replaced);
   }
 
-  /** Returns the terms of an item, with the ordering key that a policy needs. */
+  /** Returns the terms of an item, with the ordering key and the replace key for a policy. */
   MessageTerms termsFor(Item item, QueuePolicy policy) {
     MessageTerms terms =
         item.terms().forQueue(policy, item.amqpKey() == null ? defaultKey : item.amqpKey());
@@ -180,7 +190,16 @@ record EnqueueCommand(
           "The queue %s of the domain %s ignores JMSXGroupID. To keep the order of each group, give it the ordering STRICT_PER_KEY."
               .formatted(item.queue().address().queue(), item.queue().address().domain()));
     }
-    return terms;
+    if (item.lastValue() == null) {
+      return terms;
+    }
+    if (policy.lastValue() == null) {
+      WarningOnce.log(
+          "The queue %s of the domain %s ignores _AMQ_LVQ_NAME. To keep only the last message of each name, set its lastValue."
+              .formatted(item.queue().address().queue(), item.queue().address().domain()));
+      return terms;
+    }
+    return terms.withReplacement(item.lastValue());
   }
 
   static void requireSame(LockedQueues queues, QueueMessage earlier, Item item) {
@@ -208,8 +227,9 @@ record EnqueueCommand(
         && queues.hasEquivalentBody(earlier, item.producer(), item.body());
   }
 
-  private static EnqueueReceipt receipt(QueueMessage message, boolean duplicate) {
+  private static EnqueueReceipt receipt(
+      QueueMessage message, boolean duplicate, List<String> replaced) {
     return new EnqueueReceipt(
-        message.messageId(), message.shown().state(), message.enqueuedAt(), duplicate);
+        message.messageId(), message.shown().state(), message.enqueuedAt(), duplicate, replaced);
   }
 }

@@ -18,6 +18,7 @@ import io.restante.queue.message.MessageVersion;
 import io.restante.queue.message.QueueCounterRow;
 import io.restante.queue.message.QueueMessage;
 import io.restante.queue.message.SearchStarts;
+import io.restante.queue.replace.Replacements;
 import io.restante.queue.store.LeasedRows;
 import io.restante.queue.store.MessageChanges;
 import io.restante.queue.store.MessageIndex;
@@ -63,6 +64,7 @@ public final class LockedQueue {
   private final FailureChanges failures;
   private final LeasedRows leased;
   private final Intake intake;
+  private final Replacements replacements;
   private final MessageIndex index;
   private final Subqueues subqueues;
   private final LeaseRate rate;
@@ -89,6 +91,7 @@ public final class LockedQueue {
       FailureChanges failures,
       LeasedRows leased,
       Intake intake,
+      Replacements replacements,
       Instant now) {}
 
   LockedQueue(
@@ -102,6 +105,7 @@ public final class LockedQueue {
     this.failures = shared.failures();
     this.leased = shared.leased();
     this.intake = shared.intake();
+    this.replacements = shared.replacements();
     this.now = shared.now();
     this.memory =
         remembered.orElseGet(
@@ -291,9 +295,7 @@ public final class LockedQueue {
             entry.id(),
             firstPage,
             accepts,
-            row ->
-                taken.add(
-                    add(QueueMessage.takeIn(row.terms(), counters, row.sentAt()), row.body())));
+            row -> taken.add(add(row.terms(), row.body(), row.sentAt())));
     return taken;
   }
 
@@ -316,40 +318,67 @@ public final class LockedQueue {
     return purged;
   }
 
-  /** Stores a message whose id is new. It must not overtake the rows of the intake. */
-  QueueMessage enqueue(MessageTerms terms, EncryptedBody body) {
-    if (hasRestInIntake) {
-      throw QueueCounterRow.full();
-    }
-    return add(QueueMessage.send(terms, policy, counters, now), body);
+  /**
+   * Requires that the queue accepts a new message, if it has room. A late one is accepted while
+   * there is room, so that its expiry leaves a trace.
+   */
+  void requireValid(MessageTerms terms) {
+    terms.require(
+        policy, terms.isLate(now) && hasRoom(terms) ? terms.expiresAt().minusMillis(1) : now);
+    replacements.requireUsableKey(entry.id(), terms);
+  }
+
+  /** Returns the waiting messages that a new one would replace. An expired one replaces none. */
+  List<QueueMessage> replacedBy(MessageTerms terms) {
+    return terms.replacement() == null || terms.isExpired(now)
+        ? List.of()
+        : replacements.replacedBy(entry.id(), terms);
   }
 
   /**
-   * Returns true if a commit may reserve more room. A quota of which it needs nothing may be full.
+   * Returns true if there is room for a message, or for its difference to those that it replaces.
    */
-  boolean hasRoom(ReadyMessages.Amount more) {
-    return !hasRestInIntake
-        && counters.hasRoom(
-            more.messages() > 0 ? more.messages() : Long.MIN_VALUE,
-            more.bytes() > 0 ? more.bytes() : Long.MIN_VALUE,
-            policy);
+  boolean hasRoom(MessageTerms terms) {
+    List<QueueMessage> replaced = replacedBy(terms);
+    return replaced.isEmpty()
+        ? hasRoom(new ReadyMessages.Amount(1, terms.bytes()))
+        : hasQuota(0, terms.bytes() - replaced.stream().mapToLong(QueueMessage::bytes).sum());
   }
 
-  /** Stores a message whose room was reserved. It may have expired since then. */
-  QueueMessage storePrepared(MessageTerms terms, EncryptedBody body) {
-    QueueMessage message = add(QueueMessage.takeIn(terms, counters, now), body);
+  /** Returns true if the queue may grow. New messages must not overtake the rows of the intake. */
+  boolean hasRoom(ReadyMessages.Amount more) {
+    return !hasRestInIntake && hasQuota(more.messages(), more.bytes());
+  }
+
+  /** A quota of which the caller needs nothing may be full. */
+  private boolean hasQuota(long messages, long bytes) {
+    return counters.hasRoom(
+        messages > 0 ? messages : Long.MIN_VALUE, bytes > 0 ? bytes : Long.MIN_VALUE, policy);
+  }
+
+  /** Stores a message that is valid and has room. It may have expired since its send. */
+  QueueMessage store(MessageTerms terms, EncryptedBody body) {
+    QueueMessage message =
+        add(terms.isExpired(now) ? terms.withReplacement(null) : terms, body, now);
     if (message.isExpired(now)) {
-      changes.write();
       applyDueTransition(message);
     }
-    return message;
+    return message.isReplaceable() ? followKey(message) : message;
   }
 
   QueueMessage pin(QueueMessage message) {
     return change(message, message.pin(counters));
   }
 
-  private QueueMessage add(QueueMessage message, EncryptedBody body) {
+  private QueueMessage add(MessageTerms terms, EncryptedBody body, Instant sentAt) {
+    List<QueueMessage> replaced = replacedBy(terms);
+    replaced.forEach(this::replace);
+    QueueMessage message =
+        QueueMessage.takeIn(
+            terms.ranked(counters.nextSequence() + 1).stored(policy, replaced, sentAt),
+            counters,
+            sentAt);
+
     changes.add(message, body);
     counters.count(null, message.state());
     if (index.add(message)) {
@@ -514,7 +543,7 @@ public final class LockedQueue {
   }
 
   /** Cancels a parked message, of which another queue has got a copy. */
-  QueueMessage moved(QueueMessage read) {
+  public QueueMessage moved(QueueMessage read) {
     QueueMessage message = changes.track(read);
     return change(message, message.moved(counters, now));
   }
@@ -534,9 +563,8 @@ public final class LockedQueue {
    */
   public boolean purge(QueueMessage read, Instant before) {
     QueueMessage message = changes.track(read);
-    boolean waits =
-        message.state() == MessageState.READY || message.state() == MessageState.SCHEDULED;
-    if (!waits || message.enqueuedAt().isAfter(before)) {
+
+    if (!message.isWaiting() || message.enqueuedAt().isAfter(before)) {
       return false;
     }
     cancel(message, message.version());
@@ -585,6 +613,23 @@ public final class LockedQueue {
     } else if (after.state().isTerminal()) {
       retention.finished(after);
     }
-    return after;
+    return before.isReplaceable() == after.isReplaceable() ? after : followKey(after);
+  }
+
+  /**
+   * Follows a message with a replace key that begins or ceases to wait. Returns it as it is then.
+   */
+  private QueueMessage followKey(QueueMessage message) {
+    if (message.isWaiting()) {
+      replacements.add(message);
+      replacements.outdatedAfter(message).forEach(this::replace);
+    } else {
+      replacements.remove(message);
+    }
+    return changes.track(message);
+  }
+
+  private void replace(QueueMessage older) {
+    change(older, older.replaced(counters, now));
   }
 }

@@ -21,6 +21,9 @@ import io.restante.queue.message.MessageMark;
 import io.restante.queue.message.MessageTerms;
 import io.restante.queue.message.QueueCounterRow;
 import io.restante.queue.message.QueueMessage;
+import io.restante.queue.message.Replacement;
+import io.restante.queue.replace.ReplaceKey;
+import io.restante.queue.replace.Replacements;
 import io.restante.queue.store.LeasedRows;
 import io.restante.queue.store.MessageBodies;
 import io.restante.queue.store.MessageChanges;
@@ -57,6 +60,7 @@ public final class LockedQueues implements Participant {
   private final FailureChanges failures;
   private final LeasedRows leased;
   private final Intake intake;
+  private final Replacements replacements;
   private final Map<Long, LockedQueue> queues = new TreeMap<>();
   private final Map<Long, QueueEntry> entries = new HashMap<>();
 
@@ -65,6 +69,8 @@ public final class LockedQueues implements Participant {
 
   private final Set<SentId> expectedIds = new HashSet<>();
   private final Set<MessageKey> expectedMessages = new HashSet<>();
+  private final Set<ReplaceKey> expectedKeys = new HashSet<>();
+  private final Set<ReplaceKey> expectedLastValues = new HashSet<>();
   private final Set<MessageKey> expectedPins = new HashSet<>();
   private final List<MessageMark> expectedMarks = new ArrayList<>();
   private final Map<Long, Amount> neededRooms = new HashMap<>();
@@ -88,6 +94,7 @@ public final class LockedQueues implements Participant {
     this.failures = new FailureChanges(stores.failures());
     this.storedReceives = new StoredReceives(stores.receives());
     this.bodies = new MessageBodies(changes::bodies);
+    this.replacements = new Replacements(stores.replaceable(), changes);
     this.leased = new LeasedRows(stores.messages(), changes);
     this.intake =
         new Intake(
@@ -118,6 +125,20 @@ public final class LockedQueues implements Participant {
   void expectStored(SentId id) {
     expectedIds.add(id);
     needsSent = true;
+  }
+
+  /** Announces the replace key of a new message, unless it has none. */
+  void expectKey(long queueId, Replacement replacement) {
+    if (replacement != null) {
+      expectedKeys.add(new ReplaceKey(queueId, replacement.key()));
+    }
+  }
+
+  /** Announces a replace key that counts only in a queue with {@code lastValue}. */
+  void expectLastValue(long queueId, Replacement replacement) {
+    if (replacement != null) {
+      expectedLastValues.add(new ReplaceKey(queueId, replacement.key()));
+    }
   }
 
   /** Announces the size of a new message. */
@@ -170,7 +191,7 @@ public final class LockedQueues implements Participant {
   @Override
   public void read() {
     LockedQueue.Shared shared =
-        new LockedQueue.Shared(stores, changes, failures, leased, intake, work.now());
+        new LockedQueue.Shared(stores, changes, failures, leased, intake, replacements, work.now());
     for (QueueStore.Locked queue : locked) {
       long id = queue.counters().queueId();
       queues.put(id, new LockedQueue(entries.get(id), queue, remembered(queue.counters()), shared));
@@ -180,9 +201,19 @@ public final class LockedQueues implements Participant {
       findDuplicates();
     }
     readMessages();
+    readReplaceable();
     storedReceives.read();
     neededRooms.forEach(this::makeRoom);
     prepareReceivesAndSweeps();
+  }
+
+  private void readReplaceable() {
+    for (ReplaceKey key : expectedLastValues) {
+      consistent(key.queueId())
+          .filter(queue -> queue.policy().lastValue() != null)
+          .ifPresent(queue -> expectedKeys.add(key));
+    }
+    replacements.read(expectedKeys);
   }
 
   private void prepareReceivesAndSweeps() {
@@ -374,7 +405,7 @@ public final class LockedQueues implements Participant {
         .ifPresent(earlier -> digests.put(earlier.messageId(), earlier.contentHash()));
     intake
         .storable(new IntakeRow(entry.id(), 0, work.now(), terms, body), digests)
-        .ifPresent(row -> addSent(queue(entry).storePrepared(row.terms(), row.body())));
+        .ifPresent(row -> addSent(queue(entry).store(row.terms(), row.body())));
   }
 
   void addSent(QueueMessage message) {
@@ -429,6 +460,7 @@ public final class LockedQueues implements Participant {
     ids.stream().filter(queues::containsKey).forEach(id -> queues.get(id).mark(mark));
     changes.mark(mark);
     failures.mark(mark);
+    replacements.mark(mark);
     mark.keep(sent);
     boolean knewSent = knowsSent;
     ContradictionException earlier = contradiction;
@@ -455,6 +487,7 @@ public final class LockedQueues implements Participant {
     deleteVoidTimers(modified);
     changes.write();
     failures.write();
+    replacements.write();
     stores.queues().saveCounters(modified.stream().map(LockedQueue::counters).toList());
     storedReceives.write();
     modified.forEach(queue -> queue.intents().forEach(work::add));

@@ -8,6 +8,7 @@ import io.restante.idempotency.StoredReceiveStore;
 import io.restante.queue.intake.GateStore;
 import io.restante.queue.intake.IntakeStore;
 import io.restante.queue.message.QueueConfig;
+import io.restante.queue.replace.ReplaceableStore;
 import io.restante.queue.store.MessageEncryption;
 import io.restante.queue.store.MessageListStore;
 import io.restante.queue.store.MessageStore;
@@ -31,6 +32,7 @@ class LockedQueuesFactory implements ParticipantFactory {
   @Inject private PlaceStore places;
   @Inject private SubqueueStore subqueues;
   @Inject private TimerStore timers;
+  @Inject private ReplaceableStore replaceable;
   @Inject private GateStore gates;
   @Inject private IntakeStore intake;
   @Inject private StoredReceiveStore.OfQueues receives;
@@ -51,6 +53,7 @@ class LockedQueuesFactory implements ParticipantFactory {
             places,
             subqueues,
             timers,
+            replaceable,
             gates,
             intake,
             receives,

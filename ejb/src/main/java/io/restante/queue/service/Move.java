@@ -1,6 +1,7 @@
 package io.restante.queue.service;
 
 import io.restante.audit.AuditEntry;
+import io.restante.body.AmqpBodies;
 import io.restante.body.MessageBody;
 import io.restante.command.Command;
 import io.restante.command.ItemsCommand;
@@ -94,7 +95,8 @@ public final class Move {
       throw new RestanteException(
           ErrorCode.CONFLICT, "The message was moved or forwarded 8 times, which is the limit.");
     }
-    MessageBody content = queues.content(message);
+    MessageBody stored = queues.content(message);
+    MessageBody content = message.expiresAt() == null ? AmqpBodies.withoutExpiry(stored) : stored;
     OutgoingMessage copy =
         new OutgoingMessage(
             target.address(),

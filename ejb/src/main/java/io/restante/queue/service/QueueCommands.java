@@ -34,6 +34,7 @@ import io.restante.queue.intake.AtCommit;
 import io.restante.queue.message.Leased;
 import io.restante.queue.message.MessageTerms;
 import io.restante.queue.message.QueueMessage;
+import io.restante.queue.message.Replacement;
 import io.restante.queue.store.MessageEncryption;
 import io.restante.queue.store.QueueEntry;
 import io.restante.queue.store.QueueStore;
@@ -304,6 +305,9 @@ public class QueueCommands {
               if (!message.subqueue().isPlain()) {
                 wide.requireSubqueues("Priorities and fairness keys");
               }
+              if (message.replaceKey() != null) {
+                wide.requireExpiryAndReplacement("Replace keys");
+              }
               protectedContent.requireSender(caller, queue.address(), queue.protection(), content);
               return content.bytes();
             });
@@ -323,24 +327,48 @@ public class QueueCommands {
             message.expiresAt(),
             message.origin(),
             message.origin() != null || message.amqp() != null,
-            message.subqueue());
+            message.subqueue(),
+            replacement(caller, queue, message.replaceKey()));
+    AmqpMessage head = message.amqp() == null ? null : AmqpMessage.readUpToBody(message.amqp());
+    // A copy keeps the property, but not the key.
+    String lastValue =
+        head == null || message.origin() != null || message.replaceKey() != null
+            ? null
+            : head.lastValueKey();
     return new EnqueueCommand.Item(
-        queue, caller.principalId(), terms, body, key, amqpKey(message), null);
+        queue,
+        caller.principalId(),
+        terms,
+        body,
+        key,
+        amqpKey(message, head),
+        replacement(caller, queue, lastValue),
+        null);
+  }
+
+  private Replacement replacement(Caller caller, QueueEntry queue, String key) {
+    return key == null
+        ? null
+        : new Replacement(
+            key,
+            caller.principalId(),
+            access.allows(caller, Capability.QUEUE_CANCEL, queue.address()),
+            null,
+            null);
   }
 
   /** This key is no part of the digest, so a repeated message is recognized as before. */
-  private static String amqpKey(OutgoingMessage message) {
-    if (message.amqp() == null || message.orderingKey() != null) {
+  private static String amqpKey(OutgoingMessage message, AmqpMessage head) {
+    if (head == null || message.orderingKey() != null) {
       return null;
     }
-    AmqpMessage head = AmqpMessage.readHead(message.amqp());
     String group = head.groupKey();
     return group == null && head.isOfJms() ? EnqueueCommand.JMS_KEY : group;
   }
 
   private static EnqueueCommand.Item refused(
       EnqueueCommand.OrderingKey key, RestanteException refusal) {
-    return new EnqueueCommand.Item(null, null, null, null, key, null, refusal);
+    return new EnqueueCommand.Item(null, null, null, null, key, null, null, refusal);
   }
 
   private SettleCommand.Item item(

@@ -15,6 +15,7 @@ import io.restante.queue.message.MessageTerms;
 import io.restante.queue.message.PinSettlement;
 import io.restante.queue.message.QueueCounterRow;
 import io.restante.queue.message.QueueMessage;
+import io.restante.queue.message.Replacement;
 import io.restante.queue.store.MessageEncryption;
 import io.restante.queue.store.QueueEntry;
 import io.restante.queue.store.QueueStore;
@@ -67,7 +68,13 @@ public class QueueParts implements Part.Reader {
             facts.get(3, Instant::parse),
             null,
             true,
-            Subqueue.of(facts.get(4, Integer::valueOf), facts.text(5))),
+            Subqueue.of(facts.get(4, Integer::valueOf), facts.text(5)),
+            Replacement.of(
+                facts.text(6),
+                facts.text(7),
+                Boolean.parseBoolean(facts.text(8)),
+                facts.get(9, Long::valueOf),
+                null)),
         new EncryptedBody(row.body().encryptionKey(), row.body().bytes()));
   }
 
@@ -92,11 +99,11 @@ public class QueueParts implements Part.Reader {
         }
         queues.requireFreeId(item.queue(), item.terms().messageId());
       }
-      MessageTerms terms = command.termsFor(item, queue.policy());
-      terms.require(queue.policy(), work.now());
+      MessageTerms terms =
+          command.termsFor(item, queue.policy()).ranked(queue.counters().nextSequence());
+      queue.requireValid(terms);
       Sent sent = new Sent(item.queue(), terms, item.body());
-      if (!queue.hasRoom(new Amount(1, terms.bytes()))
-          && !queue.hasRoom(growth(queues, sent, before))) {
+      if (!queue.hasRoom(terms) && !queue.hasRoom(growth(queues, sent, before))) {
         throw QueueCounterRow.full();
       }
       return Optional.of(sent);
@@ -129,11 +136,17 @@ public class QueueParts implements Part.Reader {
 
     @Override
     public Claim claim() {
-      return new Claim(terms.messageId(), terms.digest(), terms.orderingKey(), terms.bytes());
+      // Commits with the same key finish in their order, so the last value stays.
+      String key =
+          terms.orderingKey() == null && terms.replacement() != null
+              ? terms.replacement().key()
+              : terms.orderingKey();
+      return new Claim(terms.messageId(), terms.digest(), key, terms.bytes());
     }
 
     @Override
     public PartRow row() {
+      Optional<Replacement> replacement = Optional.ofNullable(terms.replacement());
       return new PartRow(
           resource(),
           null,
@@ -145,7 +158,11 @@ public class QueueParts implements Part.Reader {
               terms.notBefore(),
               terms.expiresAt(),
               terms.subqueue().priorityUnlessPlain(),
-              terms.subqueue().fairnessKey()),
+              terms.subqueue().fairnessKey(),
+              replacement.map(Replacement::key).orElse(null),
+              replacement.map(Replacement::sender).orElse(null),
+              replacement.map(Replacement::ofOthers).orElse(null),
+              replacement.map(Replacement::rank).orElse(null)),
           new PartRow.Body(
               MessageEncryption.purpose(queue.id(), terms.messageId()),
               body.encryptionKey(),
@@ -155,6 +172,7 @@ public class QueueParts implements Part.Reader {
     @Override
     public void announce(UnitOfWork work) {
       LockedQueues.of(work).expect(queue);
+      LockedQueues.of(work).expectKey(queue.id(), terms.replacement());
       LockedQueues.of(work).expectIds(List.of(new SentId(queue.id(), terms.messageId())));
     }
 

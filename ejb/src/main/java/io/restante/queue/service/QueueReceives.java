@@ -16,6 +16,7 @@ import io.restante.queue.message.QueueMessage;
 import io.restante.queue.message.SearchStarts;
 import io.restante.queue.store.MessageBodies;
 import io.restante.queue.store.MessageChanges;
+import io.restante.queue.store.MessageIndex;
 import io.restante.queue.store.MessageStore;
 import io.restante.queue.store.ReadyMessages;
 import io.restante.queue.store.ReadyMessages.Amount;
@@ -236,9 +237,13 @@ final class QueueReceives {
   }
 
   private List<QueueMessage> readUnread(long first, int limit, long largest) {
+    // A repair or a restore skips sequences, so the start can lie before messages that wait for
+    // their keys.
+    if (!MessageIndex.isInArrivalOrder(queue.policy())) {
+      return List.of();
+    }
     writeBeforeFirstRead();
-    return hold(
-        stores.messages().unread(counters.queueId(), first, bounded(limit), largest), largest);
+    return hold(stores.messages().unread(counters, first, bounded(limit), largest), largest);
   }
 
   private List<QueueMessage> readReady(long first, int limit, long largest) {

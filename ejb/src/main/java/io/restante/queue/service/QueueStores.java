@@ -6,6 +6,7 @@ import io.restante.idempotency.StoredReceiveStore;
 import io.restante.queue.intake.GateStore;
 import io.restante.queue.intake.IntakeStore;
 import io.restante.queue.message.QueueConfig;
+import io.restante.queue.replace.ReplaceableStore;
 import io.restante.queue.store.MessageEncryption;
 import io.restante.queue.store.MessageListStore;
 import io.restante.queue.store.MessageStore;
@@ -24,6 +25,7 @@ record QueueStores(
     PlaceStore places,
     SubqueueStore subqueues,
     TimerStore timers,
+    ReplaceableStore replaceable,
     GateStore gates,
     IntakeStore intake,
     StoredReceiveStore receives,

@@ -33,6 +33,7 @@ public final class MessageChanges {
   private final Map<MessageKey, EncryptedBody> added = new LinkedHashMap<>();
   private final Set<MessageKey> changed = new LinkedHashSet<>();
   private final Set<MessageKey> deleted = new LinkedHashSet<>();
+  private final Set<MessageKey> withoutExpiry = new LinkedHashSet<>();
   private final Rows<MessagePlace> placeRows = new Rows<>();
   private final Rows<KeyPlace> keyRows = new Rows<>();
   private final List<MessageTimer> timerRows = new ArrayList<>();
@@ -77,6 +78,7 @@ public final class MessageChanges {
     mark.keep(present);
     mark.keep(added);
     mark.keep(changed);
+    mark.keep(withoutExpiry);
     mark.keep(deleted);
     placeRows.mark(mark);
     keyRows.mark(mark);
@@ -130,6 +132,9 @@ public final class MessageChanges {
     present.put(message.key(), message);
     if (!added.containsKey(message.key())) {
       changed.add(message.key());
+      if (message.isParkedByExpiry()) {
+        withoutExpiry.add(message.key());
+      }
     }
   }
 
@@ -193,6 +198,8 @@ public final class MessageChanges {
           new SQLTransactionRollbackException(
               "The messages have changed, but their queue has no new stamp.", REPEAT));
     }
+    messages.removeExpiry(withoutExpiry);
+    withoutExpiry.clear();
     messages.deleteBodies(
         updated.stream()
             .filter(message -> message.state().isTerminal())
@@ -219,7 +226,12 @@ public final class MessageChanges {
   }
 
   private void insertAdded() {
-    messages.insert(added.keySet().stream().map(present::get).toList(), added);
+    List<QueueMessage> inserted = added.keySet().stream().map(present::get).toList();
+    // A new message may already be replaced or expired.
+    inserted.stream()
+        .filter(message -> message.state().isTerminal())
+        .forEach(message -> added.remove(message.key()));
+    messages.insert(inserted, added);
     added.clear();
   }
 }

@@ -49,6 +49,11 @@ public class MessageListStore {
           UNFINISHED
               + " WHERE b.queue_id = ? AND b.sequence > ? AND b.sequence <= ? ORDER BY b.sequence LIMIT ?");
 
+  private static final Sql PENDING =
+      MessageStore.messages(
+          UNFINISHED
+              + " WHERE b.queue_id = ? AND b.sequence > ? AND m.state = 7 ORDER BY b.sequence LIMIT ?");
+
   private static final Sql LAST =
       MessageStore.messages(
           MESSAGES + " WHERE m.queue_id = ? ORDER BY m.queue_id DESC, m.sequence DESC LIMIT 1");
@@ -114,6 +119,11 @@ public class MessageListStore {
             ? List.of()
             : UNFINISHED_UP_TO.list(entities, MessageStore::message, queueId, after, last, limit);
     return Found.of(found, limit, last);
+  }
+
+  /** Returns messages that wait for room to be parked. May read all unfinished messages. */
+  public List<QueueMessage> pending(long queueId, long after, int limit) {
+    return PENDING.list(entities, MessageStore::message, queueId, after, limit);
   }
 
   /** Returns the message with the highest sequence. */

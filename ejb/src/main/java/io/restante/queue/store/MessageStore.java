@@ -10,7 +10,9 @@ import io.restante.queue.Subqueue;
 import io.restante.queue.message.MessageKey;
 import io.restante.queue.message.MessageMark;
 import io.restante.queue.message.MessageStatus;
+import io.restante.queue.message.QueueCounterRow;
 import io.restante.queue.message.QueueMessage;
+import io.restante.queue.message.Replacement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
@@ -59,7 +61,8 @@ public class MessageStore {
   /** The columns of {@code queue_message m} that {@link #message(Row)} reads. */
   public static final String COLUMNS =
       Sql.columns("m", COLUMN_NAMES)
-          + ", m.forward_fence, m.finished_by, m.priority, m.fairness_key, m.marked_at";
+          + ", m.forward_fence, m.finished_by, m.priority, m.fairness_key, m.marked_at,"
+          + " m.replace_key, m.replace_sender, m.replaces_others, m.replace_rank, m.chain_since";
 
   /** The table {@code k} of the keys in one JSON parameter. */
   public static final String KEYS =
@@ -112,6 +115,24 @@ public class MessageStore {
               + "WHERE m.queue_id = ? AND m.sequence >= ? AND m.state = 1 AND m.priority IS NULL"
               + " AND m.place = m.sequence ORDER BY m.sequence LIMIT ?");
 
+  /** A search reads this many finished messages in about 50 ms. */
+  private static final long MANY_FINISHED = 100_000;
+
+  /** Passes no finished messages, because only the others have a body. */
+  private static final Sql UNREAD_AMONG_FINISHED =
+      new Sql(
+          "SELECT "
+              + COLUMNS
+              + ", b.encryption_key, b.body FROM queue_body u FORCE INDEX (PRIMARY)"
+              + " STRAIGHT_JOIN queue_message m FORCE INDEX (PRIMARY)"
+              + " ON m.queue_id = u.queue_id AND m.sequence = u.sequence"
+              + WITH_BODIES
+              + "WHERE u.queue_id = ? AND u.sequence >= ? AND m.state = 1 AND m.priority IS NULL"
+              + " AND m.place = m.sequence ORDER BY u.sequence LIMIT ?");
+
+  private static final Sql REMOVE_EXPIRY =
+      new Sql("UPDATE " + BY_KEYS + " SET m.expires_at = NULL");
+
   private static final Sql DELIVERABLES =
       new Sql("SELECT " + COLUMNS + ", b.encryption_key, b.body FROM " + BY_KEYS + WITH_BODIES);
 
@@ -136,7 +157,16 @@ public class MessageStore {
       BulkInsert.into(
           "queue_message",
           Stream.concat(
-                  COLUMN_NAMES.stream(), Stream.of("priority", "fairness_key", "forward_fence"))
+                  COLUMN_NAMES.stream(),
+                  Stream.of(
+                      "priority",
+                      "fairness_key",
+                      "forward_fence",
+                      "replace_key",
+                      "replace_sender",
+                      "replaces_others",
+                      "replace_rank",
+                      "chain_since"))
               .toList(),
           MessageStore::bind);
 
@@ -224,10 +254,13 @@ public class MessageStore {
    * @param first the sequence to begin with
    * @param largest larger bodies are not read
    */
-  public List<Deliverable> unread(long queueId, long first, int limit, long largest) {
+  public List<Deliverable> unread(QueueCounterRow queue, long first, int limit, long largest) {
+    // While no consumer runs, replaced messages collect behind the start without a limit.
+    long finished = queue.nextSequence() - first - queue.waitingMessages();
+    Sql search = finished > MANY_FINISHED ? UNREAD_AMONG_FINISHED : UNREAD;
     return limit <= 0
         ? List.of()
-        : UNREAD.list(entities, Deliverable::read, largest, queueId, first, limit);
+        : search.list(entities, Deliverable::read, largest, queue.queueId(), first, limit);
   }
 
   /**
@@ -275,6 +308,12 @@ public class MessageStore {
     return MessageUpdates.run(entities, messages);
   }
 
+  void removeExpiry(Collection<MessageKey> keys) {
+    if (!keys.isEmpty()) {
+      REMOVE_EXPIRY.execute(entities, JsonList.of(keys, MessageKey::writeTo));
+    }
+  }
+
   public void deleteBodies(List<MessageKey> keys) {
     Runs<MessageKey> runs = Runs.of(keys, MessageKey::precedes);
     for (List<MessageKey> range : runs.ranges()) {
@@ -295,7 +334,7 @@ public class MessageStore {
   }
 
   /** Returns a statement that reads messages from {@code queue_message m}. */
-  static Sql messages(String from) {
+  public static Sql messages(String from) {
     return new Sql("SELECT " + COLUMNS + " FROM " + from);
   }
 
@@ -324,7 +363,8 @@ public class MessageStore {
             row.numberOrNull()),
         row.bytes(),
         Subqueue.of(row.integerOrNull(), row.text()),
-        row.instant());
+        row.instant(),
+        Replacement.of(row.text(), row.text(), row.flag(), row.numberOrNull(), row.instant()));
   }
 
   private static void bind(QueueMessage message, PreparedStatement row) throws SQLException {
@@ -351,5 +391,11 @@ public class MessageStore {
     row.setObject(20, message.subqueue().priorityUnlessPlain());
     row.setString(21, message.subqueue().fairnessKey());
     row.setObject(22, status.forwardFence());
+    Optional<Replacement> replacement = Optional.ofNullable(message.replacement());
+    row.setString(23, replacement.map(Replacement::key).orElse(null));
+    row.setString(24, replacement.map(Replacement::sender).orElse(null));
+    row.setObject(25, replacement.map(Replacement::ofOthers).orElse(null));
+    row.setObject(26, replacement.map(Replacement::rank).orElse(null));
+    row.setObject(27, BulkInsert.utc(replacement.map(Replacement::chainSince).orElse(null)));
   }
 }

@@ -6,6 +6,7 @@ import io.restante.database.Row;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.prepared.Reservations;
+import io.restante.queue.OnExpiry;
 import io.restante.queue.ParkedHead;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.QueueOrdering;
@@ -26,6 +27,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.function.IntSupplier;
 
@@ -58,7 +60,13 @@ public class Queue {
           "payload_limit_bytes",
           "protection",
           "max_in_flight_per_key",
-          "max_leases_per_second");
+          "max_leases_per_second",
+          "default_ttl_seconds",
+          "parks_expired",
+          "dead_letter_queue",
+          "expiry_queue",
+          "max_replace_delay_seconds",
+          "is_last_value");
 
   /** The Retry-After of requests to a paused queue. */
   private static final Duration PAUSED_RETRY_AFTER = Duration.ofSeconds(30);
@@ -129,6 +137,24 @@ public class Queue {
   @Column(name = "max_leases_per_second")
   private Double maxLeasesPerSecond;
 
+  @Column(name = "default_ttl_seconds")
+  private Long defaultTtlSeconds;
+
+  @Column(name = "parks_expired")
+  private boolean parksExpired;
+
+  @Column(name = "dead_letter_queue")
+  private String deadLetterQueue;
+
+  @Column(name = "expiry_queue")
+  private String expiryQueue;
+
+  @Column(name = "max_replace_delay_seconds")
+  private Long maxReplaceDelaySeconds;
+
+  @Column(name = "is_last_value")
+  private boolean lastValue;
+
   private boolean paused;
 
   /** Only the overview reads it, so it is not among the {@link #COLUMNS}. */
@@ -183,6 +209,12 @@ public class Queue {
     protection = row.text();
     maxInFlightPerKey = row.integerOrNull();
     maxLeasesPerSecond = row.realOrNull();
+    defaultTtlSeconds = row.numberOrNull();
+    parksExpired = row.flag();
+    deadLetterQueue = row.text();
+    expiryQueue = row.text();
+    maxReplaceDelaySeconds = row.numberOrNull();
+    lastValue = row.flag();
   }
 
   public Protection protection() {
@@ -228,7 +260,13 @@ public class Queue {
         parkedHead,
         (int) Math.min(payloadLimitBytes, Math.min(maxStoredBytes, maxInFlightBytes)),
         maxInFlightPerKey,
-        maxLeasesPerSecond);
+        maxLeasesPerSecond,
+        defaultTtlSeconds,
+        parksExpired ? OnExpiry.PARK : null,
+        deadLetterQueue,
+        expiryQueue,
+        maxReplaceDelaySeconds,
+        lastValue ? true : null);
   }
 
   /**
@@ -290,7 +328,8 @@ public class Queue {
         counters.counters(),
         createdAt,
         counters.backlog(),
-        protection());
+        protection(),
+        counters.expiredMessages());
   }
 
   private static void requireDeliverable(int bytes, long limit) {
@@ -321,9 +360,19 @@ public class Queue {
     payloadLimitBytes = policy.payloadLimitBytes();
     maxInFlightPerKey = unlessZero(policy.maxInFlightPerKey());
     maxLeasesPerSecond = unlessZero(policy.maxLeasesPerSecond());
+    defaultTtlSeconds = unlessZero(policy.defaultTtlSeconds());
+    deadLetterQueue = unlessEmpty(policy.deadLetterQueue());
+    expiryQueue = unlessEmpty(policy.expiryQueue());
+    parksExpired = policy.onExpiry() == OnExpiry.PARK || expiryQueue != null;
+    maxReplaceDelaySeconds = unlessZero(policy.maxReplaceDelaySeconds());
+    lastValue = Objects.requireNonNullElse(policy.lastValue(), false);
   }
 
   private static <T extends Number> T unlessZero(T limit) {
     return limit == null || limit.doubleValue() == 0 ? null : limit;
+  }
+
+  private static String unlessEmpty(String name) {
+    return name == null || name.isEmpty() ? null : name;
   }
 }

@@ -100,6 +100,7 @@ public class QueueStore {
           parked_messages BIGINT
           turns VARCHAR(500)
           rate_until BIGINT
+          expired_messages BIGINT
           """);
 
   private static final List<String> CONTENT =
@@ -107,6 +108,7 @@ public class QueueStore {
           "queue_body",
           "queue_place",
           "queue_order",
+          "queue_replaceable",
           "subqueue_place",
           "subqueue",
           "queue_timer",

@@ -295,7 +295,8 @@ public final class LockedGroup {
     }
     if (settings.parkedHead() == ParkedEvent.PAUSE || deadLetters > settings.maxDeadLetters()) {
       change(event.hold(UnfinishedEvent.State.PAUSING));
-      pause = Pause.DEAD_LETTER;
+      // A move ends the pause of a dead letter, and must not end that of an administrator.
+      pause = pause != null && settings.deadLetterQueue() != null ? pause : Pause.DEAD_LETTER;
     } else if (settings.parkedHead() == ParkedEvent.BLOCK) {
       change(event.hold(UnfinishedEvent.State.BLOCKING));
     } else {
@@ -311,6 +312,23 @@ public final class LockedGroup {
     }
     finishedEvents += dead.size();
     return dead.size();
+  }
+
+  /**
+   * Ends a pause that too many dead letters have caused, if they are gone. All changes must be
+   * stored before. Returns true if it has ended one.
+   */
+  public boolean resumeAfterMove() {
+    boolean resumes =
+        pause == Pause.DEAD_LETTER
+            && settings.parkedHead() != ParkedEvent.PAUSE
+            && stores.unfinished().pausing(id()).isEmpty();
+    if (resumes) {
+      pause = null;
+      modified = true;
+      notifyConsumers();
+    }
+    return resumes;
   }
 
   /** Makes dead letters available again, except those whose event is lost. Returns how many. */

@@ -3,7 +3,6 @@ package io.restante.queue.administration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.keys.KeyedDigest;
-import io.restante.queue.QueuePolicy;
 import io.restante.queue.message.MessageTerms;
 import io.restante.queue.message.QueueCounterRow;
 import io.restante.queue.message.QueueMessage;
@@ -40,7 +39,7 @@ class PurgeBatchTest {
   private List<QueueMessage> messages(int number, Instant sentAt) {
     return IntStream.range(0, number)
         .mapToObj(i -> new MessageTerms("m" + i, KeyedDigest.NONE, 1, null, null, null, null))
-        .map(terms -> QueueMessage.send(terms, QueuePolicy.DEFAULT, counters, sentAt))
+        .map(terms -> QueueMessage.takeIn(terms, counters, sentAt))
         .toList();
   }
 }

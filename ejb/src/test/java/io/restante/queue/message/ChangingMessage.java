@@ -13,7 +13,11 @@ final class ChangingMessage {
 
   ChangingMessage(MessageTerms terms, QueuePolicy policy, QueueCounterRow counters, Instant now) {
     this.counters = counters;
-    this.present = QueueMessage.send(terms, policy, counters, now);
+    terms.require(policy, now);
+    if (!counters.hasRoom(1, terms.bytes(), policy)) {
+      throw QueueCounterRow.full();
+    }
+    this.present = QueueMessage.takeIn(terms, counters, now);
   }
 
   QueueMessage present() {

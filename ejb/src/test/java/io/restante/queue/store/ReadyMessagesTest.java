@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.body.EncryptedBody;
 import io.restante.keys.KeyedDigest;
-import io.restante.queue.Policies;
 import io.restante.queue.ReceiveRequest;
 import io.restante.queue.message.MessageKey;
 import io.restante.queue.message.MessageTerms;
@@ -176,7 +175,7 @@ class ReadyMessagesTest {
     for (int i = 0; i < messages; i++) {
       MessageTerms terms =
           new MessageTerms("m" + stored.size(), KeyedDigest.NONE, bytes, null, null, null, null);
-      stored.add(QueueMessage.send(terms, Policies.ofLargeMessages(), counters, Instant.EPOCH));
+      stored.add(QueueMessage.takeIn(terms, counters, Instant.EPOCH));
     }
   }
 

@@ -68,8 +68,8 @@ final class TurnsRig {
     endReceives();
     for (String id : ids) {
       MessageTerms terms =
-          new MessageTerms(id, KeyedDigest.NONE, 1, null, null, null, null, false, subqueue);
-      QueueMessage message = QueueMessage.send(terms, policy, counters, now);
+          new MessageTerms(id, KeyedDigest.NONE, 1, null, null, null, null, false, subqueue, null);
+      QueueMessage message = QueueMessage.takeIn(terms, counters, now);
       messages.put(message.sequence(), message);
       sequences.put(id, message.sequence());
       if (!subqueue.isPlain()) {

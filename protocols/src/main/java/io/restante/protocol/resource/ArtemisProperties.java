@@ -7,6 +7,7 @@ import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Identifiers;
 import java.util.HexFormat;
 import java.util.Map;
+import java.util.Set;
 import org.apache.qpid.proton.amqp.Binary;
 
 /**
@@ -21,8 +22,17 @@ record ArtemisProperties(String id, long deliveryTime) {
   private static final String DUPLICATE_ID = "_AMQ_DUPL_ID";
   private static final String DELIVERY_TIME = "_AMQ_SCHED_DELIVERY";
 
+  /** A bean that sends a dead letter again also sends the properties of its move. */
+  private static final Set<String> KNOWN =
+      Set.of(
+          DUPLICATE_ID,
+          DELIVERY_TIME,
+          "_AMQ_ORIG_QUEUE",
+          "_AMQ_ORIG_ADDRESS",
+          "_AMQ_ACTUAL_EXPIRY");
+
   /** Reads the properties, and warns once of each that has no effect. */
-  static ArtemisProperties of(AmqpMessage sent, boolean strictIds) {
+  static ArtemisProperties of(AmqpMessage sent, boolean strictIds, boolean isForQueue) {
     Map<?, ?> properties = sent.applicationProperties();
     for (Object key : properties.keySet()) {
       if (DUPLICATE_ID.equals(key) && !strictIds) {
@@ -30,8 +40,8 @@ record ArtemisProperties(String id, long deliveryTime) {
             "An AMQP client sends _AMQ_DUPL_ID, which has no effect. To let it identify messages, set restante.amqp.strict-ids.");
       } else if (key instanceof String name
           && name.startsWith(PREFIX)
-          && !name.equals(DUPLICATE_ID)
-          && !name.equals(DELIVERY_TIME)) {
+          && !KNOWN.contains(name)
+          && !(isForQueue && name.equals(AmqpMessage.LAST_VALUE))) {
         WarningOnce.log(
             "A message has the property %s of Artemis. Restante stores it, but it has no effect."
                 .formatted(Identifiers.quote(name)));

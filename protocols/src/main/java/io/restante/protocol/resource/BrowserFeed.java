@@ -111,7 +111,7 @@ final class BrowserFeed implements Feed {
         .annotate("generation", message.generation())
         .annotate("redacted", shown.isRedacted() ? true : null)
         .build(
-            QueueFeed.withFairnessKey(shown.body(), message.subqueue()),
+            QueueFeed.withFairnessKey(message.delivered(shown.body()), message.subqueue()),
             message.messageId(),
             message.sequence());
   }

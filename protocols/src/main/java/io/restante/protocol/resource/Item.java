@@ -4,6 +4,7 @@ import com.github.f4b6a3.uuid.UuidCreator;
 import io.restante.body.AmqpBodies;
 import io.restante.body.AmqpMessage;
 import io.restante.body.MessageBody;
+import io.restante.config.WarningOnce;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Address;
 import io.restante.identifier.Ids;
@@ -42,6 +43,7 @@ public record Item(
     boolean hasDuplicateId) {
   private static final Symbol DELIVERY_TIME = Symbol.valueOf("x-opt-delivery-time");
   private static final Symbol DELIVERY_DELAY = Symbol.valueOf("x-opt-delivery-delay");
+  private static final String REPLACE_KEY = "restanteReplaceKey";
   private static final String DEFAULT_TYPE = "message";
 
   /**
@@ -52,7 +54,8 @@ public record Item(
    * @throws RestanteException if its target cannot take it
    */
   public static Item of(Address target, AmqpMessage sent, Instant now, boolean strictIds) {
-    ArtemisProperties artemis = ArtemisProperties.of(sent, strictIds);
+    ArtemisProperties artemis =
+        ArtemisProperties.of(sent, strictIds, target instanceof QueueAddress);
     String id = artemis.id() == null ? id(sent) : artemis.id();
     Instant notBefore = notBefore(sent, artemis, now);
     String to = sent.properties().getTo();
@@ -62,6 +65,10 @@ public record Item(
     }
     if (notBefore != null) {
       throw Conditions.unsupported("Only a queue delays a message. Use a queue or a schedule.");
+    }
+    if (sent.applicationProperties().containsKey(REPLACE_KEY)) {
+      WarningOnce.log(
+          "Only a queue replaces messages. Topics and mailboxes ignore " + REPLACE_KEY + ".");
     }
     if (target instanceof TopicAddress topic) {
       return new Item(null, event(topic, id, sent), null, to, artemis.id() != null);
@@ -119,7 +126,13 @@ public record Item(
         null,
         content.contentType(),
         content.amqp(),
-        subqueue(sent));
+        subqueue(sent),
+        replaceKey(sent));
+  }
+
+  private static String replaceKey(AmqpMessage sent) {
+    Object key = sent.applicationProperties().get(REPLACE_KEY);
+    return key == null ? null : Ids.require(REPLACE_KEY, key.toString());
   }
 
   /** AMQP has priorities up to 255, of which the higher ones count as 9. */

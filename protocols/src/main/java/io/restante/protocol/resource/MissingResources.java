@@ -8,6 +8,7 @@ import io.restante.error.NotFoundException;
 import io.restante.identifier.Address;
 import io.restante.pipeline.Decision;
 import io.restante.queue.QueueAddress;
+import io.restante.queue.QueuePolicy;
 import io.restante.queue.administration.QueueAdministration;
 import io.restante.queue.service.QueueDirectory;
 import io.restante.topic.TopicAddress;
@@ -25,6 +26,7 @@ public class MissingResources {
   @Inject private QueueAdministration queueAdministration;
   @Inject private TopicAdministration topicAdministration;
   @Inject private TransactionRetry retry;
+  @Inject private DeadLetterDefaults defaults;
 
   /** Returns the capability that creates a queue or a topic. */
   public static Capability manager(Address resource) {
@@ -56,7 +58,8 @@ public class MissingResources {
   /** Creates a queue or a topic, unless it exists. */
   public void create(Caller caller, Address resource) {
     if (resource instanceof QueueAddress queue) {
-      retry.run(() -> queueAdministration.ensure(caller, queue, JmsPolicies.QUEUE));
+      QueuePolicy policy = defaults.ofQueue(caller, queue);
+      retry.run(() -> queueAdministration.ensure(caller, queue, policy));
     } else {
       retry.run(
           () -> topicAdministration.ensure(caller, (TopicAddress) resource, JmsPolicies.TOPIC));

@@ -48,6 +48,7 @@ public class Subscribers {
   @Inject private SubscriptionConsumers consumers;
   @Inject private ThisNode node;
   @Inject private TransactionRetry retry;
+  @Inject private DeadLetterDefaults defaults;
   @Resource private ManagedScheduledExecutorService later;
 
   private final AtomicLong numbers = new AtomicLong();
@@ -148,9 +149,14 @@ public class Subscribers {
   public GroupAddress subscribe(
       Caller caller, Subscription subscription, Function<TopicSettings, GroupSettings> settings) {
     GroupAddress group = subscriptions.addressOf(subscription);
-    return mayManage(caller, group) && !groups.exists(group)
-        ? retry.call(() -> subscriptions.ensure(caller, subscription, settings))
-        : group;
+    if (!mayManage(caller, group) || groups.exists(group)) {
+      return group;
+    }
+    String target = defaults.ofGroup(caller, group);
+    return retry.call(
+        () ->
+            subscriptions.ensure(
+                caller, subscription, topic -> settings.apply(topic).withDeadLetterQueue(target)));
   }
 
   /**

@@ -31,6 +31,7 @@ public class TemporaryResources {
   @Inject private TemporaryGroups groups;
   @Inject private QueueDirectory directory;
   @Inject private TransactionRetry retry;
+  @Inject private DeadLetterDefaults defaults;
 
   /**
    * A temporary resource, as its owner keeps it.
@@ -61,7 +62,10 @@ public class TemporaryResources {
 
   /** Adds a consumer to a temporary group. The first one creates it. */
   public Held join(Caller caller, GroupAddress group, String selector, UUID consumer) {
-    GroupSettings settings = JmsPolicies.GROUP.withFilter(EventFilter.ALL.withSelector(selector));
+    GroupSettings settings =
+        JmsPolicies.GROUP
+            .withFilter(EventFilter.ALL.withSelector(selector))
+            .withDeadLetterQueue(defaults.ofGroup(caller, group));
     retry.run(() -> groups.join(caller, group, settings, consumer));
     return new Held(group, consumer);
   }

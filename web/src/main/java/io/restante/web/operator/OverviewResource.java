@@ -2,6 +2,7 @@ package io.restante.web.operator;
 
 import io.restante.overview.Attention;
 import io.restante.overview.Overview;
+import io.restante.overview.OverviewFinding;
 import io.restante.overview.Overviews;
 import io.restante.overview.Total;
 import io.restante.web.call.Call;
@@ -28,7 +29,7 @@ public class OverviewResource {
 
   /** The overview of a domain. */
   @Schema(name = "Overview")
-  public record View(List<Attention> attention, Totals totals) {}
+  public record View(List<Attention> attention, List<OverviewFinding> findings, Totals totals) {}
 
   /** The sums over the caller's lists. */
   @Schema(name = "OverviewTotals")
@@ -44,12 +45,13 @@ public class OverviewResource {
       operationId = "getOverview",
       summary = "Show the totals of a domain, and the resources that need attention",
       description =
-          "Includes only resources that the caller may read. `attention` has at most 100 entries.")
+          "Includes only resources that the caller may read. `attention` and `findings` have at most 100 entries each.")
   public View get(@BeanParam Call call) {
     Overview overview = overviews.read(call.caller(), call.domain());
     Map<Total, Long> totals = overview.totals();
     return new View(
         overview.attention(),
+        overview.findings(),
         new Totals(
             totals.get(Total.STORED_MESSAGES),
             totals.get(Total.IN_FLIGHT_MESSAGES),

@@ -27,6 +27,7 @@ public record EnqueueRequest(
     String orderingKey,
     Integer priority,
     String fairnessKey,
+    String replaceKey,
     Instant notBefore,
     Instant expiresAt,
     ForwardOrigin origin) {
@@ -56,6 +57,7 @@ public record EnqueueRequest(
         origin == null ? null : origin.toOrigin(),
         contentType,
         null,
-        Subqueue.of(priority, fairnessKey));
+        Subqueue.of(priority, fairnessKey),
+        replaceKey);
   }
 }

@@ -11,13 +11,25 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 /** The receipt for a message. */
 @Schema(name = "SendReceipt")
 public record EnqueueView(
-    String messageId, MessageState state, Instant enqueuedAt, boolean duplicate) {
+    String messageId,
+    MessageState state,
+    Instant enqueuedAt,
+    boolean duplicate,
+    List<String> replaced) {
   private static final int STORED = 201;
   private static final int DUPLICATE = 200;
 
   public static EnqueueView of(EnqueueReceipt receipt) {
     return new EnqueueView(
-        receipt.messageId(), receipt.state(), receipt.enqueuedAt(), receipt.duplicate());
+        receipt.messageId(),
+        receipt.state(),
+        receipt.enqueuedAt(),
+        receipt.duplicate(),
+        replacedBy(receipt));
+  }
+
+  private static List<String> replacedBy(EnqueueReceipt receipt) {
+    return receipt.replaced().isEmpty() ? null : receipt.replaced();
   }
 
   static int status(EnqueueReceipt receipt) {
@@ -32,11 +44,12 @@ public record EnqueueView(
       MessageState state,
       Instant enqueuedAt,
       Boolean duplicate,
+      List<String> replaced,
       Problem problem) {
     static Item of(Decision<EnqueueReceipt> decision, String messageId, String requestId) {
       if (decision.refusal() != null) {
         Problem problem = Problem.of(decision.refusal(), requestId);
-        return new Item(problem.status(), messageId, null, null, null, problem);
+        return new Item(problem.status(), messageId, null, null, null, null, problem);
       }
       EnqueueReceipt receipt = decision.result();
       return new Item(
@@ -45,6 +58,7 @@ public record EnqueueView(
           receipt.state(),
           receipt.enqueuedAt(),
           receipt.duplicate(),
+          replacedBy(receipt),
           null);
     }
   }

@@ -1,6 +1,7 @@
 package io.restante.web.queue;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.restante.queue.OnExpiry;
 import io.restante.queue.ParkedHead;
 import io.restante.queue.QueueOrdering;
 import io.restante.queue.QueuePolicy;
@@ -31,6 +32,12 @@ public record QueueRequest(
     Integer payloadLimitBytes,
     Integer maxInFlightPerKey,
     Double maxLeasesPerSecond,
+    Long defaultTtlSeconds,
+    OnExpiry onExpiry,
+    String deadLetterQueue,
+    String expiryQueue,
+    Long maxReplaceDelaySeconds,
+    Boolean lastValue,
     @JsonProperty("protected") ProtectedParts protection) {
   QueuePolicy applyTo(QueuePolicy present) {
     RetryPolicy retry =
@@ -52,7 +59,13 @@ public record QueueRequest(
         or(parkedHead, present.parkedHead()),
         or(payloadLimitBytes, keptPayloadLimit(present)),
         or(maxInFlightPerKey, present.maxInFlightPerKey()),
-        or(maxLeasesPerSecond, present.maxLeasesPerSecond()));
+        or(maxLeasesPerSecond, present.maxLeasesPerSecond()),
+        or(defaultTtlSeconds, present.defaultTtlSeconds()),
+        or(onExpiry, present.onExpiry()),
+        or(deadLetterQueue, present.deadLetterQueue()),
+        or(expiryQueue, present.expiryQueue()),
+        or(maxReplaceDelaySeconds, present.maxReplaceDelaySeconds()),
+        or(lastValue, present.lastValue()));
   }
 
   private int keptPayloadLimit(QueuePolicy present) {

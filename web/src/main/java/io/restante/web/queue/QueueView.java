@@ -2,6 +2,7 @@ package io.restante.web.queue;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.restante.queue.OnExpiry;
 import io.restante.queue.QueueBacklog;
 import io.restante.queue.QueueCounters;
 import io.restante.queue.QueuePolicy;
@@ -33,6 +34,7 @@ public record QueueView(
     boolean inconsistent,
     @JsonUnwrapped QueueCounters counters,
     @JsonUnwrapped QueueBacklog backlog,
+    long expiredMessages,
     Instant createdAt,
     @JsonProperty("protected") ProtectedParts protection,
     List<FailingSender> failingSenders,
@@ -57,6 +59,7 @@ public record QueueView(
         state.inconsistent(),
         state.counters(),
         state.backlog(),
+        state.expiredMessages(),
         state.createdAt(),
         ProtectedParts.of(state.protection()),
         failing,
@@ -65,11 +68,18 @@ public record QueueView(
         listed.map(ListedQueue::forward).orElse(null));
   }
 
-  /** Shows a limit that the queue does not have as 0, which is also how a request removes it. */
+  /** Shows a setting that the queue does not have as a request would remove it, such as 0. */
   private static QueuePolicy withZeros(QueuePolicy policy) {
-    return policy
-        .withMaxInFlightPerKey(Objects.requireNonNullElse(policy.maxInFlightPerKey(), 0))
-        .withMaxLeasesPerSecond(Objects.requireNonNullElse(policy.maxLeasesPerSecond(), 0.0));
+    return policy.toBuilder()
+        .maxInFlightPerKey(Objects.requireNonNullElse(policy.maxInFlightPerKey(), 0))
+        .maxLeasesPerSecond(Objects.requireNonNullElse(policy.maxLeasesPerSecond(), 0.0))
+        .defaultTtlSeconds(Objects.requireNonNullElse(policy.defaultTtlSeconds(), 0L))
+        .onExpiry(Objects.requireNonNullElse(policy.onExpiry(), OnExpiry.DELETE))
+        .deadLetterQueue(Objects.requireNonNullElse(policy.deadLetterQueue(), ""))
+        .expiryQueue(Objects.requireNonNullElse(policy.expiryQueue(), ""))
+        .maxReplaceDelaySeconds(Objects.requireNonNullElse(policy.maxReplaceDelaySeconds(), 0L))
+        .lastValue(Objects.requireNonNullElse(policy.lastValue(), false))
+        .build();
   }
 
   @Schema(deprecated = true, description = "The same as `inconsistent`")

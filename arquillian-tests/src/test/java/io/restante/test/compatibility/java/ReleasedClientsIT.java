@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.restante.test.compatibility.Baseline;
 import io.restante.test.fixture.TestDomain;
+import io.restante.test.group.RestGroup;
 import io.restante.test.harness.LiveSettings;
 import io.restante.test.harness.TestServer;
 import io.restante.test.queue.RestQueue;
@@ -16,6 +17,8 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The jars of released clients use resources with the settings that the adapter gives them. */
 @Tag("slow")
@@ -40,8 +43,41 @@ class ReleasedClientsIT {
     }
   }
 
-  @SuppressWarnings("unchecked") // The class is a ClientProgram of another class loader.
+  @ParameterizedTest
+  @ValueSource(strings = {"4842a87", "448516b9", "915ec8f3"})
+  void eachClientUsesAQueueWithExpiryMovesAndReplacement(String release) throws Exception {
+    TestDomain domain = TestDomain.newDomain();
+    RestQueue queue = RestQueue.named(domain, "orders");
+    queue
+        .put(
+            Map.of(
+                "defaultTtlSeconds",
+                600,
+                "deadLetterQueue",
+                "dead",
+                "expiryQueue",
+                "late",
+                "maxReplaceDelaySeconds",
+                5,
+                "lastValue",
+                true))
+        .expect(201);
+    queue.enqueue("old", Map.of("replaceKey", "k")).expect(201);
+    queue.enqueue("new", Map.of("replaceKey", "k", "payload", 2)).expect(201);
+    RestTopic topic = RestTopic.named(domain, "news");
+    topic.put(Map.of()).expect(201);
+    RestGroup.named(topic, "billing").put(Map.of("deadLetterQueue", "dead")).expect(201);
+
+    assertThat(run(new Baseline(release), argumentsOf(domain)))
+        .containsExactly("delay 1000", "topics 1", "payload 2");
+  }
+
   private static List<String> run(Baseline release) throws Exception {
+    return run(release, newDomain());
+  }
+
+  @SuppressWarnings("unchecked") // The class is a ClientProgram of another class loader.
+  private static List<String> run(Baseline release, List<String> arguments) throws Exception {
     URL[] classPath = {
       release.file("jars/restante-api.jar").toUri().toURL(),
       release.file("jars/restante-client.jar").toUri().toURL(),
@@ -50,7 +86,7 @@ class ReleasedClientsIT {
     try (URLClassLoader jars =
         new URLClassLoader(classPath, ClassLoader.getPlatformClassLoader())) {
       Object program = jars.loadClass(ClientProgram.class.getName()).getConstructor().newInstance();
-      return ((UnaryOperator<List<String>>) program).apply(newDomain());
+      return ((UnaryOperator<List<String>>) program).apply(arguments);
     }
   }
 
@@ -63,6 +99,10 @@ class ReleasedClientsIT {
     RestTopic topic = RestTopic.named(domain, "news");
     topic.put(Map.of("whenFull", "DROP_FINISHED", "payloadLimitBytes", large)).expect(201);
     domain.admin().put(topic.path() + "/groups/billing", Map.of("retryBaseMillis", 0)).expect(201);
+    return argumentsOf(domain);
+  }
+
+  private static List<String> argumentsOf(TestDomain domain) {
     return List.of(TestServer.baseUri().toString(), TestServer.adminToken(), domain.domain());
   }
 }

@@ -50,6 +50,7 @@ public final class ItemJson {
         .with("orderingKey", message.orderingKey())
         .with("priority", message.subqueue().priorityUnlessPlain())
         .with("fairnessKey", message.subqueue().fairnessKey())
+        .with("replaceKey", message.replaceKey())
         .with("notBefore", message.notBefore())
         .with("expiresAt", message.expiresAt())
         .with(
@@ -98,7 +99,8 @@ public final class ItemJson {
         json.text("messageId"),
         json.constant("state", MessageState.class),
         json.instant("enqueuedAt"),
-        json.flag("duplicate"));
+        json.flag("duplicate"),
+        json.texts("replaced"));
   }
 
   public static PublishReceipt publishReceipt(JsonObject json) {

@@ -5,6 +5,7 @@ import io.restante.error.Ranges;
 import io.restante.mailbox.Acknowledgements;
 import io.restante.mailbox.MailboxSettings;
 import io.restante.mailbox.Retention;
+import io.restante.queue.OnExpiry;
 import io.restante.queue.ParkedHead;
 import io.restante.queue.QueueOrdering;
 import io.restante.queue.QueuePolicy;
@@ -41,7 +42,13 @@ final class SettingsJson {
         .with("parkedHead", policy.parkedHead())
         .with("payloadLimitBytes", policy.payloadLimitBytes())
         .with("maxInFlightPerKey", policy.maxInFlightPerKey())
-        .with("maxLeasesPerSecond", policy.maxLeasesPerSecond());
+        .with("maxLeasesPerSecond", policy.maxLeasesPerSecond())
+        .with("defaultTtlSeconds", policy.defaultTtlSeconds())
+        .with("onExpiry", policy.onExpiry())
+        .with("deadLetterQueue", policy.deadLetterQueue())
+        .with("expiryQueue", policy.expiryQueue())
+        .with("maxReplaceDelaySeconds", policy.maxReplaceDelaySeconds())
+        .with("lastValue", policy.lastValue());
   }
 
   static JsonObject json(TopicSettings settings) {
@@ -82,7 +89,8 @@ final class SettingsJson {
         .with("retryBaseMillis", settings.retry().baseMillis())
         .with("retryMaxMillis", settings.retry().maxMillis())
         .with("retryFactor", settings.retry().factor())
-        .with("retryJitter", settings.retry().jitter());
+        .with("retryJitter", settings.retry().jitter())
+        .with("deadLetterQueue", settings.deadLetterQueue());
   }
 
   private static JsonObject json(EventFilter filter) {
@@ -124,7 +132,18 @@ final class SettingsJson {
                 json.constant("parkedHead", ParkedHead.class),
                 json.integer("payloadLimitBytes"),
                 unlessZero(json.integer("maxInFlightPerKey")),
-                unlessZero(json.decimal("maxLeasesPerSecond"))));
+                unlessZero(json.decimal("maxLeasesPerSecond")),
+                unlessZero(json.number("defaultTtlSeconds")),
+                unless(OnExpiry.DELETE, json.constant("onExpiry", OnExpiry.class)),
+                unless("", json.text("deadLetterQueue")),
+                unless("", json.text("expiryQueue")),
+                unlessZero(json.number("maxReplaceDelaySeconds")),
+                unless(false, json.flag("lastValue"))));
+  }
+
+  /** A setting that is off becomes null, so that a request to an earlier server leaves it out. */
+  private static <T> T unless(T off, T value) {
+    return off.equals(value) ? null : value;
   }
 
   private static <T extends Number> T unlessZero(T limit) {
@@ -176,7 +195,8 @@ final class SettingsJson {
                     json.number("retryBaseMillis"),
                     json.number("retryMaxMillis"),
                     json.decimal("retryFactor"),
-                    json.constant("retryJitter", RetryJitter.class))));
+                    json.constant("retryJitter", RetryJitter.class)),
+                unless("", json.text("deadLetterQueue"))));
   }
 
   private static EventFilter filter(JsonObject json) {

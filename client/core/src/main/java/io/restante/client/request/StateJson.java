@@ -34,7 +34,8 @@ final class StateJson {
             json.number("readyMessages"),
             json.number("scheduledMessages"),
             json.number("oldestSeconds")),
-        protection(json));
+        protection(json),
+        Objects.requireNonNullElse(json.number("expiredMessages"), 0L));
   }
 
   static TopicState topic(JsonObject json) {

@@ -2,6 +2,7 @@ package io.restante.topic.group.administration;
 
 import io.restante.access.Caller;
 import io.restante.access.Capability;
+import io.restante.access.Protection;
 import io.restante.access.service.AccessControl;
 import io.restante.audit.AuditEntry;
 import io.restante.audit.AuditTrail;
@@ -11,7 +12,9 @@ import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Identifiers;
+import io.restante.queue.route.Routes;
 import io.restante.resource.Change;
+import io.restante.resource.ResourceKind;
 import io.restante.resource.ResourceLists;
 import io.restante.resource.ResourcePage;
 import io.restante.resource.ResourceQuery;
@@ -70,6 +73,7 @@ public class GroupAdministration {
   @Inject private GroupDirectory directory;
   @Inject private AccessControl access;
   @Inject private WideInput wide;
+  @Inject private Routes routes;
   @Inject private AuditTrail audit;
   @Inject private Clock clock;
 
@@ -101,6 +105,7 @@ public class GroupAdministration {
           topic,
           earlier -> usable(caller, address, earlier, settings),
           expectedGeneration);
+      setRoute(caller, address, present.get().id(), settings);
       record(caller, "group.change", address);
       return Change.existing(state(address));
     }
@@ -119,6 +124,7 @@ public class GroupAdministration {
     long checkpoint = place(address, topic, start == null ? GroupStart.BEGINNING : start);
     topics.requireFilterable(topic.topicId(), group.settings().filter(), checkpoint);
     store.add(group, checkpoint, now);
+    setRoute(caller, address, group.id(), settings);
     directory.forget(address);
     record(caller, "group.create", address);
     return Change.created(state(address));
@@ -136,7 +142,23 @@ public class GroupAdministration {
     }
     wide.require(null, settings.filter().stems().toArray(String[]::new));
     wide.requireRetryDelay(settings.retry().baseMillis());
-    return settings;
+    return "".equals(settings.deadLetterQueue()) ? settings.withDeadLetterQueue(null) : settings;
+  }
+
+  /** Sets or removes the route of a locked group, if the request names one. */
+  private void setRoute(
+      Caller caller, GroupAddress address, long groupId, UnaryOperator<GroupSettings> change) {
+    GroupSettings current = store.group(groupId).orElseThrow().settings();
+    String named = change.apply(current.withDeadLetterQueue(null)).deadLetterQueue();
+    if (named != null) {
+      Protection protection = topics.find(address.topic()).orElseThrow().protection();
+      routes.set(
+          caller,
+          new Routes.Source(
+              ResourceKind.GROUP.resource(groupId), address, address.topic(), protection),
+          false,
+          named);
+    }
   }
 
   /** Requires that the locked topic may have another group. */
@@ -232,8 +254,10 @@ public class GroupAdministration {
   /** Pauses a group: it delivers nothing. Present leases can still be settled. */
   public GroupState pause(Caller caller, GroupAddress address) {
     requireManager(caller, address);
-    GroupProgress progress = lock(require(address)).progress();
-    if (progress.pause() == null) {
+    StoredGroup locked = lock(require(address));
+    GroupProgress progress = locked.progress();
+    // A move would end the pause of a dead letter.
+    if (progress.pause() == null || locked.group().settings().deadLetterQueue() != null) {
       store.save(List.of(progress.withPause(Pause.ADMINISTRATOR)));
     }
     record(caller, "group.pause", address);

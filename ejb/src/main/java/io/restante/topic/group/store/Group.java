@@ -51,7 +51,8 @@ public class Group {
           "retry_base_millis",
           "retry_max_millis",
           "retry_factor",
-          "retry_jitter");
+          "retry_jitter",
+          "dead_letter_queue");
 
   /** Each call of {@code Json} searches the class path for a provider, which takes too long. */
   private static final JsonReaderFactory JSON = Json.createReaderFactory(Map.of());
@@ -103,6 +104,9 @@ public class Group {
   @Column(name = "retry_jitter")
   private RetryJitter retryJitter;
 
+  @Column(name = "dead_letter_queue")
+  private String deadLetterQueue;
+
   protected Group() {}
 
   public Group(long topicId, String name, GroupSettings settings, Instant createdAt) {
@@ -129,6 +133,7 @@ public class Group {
     retryMaxMillis = row.number();
     retryFactor = row.real();
     retryJitter = RetryJitter.valueOf(row.text());
+    deadLetterQueue = row.text();
   }
 
   public long id() {
@@ -156,7 +161,8 @@ public class Group {
         maxDeadLetters,
         maxAttempts,
         maxLeaseSeconds,
-        new RetryPolicy(retryBaseMillis, retryMaxMillis, retryFactor, retryJitter));
+        new RetryPolicy(retryBaseMillis, retryMaxMillis, retryFactor, retryJitter),
+        deadLetterQueue);
   }
 
   public final void apply(GroupSettings settings) {
@@ -171,6 +177,7 @@ public class Group {
     retryMaxMillis = settings.retry().maxMillis();
     retryFactor = settings.retry().factor();
     retryJitter = settings.retry().jitter();
+    deadLetterQueue = settings.deadLetterQueue();
   }
 
   static String json(EventFilter filter) {

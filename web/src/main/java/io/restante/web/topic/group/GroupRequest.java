@@ -39,6 +39,7 @@ public record GroupRequest(
     Long retryMaxMillis,
     Double retryFactor,
     RetryJitter retryJitter,
+    String deadLetterQueue,
     @Schema(implementation = Object.class) RawJson start,
     Long expectedGeneration) {
 
@@ -70,7 +71,8 @@ public record GroupRequest(
         or(maxDeadLetters, present.maxDeadLetters()),
         or(maxAttempts, present.maxAttempts()),
         or(maxLeaseSeconds, present.maxLeaseSeconds()),
-        Defaults.retry(present.retry(), retryBaseMillis, retryMaxMillis, retryFactor, retryJitter));
+        Defaults.retry(present.retry(), retryBaseMillis, retryMaxMillis, retryFactor, retryJitter),
+        or(deadLetterQueue, present.deadLetterQueue()));
   }
 
   /** Returns the place that a field names, or null if it is absent. */

@@ -9,6 +9,7 @@ import io.restante.topic.Idle;
 import io.restante.topic.ParkedEvent;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /**
@@ -33,6 +34,7 @@ public record GroupView(
     long retryMaxMillis,
     double retryFactor,
     RetryJitter retryJitter,
+    String deadLetterQueue,
     boolean paused,
     boolean inconsistent,
     long generation,
@@ -61,6 +63,7 @@ public record GroupView(
         settings.retry().maxMillis(),
         settings.retry().factor(),
         settings.retry().jitter(),
+        Objects.requireNonNullElse(settings.deadLetterQueue(), ""),
         state.paused(),
         state.inconsistent(),
         state.generation(),

@@ -1,0 +1,38 @@
+package io.restante.test.operator;
+
+import static io.restante.test.jms.Application.patiently;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.restante.test.overview.Rounds;
+import io.restante.test.queue.RestQueue;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** An operator sees that messages expire and are not moved, and changes the settings. */
+class ExpiryPagesIT extends BrowserCase {
+  @Test
+  void expiredMessagesAndAMissingTargetAreShown() {
+    RestQueue queue = RestQueue.named(domain, "positions");
+    queue.put(Map.of("defaultTtlSeconds", 1)).expect(201);
+    open(queue.resource());
+    tab.begin(tab.head(), "Edit")
+        .fill("Queue for expired messages (empty: none)", "LATE")
+        .confirm("Save");
+    Rounds.begin();
+    queue.enqueueAll(List.of("1", "2", "3"));
+    patiently().until(() -> !queue.finding("NOT_MOVED").isEmpty());
+    Rounds.next();
+
+    open("")
+        .shows("3 messages have expired")
+        .shows("The queue does not exist")
+        .inspect("overview-expiry");
+    open(queue.resource()).shows("LATE").inspect("queue-expiry");
+    tab.begin(tab.head(), "Edit")
+        .fill("Queue for expired messages (empty: none)", "")
+        .confirm("Save");
+
+    assertThat(queue.get().text("expiryQueue")).isEmpty();
+  }
+}

@@ -1,0 +1,41 @@
+package io.restante.move;
+
+import io.restante.access.Capability;
+import io.restante.overview.OverviewFinding;
+import io.restante.overview.OverviewPart;
+import io.restante.overview.Survey;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.List;
+
+/** The findings of the routes whose dead letters stay in their source. */
+@ApplicationScoped
+class StayingDeadLetters implements OverviewPart {
+  private static final String GROUP = "CONCAT(r.name, '/groups/', g.name)";
+
+  @Override
+  public void addTo(Survey survey) {
+    Survey.Rows queues =
+        survey
+            .rows(
+                "queues", "dead_letter_route x JOIN queue r ON r.id = x.queue_id", "r.id", "r.name")
+            .granted(List.of(Capability.QUEUE_MANAGE, Capability.QUEUE_INSPECT), "r.name");
+    Survey.Rows groups =
+        survey
+            .rows(
+                "topics",
+                "dead_letter_route x JOIN topic_group g ON g.id = x.group_id JOIN topic r ON r.id = g.topic_id",
+                "g.id",
+                GROUP)
+            .granted(List.of(Capability.TOPIC_READ), "r.name")
+            .granted(List.of(Capability.GROUP_MANAGE), GROUP);
+    for (Survey.Rows rows : List.of(queues, groups)) {
+      rows.where("x.failing_since IS NOT NULL")
+          .first(
+              "x.failing_since, x.last_error, x.error_detail",
+              row ->
+                  new OverviewFinding(
+                      "NOT_MOVED", row.text(), null, row.instant(), row.text(), row.text()))
+          .forEach(survey::add);
+    }
+  }
+}

@@ -1,0 +1,2 @@
+/** Kinds layer. Finds the waiting messages that a message with a replace key replaces (ADR 65). */
+package io.restante.queue.replace;

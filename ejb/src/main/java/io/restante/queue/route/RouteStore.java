@@ -1,0 +1,101 @@
+package io.restante.queue.route;
+
+import io.restante.access.Caller;
+import io.restante.database.Row;
+import io.restante.database.Sql;
+import io.restante.resource.ResourceId;
+import io.restante.resource.ResourceKind;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.PersistenceContext;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * Table {@code dead_letter_route}. Rows are inserted and deleted under the lock of their source. A
+ * report locks only its row.
+ */
+@ApplicationScoped
+public class RouteStore {
+  private static final String ROUTES =
+      "SELECT x.id, x.queue_id, x.group_id, x.of_expired, x.target, x.runs_as, x.error_detail"
+          + " FROM dead_letter_route x";
+
+  /** The difference of the counters includes the messages that wait for room to be parked. */
+  private static final Sql WITH_WORK =
+      new Sql(
+          ROUTES
+              + """
+               FORCE INDEX (PRIMARY)
+              LEFT JOIN queue_counter c ON c.queue_id = x.queue_id
+              LEFT JOIN topic_progress p ON p.group_id = x.group_id
+              WHERE x.id > ? AND (x.failing_since IS NOT NULL OR p.dead_letters > 0
+                OR c.dead_letter_messages > 0 OR c.counted_stamp = c.stamp
+                  AND c.stored_messages > c.in_flight_messages + c.ready_messages + c.scheduled_messages)
+              ORDER BY x.id LIMIT ?
+              """);
+
+  private static final Sql REPORT =
+      Sql.numbered(
+          "UPDATE dead_letter_route SET last_error = ?2, error_detail = ?3,"
+              + " failing_since = IF(?2 IS NULL, NULL, COALESCE(failing_since, ?4))"
+              + " WHERE id = ?1 AND NOT error_detail <=> ?3");
+
+  @PersistenceContext private EntityManager entities;
+
+  /** Returns routes whose source has dead letters, or that have a problem, by ascending id. */
+  public List<Route> withWork(long after, int limit) {
+    return WITH_WORK.list(entities, RouteStore::read, after, limit);
+  }
+
+  public List<Route> of(ResourceId source) {
+    return new Sql(ROUTES + " WHERE x." + column(source) + " = ?")
+        .list(entities, RouteStore::read, source.id());
+  }
+
+  /** Stores why dead letters stay, or two nulls. Returns false if the row had this report. */
+  public boolean report(Route route, String code, String problem, Instant now) {
+    return REPORT.execute(entities, route.id(), code, problem, now) > 0;
+  }
+
+  boolean hasDeadLetters(ResourceId source) {
+    String from =
+        source.kind() == ResourceKind.QUEUE
+            ? "dead_letter_messages > 0 FROM queue_counter"
+            : "dead_letters > 0 FROM topic_progress";
+    return new Sql("SELECT %s WHERE %s = ?".formatted(from, column(source)))
+        .list(entities, Row::flag, source.id())
+        .contains(true);
+  }
+
+  void add(ResourceId source, boolean isOfExpired, String target, Caller runsAs) {
+    new Sql(
+            "INSERT INTO dead_letter_route (%s, of_expired, target, runs_as) VALUES (?, ?, ?, ?)"
+                .formatted(column(source)))
+        .execute(entities, source.id(), isOfExpired, target, runsAs.principalId());
+  }
+
+  void delete(Route route) {
+    new Sql("DELETE FROM dead_letter_route WHERE id = ?").execute(entities, route.id());
+  }
+
+  private static String column(ResourceId source) {
+    return source.kind() == ResourceKind.QUEUE ? "queue_id" : "group_id";
+  }
+
+  private static Route read(Row row) throws SQLException {
+    long id = row.number();
+    Long queueId = row.numberOrNull();
+    long groupId = row.number();
+    return new Route(
+        id,
+        queueId == null
+            ? ResourceKind.GROUP.resource(groupId)
+            : ResourceKind.QUEUE.resource(queueId),
+        row.flag(),
+        row.text(),
+        new Caller(row.text()),
+        row.text());
+  }
+}

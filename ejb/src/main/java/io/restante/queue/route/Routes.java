@@ -1,0 +1,145 @@
+package io.restante.queue.route;
+
+import io.restante.access.Caller;
+import io.restante.access.Capability;
+import io.restante.access.Protection;
+import io.restante.access.service.AccessControl;
+import io.restante.body.WideInput;
+import io.restante.error.ErrorCode;
+import io.restante.error.RestanteException;
+import io.restante.error.ValidationFailedException;
+import io.restante.identifier.Address;
+import io.restante.identifier.Identifiers;
+import io.restante.queue.QueueAddress;
+import io.restante.queue.store.QueueEntry;
+import io.restante.queue.store.QueueStore;
+import io.restante.resource.ResourceId;
+import io.restante.resource.ResourceKind;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Sets routes, and knows what their principals need. */
+@ApplicationScoped
+public class Routes {
+  @Inject private RouteStore store;
+  @Inject private QueueStore queues;
+  @Inject private AccessControl access;
+  @Inject private WideInput wide;
+
+  /**
+   * A queue or a group that has dead letters.
+   *
+   * @param content the queue, or the topic of the group
+   */
+  public record Source(
+      ResourceId resource, Address address, Address content, Protection protection) {}
+
+  /**
+   * Applies a setting of a locked source. A caller that repeats the current target becomes the
+   * principal of the route, if it has the grants.
+   *
+   * @param name the target as the request has it: null to keep the route, and empty to remove it
+   */
+  public void set(Caller caller, Source source, boolean isOfExpired, String name) {
+    if (name == null) {
+      return;
+    }
+    Optional<Route> current =
+        store.of(source.resource()).stream()
+            .filter(route -> route.isOfExpired() == isOfExpired)
+            .findAny();
+    if (name.isEmpty()) {
+      current.ifPresent(store::delete);
+      return;
+    }
+    QueueAddress target = new QueueAddress(source.address().domain(), name);
+    if (current.filter(route -> route.target().equals(name)).isEmpty()) {
+      requireUsable(caller, source, Route.setting(isOfExpired), target);
+    } else if (current.get().runsAs().equals(caller)
+        || missingGrant(caller, source, target).isPresent()) {
+      return;
+    }
+    current.ifPresent(store::delete);
+    store.add(source.resource(), isOfExpired, name, caller);
+  }
+
+  /**
+   * Requires that a route may move dead letters now. Returns its target. Audits nothing, because a
+   * task repeats it.
+   */
+  public QueueAddress requireOpen(Route route, Source source) {
+    QueueAddress target = new QueueAddress(source.address().domain(), route.target());
+    Need missing = missingGrant(route.runsAs(), source, target).orElse(null);
+    if (missing != null) {
+      throw new RestanteException(
+          ErrorCode.FORBIDDEN,
+          "The principal that has set it lacks %s on %s. Grant it, or repeat the setting as another principal."
+              .formatted(missing.capability().text(), missing.on().resource()));
+    }
+    QueueEntry found =
+        queues
+            .find(target)
+            .orElseThrow(
+                () ->
+                    new RestanteException(
+                        ErrorCode.NOT_FOUND, "The queue does not exist. Create it."));
+    requireProtection(source, found);
+    return target;
+  }
+
+  /** The target need not exist yet, so that definitions can be applied in any order. */
+  private void requireUsable(Caller caller, Source source, String setting, QueueAddress target) {
+    if (target.equals(source.address())) {
+      throw new ValidationFailedException(
+          setting, "must be another queue, and not this queue itself");
+    }
+    Identifiers.requireNewName(setting, target.queue());
+    wide.requireExpiryAndReplacement("deadLetterQueue and expiryQueue");
+    for (Need need : needs(source, target)) {
+      access.requireAlso(
+          caller, need.capability(), need.on(), setting + " moves messages in your name.");
+    }
+    // A consumer could have finished the later messages itself, but not the parked ones.
+    if (store.hasDeadLetters(source.resource())) {
+      access.requireAlso(
+          caller,
+          Capability.DEADLETTER_REDRIVE,
+          source.address(),
+          setting + " also moves the dead letters that exist.");
+    }
+    queues.find(target).ifPresent(found -> requireProtection(source, found));
+  }
+
+  private static void requireProtection(Source source, QueueEntry target) {
+    if (!target.protection().includes(source.protection())) {
+      throw new RestanteException(
+          ErrorCode.CONFLICT,
+          "%s does not protect all fields and headers that %s protects. Protect them there first."
+              .formatted(target.address().resource(), source.content().resource()));
+    }
+  }
+
+  private record Need(Capability capability, Address on) {}
+
+  private Optional<Need> missingGrant(Caller caller, Source source, QueueAddress target) {
+    return needs(source, target).stream()
+        .filter(need -> !access.allows(caller, need.capability(), need.on()))
+        .findFirst();
+  }
+
+  private static List<Need> needs(Source source, QueueAddress target) {
+    boolean isQueue = source.resource().kind() == ResourceKind.QUEUE;
+    List<Need> needs = new ArrayList<>();
+    needs.add(
+        new Need(isQueue ? Capability.QUEUE_CONSUME : Capability.GROUP_CONSUME, source.address()));
+    needs.add(new Need(Capability.QUEUE_ENQUEUE, target));
+    if (!source.protection().isEmpty()) {
+      needs.add(new Need(Capability.PROTECTED_READ, source.content()));
+      needs.add(new Need(Capability.PROTECTED_WRITE, target));
+    }
+    return needs;
+  }
+}
