@@ -10,8 +10,11 @@ import jakarta.json.stream.JsonGenerator;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 import jakarta.ws.rs.DELETE;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 
 /**
@@ -57,10 +60,9 @@ public class ReplaceableStore {
             ON m.queue_id = w.queue_id AND m.sequence = w.sequence
           """);
 
-  private static final Sql DELETE =
-      new Sql(
-          """
-          DELETE w FROM JSON_TABLE(?, '$[*]' COLUMNS (
+  private static final String ROWS =
+      """
+          JSON_TABLE(?, '$[*]' COLUMNS (
             queue_id BIGINT PATH '$[0]',
             replace_key VARCHAR(128) CHARACTER SET ascii COLLATE ascii_nopad_bin PATH '$[1]',
             sender VARCHAR(36) CHARACTER SET ascii COLLATE ascii_nopad_bin PATH '$[2]',
@@ -68,8 +70,12 @@ public class ReplaceableStore {
             sequence BIGINT PATH '$[4]')) k
           STRAIGHT_JOIN queue_replaceable w FORCE INDEX (PRIMARY)
             ON w.queue_id = k.queue_id AND w.replace_key = k.replace_key AND w.sender = k.sender
-              AND w.ordering_key = k.ordering_key AND w.sequence = k.sequence
-          """);
+              AND w.ordering_key = k.ordering_key
+          """;
+
+  private static final Sql DELETE =
+      new Sql("DELETE w FROM " + ROWS + "WHERE w.sequence = k.sequence");
+  private static final Sql PASS_ON = new Sql("UPDATE " + ROWS + "SET w.sequence = k.sequence");
 
   private static final BulkInsert<QueueMessage> INSERT =
       new BulkInsert<>(
@@ -95,11 +101,27 @@ public class ReplaceableStore {
                 json.writeStartArray().write(key.queueId()).write(key.key()).writeEnd()));
   }
 
+  /** A message takes over the row of the one that it replaces, which saves a statement. */
   void write(List<QueueMessage> gone, List<QueueMessage> waiting) {
-    if (!gone.isEmpty()) {
-      DELETE.execute(entities, JsonList.of(gone, ReplaceableStore::writeRow));
+    Map<List<?>, QueueMessage> free = new LinkedHashMap<>();
+    gone.forEach(message -> free.put(primaryKey(message), message));
+    List<QueueMessage> passed = new ArrayList<>();
+    List<QueueMessage> inserted = new ArrayList<>();
+    waiting.forEach(
+        message -> (free.remove(primaryKey(message)) == null ? inserted : passed).add(message));
+    run(DELETE, free.values());
+    run(PASS_ON, passed);
+    INSERT.run(entities, inserted);
+  }
+
+  private void run(Sql change, Collection<QueueMessage> messages) {
+    if (!messages.isEmpty()) {
+      change.execute(entities, JsonList.of(messages, ReplaceableStore::writeRow));
     }
-    INSERT.run(entities, waiting);
+  }
+
+  private static List<?> primaryKey(QueueMessage message) {
+    return List.of(ReplaceKey.of(message), message.replacement().sender(), orderingKey(message));
   }
 
   /** Writes all rows of a locked queue again. */
