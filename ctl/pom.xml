@@ -14,6 +14,7 @@
 
   <properties>
     <version.picocli>4.7.7</version.picocli>
+    <version.asm>9.9.1</version.asm>
     <version.snakeyaml-engine>2.10</version.snakeyaml-engine>
   </properties>
 
@@ -33,6 +34,11 @@
           <artifactId>jakarta.ejb-api</artifactId>
         </exclusion>
       </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.ow2.asm</groupId>
+      <artifactId>asm</artifactId>
+      <version>${version.asm}</version>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>

@@ -2,6 +2,7 @@ package io.restante.body;
 
 import io.restante.content.AmqpForm;
 import io.restante.error.ValidationFailedException;
+import io.restante.identifier.JmsNames;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.time.Instant;

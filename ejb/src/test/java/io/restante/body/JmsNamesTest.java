@@ -3,6 +3,7 @@ package io.restante.body;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.identifier.Identifiers;
+import io.restante.identifier.JmsNames;
 import org.junit.jupiter.api.Test;
 
 /** The results are stored, so these values must never change. */

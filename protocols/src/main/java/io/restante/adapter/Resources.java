@@ -2,10 +2,10 @@ package io.restante.adapter;
 
 import io.restante.access.Caller;
 import io.restante.access.Capability;
-import io.restante.body.JmsNames;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.identifier.Address;
+import io.restante.identifier.JmsNames;
 import io.restante.protocol.resource.Addresses;
 import io.restante.protocol.resource.MissingResources;
 import io.restante.protocol.resource.TemporaryResources;

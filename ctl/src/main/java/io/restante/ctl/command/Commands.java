@@ -1,5 +1,6 @@
 package io.restante.ctl.command;
 
+import io.restante.ctl.artemis.FromArtemisCommand;
 import io.restante.ctl.operation.AuditCommand;
 import io.restante.ctl.operation.CommitCommand;
 import io.restante.ctl.operation.DeadLettersCommand;
@@ -73,6 +74,7 @@ public final class Commands {
           RestoredCommand.class,
           FeatureCommand.class,
           CommitCommand.class,
+          FromArtemisCommand.class,
           DecisionTableCommand.class,
           PreflightCommand.class,
           ContextCommand.class,

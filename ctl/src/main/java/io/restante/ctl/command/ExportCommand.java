@@ -10,13 +10,10 @@ import io.restante.ctl.terminal.Failure;
 import io.restante.ctl.terminal.Json;
 import io.restante.ctl.terminal.Terminal;
 import io.restante.ctl.yaml.YamlWriter;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -77,7 +74,7 @@ final class ExportCommand implements Action {
     if (file == null) {
       lines.forEach(terminal::print);
     } else {
-      write(file, lines);
+      terminal.writeFile(output, lines);
     }
     if (lines.stream().mapToLong(line -> line.length() + 1L).sum()
         > DefinitionReader.LARGEST_FILE) {
@@ -105,24 +102,6 @@ final class ExportCommand implements Action {
                   .formatted(domain),
               "You lack: " + String.join(", ", missing) + ".",
               "To export only what you see, add --visible."));
-    }
-  }
-
-  /** The file gets its name when it is complete, because a part of it would prune the rest. */
-  private void write(Path file, List<String> lines) {
-    Path draft = file.resolveSibling("." + UUID.randomUUID() + ".new");
-    try {
-      try {
-        Files.write(draft, lines);
-        Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
-      } finally {
-        Files.deleteIfExists(draft);
-      }
-    } catch (IOException e) {
-      throw new Failure(
-          ExitCode.OUTPUT,
-          output
-              + " cannot be written. Check that its directory exists, has room and is writable.");
     }
   }
 }

@@ -3,7 +3,7 @@ package io.restante.ctl.terminal;
 /** How a command ends. Scripts depend on the numbers. */
 public enum ExitCode {
   OK(0, "Success."),
-  FOUND(1, "diff has found differences, or status, check or preflight a problem."),
+  FOUND(1, "diff has found differences, or status, check, preflight or from-artemis a problem."),
   INVALID(2, "The command line or a file is wrong. Nothing was changed."),
   UNREACHABLE(3, "The server cannot be reached, or cannot serve requests now."),
   REFUSED(4, "The server has refused the request."),

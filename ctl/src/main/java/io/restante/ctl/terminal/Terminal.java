@@ -5,10 +5,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -73,6 +77,28 @@ public final class Terminal {
       write(out, line);
     } catch (IOException e) {
       throw new Failure(ExitCode.OUTPUT, "The output cannot be written: " + e.getMessage() + ".");
+    }
+  }
+
+  /**
+   * Writes a file. It gets its name when it is complete, because a part of some definitions would
+   * prune the rest.
+   */
+  public void writeFile(String name, List<String> lines) {
+    Path file = path(name);
+    Path draft = file.resolveSibling("." + UUID.randomUUID() + ".new");
+    try {
+      try {
+        Files.write(draft, lines);
+        Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+      } finally {
+        Files.deleteIfExists(draft);
+      }
+    } catch (IOException e) {
+      throw new Failure(
+          ExitCode.OUTPUT,
+          name
+              + " cannot be written. Check that its directory exists, has room and is writable.");
     }
   }
 

@@ -1,7 +1,7 @@
 package io.restante.topic.group.administration;
 
-import io.restante.body.JmsNames;
 import io.restante.identifier.Identifiers;
+import io.restante.identifier.JmsNames;
 import io.restante.keys.Sha256;
 import io.restante.resource.Temporary;
 import io.restante.topic.GroupAddress;

@@ -1,8 +1,8 @@
-package io.restante.body;
+package io.restante.identifier;
 
-import io.restante.identifier.Identifiers;
-import io.restante.identifier.Ids;
-import io.restante.keys.Sha256;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.regex.Pattern;
 
@@ -20,12 +20,12 @@ public final class JmsNames {
 
   /** Returns a message id or a key. A valid one stays as it is. */
   public static String id(String text) {
-    return Ids.isValid(text) ? text : hashed(text, Sha256.of(text), Identifiers.MAX_LENGTH);
+    return Ids.isValid(text) ? text : hashed(text, sha256(text), Identifiers.MAX_LENGTH);
   }
 
   /** Returns the name of a queue or a topic. A valid one stays as it is. */
   public static String name(String text) {
-    return Identifiers.isValid(text) ? text : hashed(text, Sha256.of(text), Identifiers.MAX_LENGTH);
+    return Identifiers.isValid(text) ? text : hashed(text, sha256(text), Identifiers.MAX_LENGTH);
   }
 
   /** Returns a name of at most {@code longest} characters, which the hash makes unique. */
@@ -33,5 +33,13 @@ public final class JmsNames {
     String readable = UNREADABLE.matcher(text).replaceAll("_");
     String end = "~" + HexFormat.of().formatHex(hash, 0, HASH_BYTES);
     return readable.substring(0, Math.min(readable.length(), longest - end.length())) + end;
+  }
+
+  private static byte[] sha256(String text) {
+    try {
+      return MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("Every JDK has SHA-256.", e);
+    }
   }
 }

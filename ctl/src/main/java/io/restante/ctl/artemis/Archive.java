@@ -1,0 +1,119 @@
+package io.restante.ctl.artemis;
+
+import io.restante.ctl.terminal.Failure;
+import io.restante.ctl.terminal.Input;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+import java.util.zip.ZipInputStream;
+
+/**
+ * Reads the classes and descriptors of an archive and of those in it, one after another. It writes
+ * no file.
+ */
+final class Archive {
+  private static final int DEEPEST = 4;
+  private static final int MOST_ENTRIES = 500_000;
+  private static final long MOST_BYTES = 2L << 30;
+  private static final Pattern NESTED = Pattern.compile("(?is).*[.][ejwrs]ar");
+  private static final Pattern WANTED = Pattern.compile("(?is).*[.](class|xml|properties)");
+
+  private final String name;
+  private final Consumer<Input> reader;
+  private int entries;
+  private long bytes;
+
+  private Archive(String name, Consumer<Input> reader) {
+    this.name = name;
+    this.reader = reader;
+  }
+
+  static void read(String name, Path path, Consumer<Input> reader) {
+    try {
+      new Archive(name, reader).read(path);
+    } catch (NoSuchFileException missing) {
+      throw Failure.invalid("The file " + name + " does not exist.");
+    } catch (IOException | UncheckedIOException | IllegalArgumentException broken) {
+      throw Failure.invalid(
+          "%s cannot be read as an archive: %s.".formatted(name, broken.getMessage()));
+    }
+  }
+
+  private void read(Path path) throws IOException {
+    if (Files.isDirectory(path) || WANTED.matcher(name).matches()) {
+      readFiles(path.toRealPath());
+      return;
+    }
+    // Each name of an entry is valid in this encoding. Those that are marked as UTF-8 are read so.
+    try (ZipFile zip = new ZipFile(path.toFile(), StandardCharsets.ISO_8859_1)) {
+      for (ZipEntry entry : zip.stream().limit(MOST_ENTRIES + 1L).toList()) {
+        try (InputStream content = zip.getInputStream(entry)) {
+          readEntry(name + "!/" + entry.getName(), content, 1);
+        }
+      }
+    }
+  }
+
+  private void readFiles(Path root) throws IOException {
+    try (Stream<Path> all = Files.walk(root)) {
+      for (Path file :
+          all.filter(Files::isRegularFile).limit(MOST_ENTRIES + 1L).sorted().toList()) {
+        try (InputStream content = Files.newInputStream(file)) {
+          readEntry(Path.of(name).resolve(root.relativize(file)).toString(), content, 1);
+        }
+      }
+    }
+  }
+
+  private void readEntry(String entry, InputStream content, int depth) throws IOException {
+    if (++entries > MOST_ENTRIES || depth > DEEPEST) {
+      throw Failure.invalid(name + " has more than 500,000 entries, or 4 levels of archives.");
+    }
+    InputStream counted = new Counted(content);
+    if (NESTED.matcher(entry).matches()) {
+      try (ZipInputStream zip = new ZipInputStream(counted, StandardCharsets.ISO_8859_1)) {
+        for (ZipEntry next = zip.getNextEntry(); next != null; next = zip.getNextEntry()) {
+          readEntry(entry + "!/" + next.getName(), zip, depth + 1);
+        }
+      }
+    } else if (WANTED.matcher(entry).matches()) {
+      // Of a larger file, which is data, only the beginning is searched.
+      reader.accept(new Input(entry.replace('\\', '/'), counted.readNBytes(Element.LARGEST_FILE)));
+    }
+    if (depth > 1) {
+      // The stream of its archive would unpack the rest without counting it.
+      counted.transferTo(OutputStream.nullOutputStream());
+    }
+  }
+
+  /** Counts unpacked bytes, and leaves the outer archive open. */
+  private final class Counted extends FilterInputStream {
+    Counted(InputStream content) {
+      super(content);
+    }
+
+    @Override
+    public int read(byte[] buffer, int offset, int length) throws IOException {
+      int read = super.read(buffer, offset, length);
+      bytes += Math.max(0, read);
+      if (bytes > MOST_BYTES) {
+        throw Failure.invalid(name + " unpacks to more than the limit of 2 GiB.");
+      }
+      return read;
+    }
+
+    @Override
+    public void close() {}
+  }
+}

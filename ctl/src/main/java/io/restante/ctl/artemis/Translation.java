@@ -1,0 +1,194 @@
+package io.restante.ctl.artemis;
+
+import io.restante.ctl.artemis.AddressSettings.Value;
+import io.restante.queue.QueuePolicy;
+import io.restante.queue.RetryPolicy;
+import io.restante.topic.WhenFull;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The address settings of one destination, as the fields of a definition.
+ *
+ * @param queues the addresses of all queues
+ */
+record Translation(
+    String address, AddressSettings.OfAddress settings, Set<String> queues, Report report) {
+  /** These have the values that the adapter gives to the resources which it creates. */
+  private static final long IN_FLIGHT = 20_000;
+
+  private static final long RETAIN_SECONDS = 600;
+  private static final long USUAL_ATTEMPTS = 10;
+
+  /** The quotas of a destination that Artemis would page. */
+  private static final long PAGED_MESSAGES = 10_000_000;
+
+  private static final long PAGED_BYTES = 100L << 30;
+  private static final long MOST_ATTEMPTS = 1_000;
+
+  /**
+   * @param isTarget whether the queue gets dead or expired messages
+   */
+  Map<String, Object> queue(boolean isTarget) {
+    Map<String, Object> fields = delivery();
+    fields.put("maxInFlightMessages", IN_FLIGHT);
+    fields.putAll(quotas("maxStoredMessages", "maxStoredBytes"));
+    // A copy is never moved again, so it would stay parked here after its expiry.
+    if (!isTarget) {
+      target("expiry-address").ifPresent(name -> fields.put("expiryQueue", name));
+    }
+    // A delay for all addresses must not delete what has been kept.
+    expiryDelay()
+        .filter(delay -> !isTarget || delay.setting().match().equals(address))
+        .ifPresent(delay -> fields.put("defaultTtlSeconds", seconds(delay)));
+    lastValue().ifPresent(on -> fields.put("lastValue", true));
+    return fields;
+  }
+
+  Map<String, Object> topic() {
+    Map<String, Object> fields = quotas("maxEvents", "maxBytes");
+    fields.put("whenFull", WhenFull.DROP_FINISHED.name());
+    fields.put("retainSeconds", RETAIN_SECONDS);
+    expiryDelay()
+        .ifPresent(
+            value ->
+                report.problem(
+                    value.where(),
+                    "expiry-delay of " + address,
+                    "A topic has no default time to live. Let its senders set one."));
+    lastValue()
+        .ifPresent(
+            value ->
+                report.problem(
+                    value.where(),
+                    "last-value-queue of " + address,
+                    "A subscription gets each event. For last values, send to a queue."));
+    return fields;
+  }
+
+  Map<String, Object> group() {
+    Map<String, Object> fields = delivery();
+    fields.put("maxWindow", IN_FLIGHT);
+    fields.put("start", "END");
+    return fields;
+  }
+
+  /**
+   * Returns true if a subscription that the adapter creates would have other attempts or delays.
+   */
+  boolean hasOwnRetries() {
+    Map<String, Object> fields = delivery();
+    return !fields.get("maxAttempts").equals(USUAL_ATTEMPTS)
+        || !fields.get("retryBaseMillis").equals(0L);
+  }
+
+  private Map<String, Object> delivery() {
+    Map<String, Object> fields = new LinkedHashMap<>();
+    fields.put(
+        "maxAttempts",
+        settings.get("max-delivery-attempts").map(this::attempts).orElse(USUAL_ATTEMPTS));
+    fields.put("retryBaseMillis", 0L);
+    positive("redelivery-delay")
+        .ifPresent(
+            delay -> {
+              long longest =
+                  positive("max-redelivery-delay")
+                      .map(this::millis)
+                      .orElseGet(() -> usualLongest(delay));
+              fields.put("retryBaseMillis", Math.min(millis(delay), longest));
+              fields.put("retryMaxMillis", longest);
+              fields.put(
+                  "retryFactor",
+                  settings.get("redelivery-multiplier").map(Value::factor).orElse(1.0));
+            });
+    target("dead-letter-address").ifPresent(name -> fields.put("deadLetterQueue", name));
+    return fields;
+  }
+
+  private long attempts(Value value) {
+    if (value.number() >= 1 && value.number() <= MOST_ATTEMPTS) {
+      return value.number();
+    }
+    report.problem(
+        value.where(),
+        value.subject(),
+        "A message has at most 1,000 attempts, and is then a dead letter. Use a longer delay, or redrive it.");
+    return MOST_ATTEMPTS;
+  }
+
+  private long usualLongest(Value delay) {
+    report.note(
+        delay.where(),
+        "redelivery-delay without max-redelivery-delay",
+        "The longest delay is ten times the first, the default of Artemis. Newer versions of WildFly take 0 instead, so your messages may not have waited so far.");
+    return Math.min(10 * millis(delay), RetryPolicy.LONGEST_MILLIS);
+  }
+
+  private long millis(Value value) {
+    if (value.number() > RetryPolicy.LONGEST_MILLIS) {
+      report.problem(
+          value.where(), value.subject(), "The definitions have the longest time, 366 days.");
+    }
+    return Math.min(value.number(), RetryPolicy.LONGEST_MILLIS);
+  }
+
+  private long seconds(Value value) {
+    long seconds = Math.max(1, (millis(value) + 999) / 1_000);
+    if (seconds * 1_000 != millis(value)) {
+      report.note(value.where(), value.subject(), "It is rounded up to whole seconds.");
+    }
+    return seconds;
+  }
+
+  private Map<String, Object> quotas(String messages, String bytes) {
+    Optional<Value> policy =
+        settings
+            .get("address-full-policy")
+            .filter(value -> !value.oneOf("PAGE", "FAIL", "BLOCK", "DROP").equals("PAGE"));
+    Optional<Long> limit = policy.flatMap(any -> positive("max-size-bytes")).map(Value::number);
+    policy
+        .filter(value -> limit.isPresent() && !value.text().equalsIgnoreCase("FAIL"))
+        .ifPresent(
+            value ->
+                report.problem(
+                    value.where(),
+                    value.subject(),
+                    "A full destination refuses the send, as with FAIL. A bean that sends to it waits. Let other senders handle the error."));
+    Map<String, Object> fields = new LinkedHashMap<>();
+    fields.put(messages, PAGED_MESSAGES);
+    fields.put(bytes, limit.orElse(PAGED_BYTES));
+    fields.put(
+        "payloadLimitBytes", Math.min(QueuePolicy.LARGEST_PAYLOAD, limit.orElse(PAGED_BYTES)));
+    return fields;
+  }
+
+  private Optional<String> target(String setting) {
+    Optional<Value> named =
+        settings
+            .get(setting)
+            .filter(value -> !value.text().isEmpty() && !value.text().equals(address));
+    named
+        .filter(value -> !queues.contains(value.text()))
+        .ifPresent(
+            value ->
+                report.problem(
+                    value.where(),
+                    value.subject(),
+                    "No JMS queue has this address, which would be jms.queue.NAME. Without a target, dead letters stay in their queue, and expired messages are deleted."));
+    return named.map(Value::text).filter(queues::contains).map(Destinations::nameOf);
+  }
+
+  private Optional<Value> expiryDelay() {
+    return settings.get("expiry-delay").filter(value -> value.number() >= 0);
+  }
+
+  private Optional<Value> lastValue() {
+    return settings.get("last-value-queue").filter(Value::flag);
+  }
+
+  private Optional<Value> positive(String name) {
+    return settings.get(name).filter(value -> value.number() > 0);
+  }
+}

@@ -1,0 +1,212 @@
+package io.restante.ctl.artemis;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.restante.client.json.JsonObject;
+import io.restante.ctl.Restantectl;
+import io.restante.ctl.terminal.Terminal;
+import io.restante.identifier.JmsNames;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The check before a move, as far as it needs no server. */
+class FromArtemisTest {
+  private static final String QUEUE = "<jms-queue name='shop.orders' entries='java:/orders'/>";
+
+  private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
+  @TempDir Path directory;
+
+  @ParameterizedTest
+  @CsvSource({
+    "jms.queue.shop.orders, jms.queue.shop.*",
+    "jms.queue.shop.*, jms.queue.*.orders",
+    "jms.*.*.*, jms.queue.shop.#",
+    "jms.queue.shop.orders.#, jms.#.orders",
+    "jms.#, #"
+  })
+  void mostSpecificSettingWinsAndInheritsTheRest(String specific, String general)
+      throws IOException {
+    JsonObject queue =
+        queue(
+            setting(general, "max-delivery-attempts='2' redelivery-delay='50'")
+                + setting(specific, "max-delivery-attempts='3'")
+                + setting("jms.queue.*", "last-value-queue='true'"));
+
+    assertThat(
+            List.of(
+                queue.number("maxAttempts"),
+                queue.number("retryBaseMillis"),
+                queue.number("retryMaxMillis")))
+        .containsExactly(3L, 50L, 500L);
+    assertThat(queue.has("lastValue")).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "${missing:4}|4",
+        "${missing,given:4}|5",
+        "${missing:${env.SHOP_TRIES}}|6",
+        "${shop.tries}|6",
+        "${given:${missing}}|5",
+        "${in.file}|7",
+        "${gi${missing:ven}}|5",
+        "${circle}|10"
+      })
+  void expressionIsResolved(String expression, long attempts) throws IOException {
+    assertThat(
+            queue(setting("#", "max-delivery-attempts='" + expression + "'")).number("maxAttempts"))
+        .isEqualTo(attempts);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      value = {
+        "<divert name='copy'/>|1|PROBLEM divert copy",
+        "<bridge name='far'/>|1|forward",
+        "<jms-topic name='news.#'/>|1|wildcard news.#",
+        "<jms-queue name='a' selector='x=1'/>|1|selector of jms-queue a",
+        "<address-setting name='#' max-delivery-attempts='-1'/>|1|1,000 attempts",
+        "<address-setting name='#' expiry-address='gone'/>|1|No JMS queue",
+        "<address-setting name='#' expiry-delay='${x}'/>|1|has no value",
+        "<address-setting name='#' address-full-policy='DROP' max-size-bytes='9'/>|1|refuses the send",
+        "<address-setting name='orders'/>|0|matches no destination",
+        "<connection-factory entries='java:/Mine'/>|1|java:/Mine",
+        "<address-setting name='#' redelivery-delay='5s'/>|2|must be a whole number",
+        "<jms-queue/>|2|has no name",
+        "<open>|2|server.xml:4: This is no well-formed XML"
+      })
+  void partWithoutACounterpartOrWithAnErrorIsNamed(String part, int exitCode, String text)
+      throws IOException {
+    assertThat(check(configuration(QUEUE + part).getBytes(UTF_8))).isEqualTo(exitCode);
+    assertThat(printed.toString(UTF_8)).contains(text).doesNotContain("secret");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-8", "UTF-16", "x-UTF-16LE-BOM", "windows-1252"})
+  void fileIsReadAsWindowsSavesIt(String encoding) throws IOException {
+    String text =
+        (encoding.equals("UTF-8") ? "\uFEFF" : "")
+            + configuration("<jms-queue name='Aufträge'/>").replace("\n", "\r\n");
+
+    assertThat(check(text.getBytes(encoding), "-o", "out.yaml")).isZero();
+
+    assertThat(directory.resolve("out.yaml")).content().contains(JmsNames.name("Aufträge"));
+    assertThat(printed.toString(UTF_8)).contains("decision-table postgresql");
+    assertThat(check(text.getBytes(encoding), "-o", "out.yaml")).isEqualTo(2);
+  }
+
+  @Test
+  void fileThatIsForeignOrBeyondALimitIsRefused() throws IOException {
+    Path other = Files.writeString(directory.resolve("other.txt"), "secret");
+    Map<String, String> refusals =
+        Map.of(
+            "",
+            "well-formed",
+            "<domain/>",
+            "no standalone",
+            "<a>".repeat(101),
+            "100 levels",
+            " ".repeat(17 << 20),
+            "16 MiB",
+            "<!DOCTYPE server [<!ENTITY e SYSTEM '" + other.toUri() + "'>]><server>&e;</server>",
+            "entit");
+
+    for (Map.Entry<String, String> refusal : refusals.entrySet()) {
+      assertThat(check(refusal.getKey().getBytes(UTF_8))).isEqualTo(2);
+      assertThat(printed.toString(UTF_8)).contains(refusal.getValue()).doesNotContain("secret");
+    }
+  }
+
+  @Test
+  void archivesInArchivesAreSearchedUpToALimit() throws IOException {
+    byte[] server = configuration("").getBytes(UTF_8);
+    byte[] war =
+        zip(
+            "lib.jar",
+            zip(
+                "spring.xml",
+                "java:/ConnectionFactory org.apache.activemq.artemis.api".getBytes(UTF_8)));
+    Files.write(directory.resolve("shop.ear"), zip("shop.war", war));
+    Files.write(directory.resolve("deep.ear"), zip("a.jar", zip("b.jar", zip("c.jar", war))));
+    Files.write(directory.resolve("cut.war"), Arrays.copyOf(war, 50));
+
+    assertThat(check(server, "shop.ear")).isOne();
+    assertThat(printed.toString(UTF_8))
+        .contains(
+            "shop.ear!/shop.war!/lib.jar!/spring.xml",
+            "a use of java:/ConnectionFactory",
+            "classes of Artemis");
+    for (String broken : List.of("deep.ear", "cut.war", "missing.war")) {
+      assertThat(check(server, broken)).isEqualTo(2);
+      assertThat(printed.toString(UTF_8)).contains(broken);
+    }
+  }
+
+  private JsonObject queue(String settings) throws IOException {
+    check(configuration(QUEUE + settings).getBytes(UTF_8), "--json", "-Dgiven=5");
+    return JsonObject.parse(printed.toString(UTF_8))
+        .object("definitions")
+        .object("domains")
+        .object("main")
+        .object("queues")
+        .object("shop.orders");
+  }
+
+  private int check(byte[] configuration, String... more) throws IOException {
+    Files.write(directory.resolve("server.xml"), configuration);
+    printed.reset();
+    Terminal terminal =
+        new Terminal(
+            InputStream.nullInputStream(), printed, printed, Map.of("SHOP_TRIES", "6"), directory);
+    return Restantectl.run(
+        terminal,
+        Stream.concat(Stream.of("from-artemis", "server.xml"), Stream.of(more))
+            .toArray(String[]::new));
+  }
+
+  private static String setting(String match, String values) {
+    return "<address-setting name='%s' %s/>".formatted(match, values);
+  }
+
+  /** The namespaces are those of WildFly 26. */
+  private static String configuration(String messaging) {
+    return """
+        <?xml version="1.0" encoding="UTF-8"?>
+        <server xmlns="urn:jboss:domain:19.0"><system-properties><property name="in.file" value="7"/>
+        <property name="circle" value="${circle}"/></system-properties><profile>
+        <subsystem xmlns="urn:jboss:domain:messaging-activemq:13.1"><server name="default">%s</server></subsystem>
+        <subsystem xmlns="urn:jboss:domain:datasources:7.0"><datasources><datasource jndi-name="java:/ShopDS">
+        <connection-url>jdbc:postgresql://db2/shop?password=secret</connection-url>
+        </datasource></datasources></subsystem></profile></server>
+        """
+        .formatted(messaging);
+  }
+
+  private static byte[] zip(String name, byte[] content) throws IOException {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
+      zip.putNextEntry(new ZipEntry(name));
+      zip.write(content);
+    }
+    return bytes.toByteArray();
+  }
+}
