@@ -22,6 +22,7 @@ final class Parser {
   private final Deque<Token> tokens;
   private final Set<String> identifiers = new HashSet<>();
   private int depth;
+  private boolean comparesUnlikeTypes;
 
   Parser(String selector) {
     this.tokens = new ArrayDeque<>(Token.all(selector));
@@ -37,6 +38,11 @@ final class Parser {
 
   Set<String> identifiers() {
     return Set.copyOf(identifiers);
+  }
+
+  /** Returns true if a condition is compared with a number or a text, as in {@code TRUE = 0}. */
+  boolean comparesUnlikeTypes() {
+    return comparesUnlikeTypes;
   }
 
   private Term or() {
@@ -67,7 +73,7 @@ final class Parser {
     if (COMPARISONS.stream().anyMatch(next()::is)) {
       String operator = tokens.remove().text();
       return operator.equals("=") || operator.equals("<>")
-          ? left.compared(operator, sum())
+          ? equality(left, operator, sum())
           : require(Term.Type.NUMBER, left, first).compared(operator, number());
     }
     if (takes("IS")) {
@@ -93,6 +99,15 @@ final class Parser {
       throw next().malformed("BETWEEN, IN or LIKE is expected");
     }
     return left;
+  }
+
+  private Term equality(Term left, String operator, Term right) {
+    List<Term.Type> types = List.of(left.type(), right.type());
+    comparesUnlikeTypes |=
+        left.type() != right.type()
+            && types.contains(Term.Type.CONDITION)
+            && !types.contains(Term.Type.ANY);
+    return left.compared(operator, right);
   }
 
   private Term between(Term value, boolean isNegated) {

@@ -35,6 +35,18 @@ public final class Selector {
    * @throws ValidationFailedException if it is malformed, too long or too deep
    */
   public static Optional<Selector> parse(String text) {
+    return parse(text, false);
+  }
+
+  /**
+   * Also refuses {@code TRUE = 0}, as JMS providers do. REST has accepted it, and groups may have
+   * it.
+   */
+  public static Optional<Selector> parseForJms(String text) {
+    return parse(text, true);
+  }
+
+  private static Optional<Selector> parse(String text, boolean isForJms) {
     if (text == null || text.isBlank()) {
       return Optional.empty();
     }
@@ -44,7 +56,12 @@ public final class Selector {
     }
     UnicodeText.require(FIELD, stripped);
     Parser parser = new Parser(stripped);
-    return Optional.of(new Selector(stripped, parser.selector(), parser.identifiers()));
+    Term condition = parser.selector();
+    if (isForJms && parser.comparesUnlikeTypes()) {
+      throw new ValidationFailedException(
+          FIELD, "must not compare a condition with a number or a text");
+    }
+    return Optional.of(new Selector(stripped, condition, parser.identifiers()));
   }
 
   /** Returns the selector without the white space around it. */

@@ -5,6 +5,7 @@ import io.restante.access.service.AccessControl;
 import io.restante.body.LargeMessages;
 import io.restante.decision.CommitFindings;
 import io.restante.node.LeaseHolders;
+import io.restante.protocol.resource.Addresses;
 import io.restante.protocol.resource.DeadLetterDefaults;
 import io.restante.protocol.resource.TemporaryResources;
 import io.restante.time.Ticker;
@@ -12,6 +13,7 @@ import jakarta.annotation.Resource;
 import jakarta.enterprise.concurrent.ManagedThreadFactory;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.time.Clock;
 import java.util.List;
 
 /** The engine of this node, if the server has the module of the adapter. */
@@ -19,6 +21,7 @@ import java.util.List;
 public class AdapterNode {
 
   @Inject private DeadLetterDefaults defaults;
+  @Inject private Clock clock;
   @Inject private AccessControl access;
   @Inject private Applications applications;
   @Inject private Sends sends;
@@ -75,7 +78,17 @@ public class AdapterNode {
   /** Returns the active beans, by application and name. */
   public List<BeanReport> beans(Caller caller) {
     access.requireAdministrator(caller, "bean.list");
-    return running == null ? List.of() : running.beans();
+    return running == null ? List.of() : running.beans().stream().map(this::explained).toList();
+  }
+
+  /** A bean on a queue for dead letters would look healthy although nothing is moved there. */
+  private BeanReport explained(BeanReport bean) {
+    return bean.lastError() != null || bean.source() == null
+        ? bean
+        : defaults
+            .whyUnfed(Addresses.parse(bean.source(), false))
+            .map(why -> bean.withError(why, clock.instant()))
+            .orElse(bean);
   }
 
   private static boolean hasModule() {

@@ -19,4 +19,9 @@ public record BeanReport(
     String lastError,
     Instant lastErrorAt,
     int stuckDeliveries,
-    String lastCommit) {}
+    String lastCommit) {
+  BeanReport withError(String text, Instant time) {
+    return new BeanReport(
+        application, bean, source, slots, slotsInUse, text, time, stuckDeliveries, lastCommit);
+  }
+}

@@ -127,7 +127,12 @@ final class LocalEngine implements Engine, AdapterNode.Running {
 
   @Override
   public void requireSelector(String selector) {
-    var unused = Refusals.translated(() -> Selector.parse(selector));
+    var unused = Refusals.translated(() -> Selector.parseForJms(selector));
+  }
+
+  @Override
+  public void requireUser(String user) {
+    run(user, caller -> {});
   }
 
   @Override
@@ -222,7 +227,7 @@ final class LocalEngine implements Engine, AdapterNode.Running {
     FeedRequest wanted =
         new FeedRequest(
             addressOf(request.place()),
-            Selector.parse(request.selector()).orElse(null),
+            Selector.parseForJms(request.selector()).orElse(null),
             request.browses(),
             false);
     if (!(wanted.source() instanceof TopicAddress topic) || request.browses()) {

@@ -85,6 +85,69 @@ class ActivationsIT {
     assertThat(application.rows()).containsExactly(text);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "destination=news.#, no wildcards",
+    "connectionFactoryLookup=java:/RemoteJmsXA, another broker"
+  })
+  void beanThatMayGetNothingSaysWhy(String property, String cause) {
+    application.bean(TOPIC, property).deploy();
+
+    assertThat(application.listed().path("lastError").asText()).contains(cause);
+  }
+
+  @Test
+  void beanOnDlqSaysSoUntilDeadLettersGoThere() {
+    TestDomain domain = TestDomain.newDomain(admin);
+    application
+        .bean(
+            "destination=" + RestQueue.named(domain, "DLQ").path(),
+            "user=" + admin.get("/whoami").text("name"))
+        .deploy();
+    patiently().until(() -> application.listed().has("source"));
+    assertThat(application.listed().path("lastError").asText()).contains("deadLetterQueue");
+
+    RestQueue.in(domain, Map.of("deadLetterQueue", "DLQ"));
+
+    assertThat(application.listed().has("lastError")).isFalse();
+  }
+
+  @Test
+  void lastPartOfAnUnboundDestinationIsItsNameUntilItIsBound() {
+    String last = TestDomain.unique("last");
+    application.bean("destination=queue/" + last).deploy();
+    patiently()
+        .until(() -> application.listed().path("source").asText().endsWith("/queues/" + last));
+
+    defineInArtemis("java:/queue/" + last);
+
+    patiently()
+        .until(() -> application.listed().path("source").asText().endsWith(application.name()));
+    application.awaitState(application.send("bound"), "ACKED");
+  }
+
+  @Test
+  void debugLinesFollowAMessage() {
+    String[] logger = {"subsystem", "logging", "logger", "io.restante.jms.bean"};
+    ServerLog log = ServerLog.fromNow(own);
+    application.bean().deploy().manage("add", logger);
+    try {
+      String id = application.send("followed");
+
+      patiently()
+          .untilAsserted(
+              () ->
+                  assertThat(String.join("\n", log.lines()))
+                      .containsSubsequence(
+                          id + " is leased",
+                          id + " is passed",
+                          id + " has returned",
+                          id + " is acknowledged on the path"));
+    } finally {
+      application.manage("remove", logger);
+    }
+  }
+
   @Test
   void beanWaitsForItsJndiName() {
     String name = "java:/jms/queue/" + application.name();

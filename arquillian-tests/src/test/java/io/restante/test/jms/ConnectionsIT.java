@@ -10,9 +10,11 @@ import jakarta.annotation.Resource;
 import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.InvalidDestinationRuntimeException;
+import jakarta.jms.InvalidSelectorException;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
+import jakarta.jms.JMSSecurityException;
 import jakarta.jms.JMSSecurityRuntimeException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
@@ -119,9 +121,24 @@ class ConnectionsIT {
           .isInstanceOf(JMSSecurityRuntimeException.class)
           .hasMessageContaining("queue:enqueue");
     }
-    try (JMSContext jms = factory.createContext("missing", "")) {
-      assertThatThrownBy(() -> jms.createProducer().send(jms.createQueue(name), "text"))
-          .hasMessageContaining("No principal has the name");
+    assertThatThrownBy(() -> factory.createContext("missing", ""))
+        .isInstanceOf(JMSSecurityRuntimeException.class)
+        .hasMessageContaining("No principal has the name");
+    assertThatThrownBy(() -> factory.createConnection("missing", ""))
+        .isInstanceOf(JMSSecurityException.class);
+  }
+
+  @Test
+  void modeReadsBackAndAWrongModeOrSelectorIsRefused() throws JMSException {
+    try (JMSContext jms = factory.createContext(JMSContext.DUPS_OK_ACKNOWLEDGE);
+        Connection connection = factory.createConnection()) {
+      assertThat(jms.getSessionMode()).isEqualTo(JMSContext.DUPS_OK_ACKNOWLEDGE);
+      assertThatThrownBy(() -> factory.createContext(-1)).hasMessageContaining("no session mode");
+      assertThatThrownBy(() -> connection.createSession(-1)).isInstanceOf(JMSException.class);
+      Session session = connection.createSession(false, Session.DUPS_OK_ACKNOWLEDGE);
+      assertThat(session.getAcknowledgeMode()).isEqualTo(Session.DUPS_OK_ACKNOWLEDGE);
+      assertThatThrownBy(() -> session.createConsumer(session.createQueue(name), "TRUE = 0"))
+          .isInstanceOf(InvalidSelectorException.class);
     }
   }
 

@@ -3,6 +3,7 @@ package io.restante.queue.route;
 import io.restante.access.Caller;
 import io.restante.database.Row;
 import io.restante.database.Sql;
+import io.restante.queue.QueueAddress;
 import io.restante.resource.ResourceId;
 import io.restante.resource.ResourceKind;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -36,6 +37,15 @@ public class RouteStore {
               ORDER BY x.id LIMIT ?
               """);
 
+  private static final Sql TO_TARGET =
+      new Sql(
+          """
+          SELECT x.id FROM dead_letter_route x LEFT JOIN queue q ON q.id = x.queue_id
+          LEFT JOIN topic_group g ON g.id = x.group_id LEFT JOIN topic t ON t.id = g.topic_id
+          JOIN domain d ON d.id = COALESCE(q.domain_id, t.domain_id)
+          WHERE x.target = ? AND d.name = ? LIMIT 1
+          """);
+
   private static final Sql REPORT =
       Sql.numbered(
           "UPDATE dead_letter_route SET last_error = ?2, error_detail = ?3,"
@@ -57,6 +67,11 @@ public class RouteStore {
   /** Stores why dead letters stay, or two nulls. Returns false if the row had this report. */
   public boolean report(Route route, String code, String problem, Instant now) {
     return REPORT.execute(entities, route.id(), code, problem, now) > 0;
+  }
+
+  /** Returns true if a queue or a group moves its dead letters to a queue. */
+  public boolean leadsTo(QueueAddress target) {
+    return !TO_TARGET.list(entities, Row::number, target.queue(), target.domain()).isEmpty();
   }
 
   boolean hasDeadLetters(ResourceId source) {

@@ -8,9 +8,12 @@ import io.restante.config.Settings;
 import io.restante.config.WarningOnce;
 import io.restante.database.TransactionRetry;
 import io.restante.identifier.Address;
+import io.restante.pipeline.Decision;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.QueuePolicy;
 import io.restante.queue.administration.QueueAdministration;
+import io.restante.queue.route.Route;
+import io.restante.queue.service.QueueReader;
 import io.restante.time.Ticker;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.store.TopicDirectory;
@@ -18,6 +21,7 @@ import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The settings of the queues and groups that JMS creates. With {@code
@@ -33,6 +37,7 @@ public class DeadLetterDefaults {
   @Inject private AccessControl access;
   @Inject private QueueAdministration queues;
   @Inject private TopicDirectory topics;
+  @Inject private QueueReader reader;
   @Inject private TransactionRetry retry;
 
   private LiveConfig<Config> config;
@@ -68,6 +73,23 @@ public class DeadLetterDefaults {
       return null;
     }
     return target(caller, Capability.GROUP_CONSUME, group, DEAD_LETTERS);
+  }
+
+  /**
+   * Returns a sentence if a source is {@code DLQ} or {@code ExpiryQueue}, and gets nothing. Returns
+   * nothing while the database fails.
+   */
+  public Optional<String> whyUnfed(Address source) {
+    if (!(source instanceof QueueAddress queue)
+        || !List.of(DEAD_LETTERS, EXPIRED).contains(queue.queue())) {
+      return Optional.empty();
+    }
+    Decision<Boolean> isFed = Decision.from(() -> retry.call(() -> reader.getsDeadLetters(queue)));
+    return isFed.refusal() != null || isFed.result()
+        ? Optional.empty()
+        : Optional.of(
+            "No queue or group moves messages to %s. Name it in their %s. For new ones, set restante.jms.dead-letter-queues."
+                .formatted(queue.queue(), Route.setting(queue.queue().equals(EXPIRED))));
   }
 
   private String target(Caller caller, Capability consumer, Address source, String name) {

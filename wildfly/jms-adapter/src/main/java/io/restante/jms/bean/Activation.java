@@ -12,6 +12,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * The activation properties of a message-driven bean: those of Jakarta Messaging, and those of
@@ -21,6 +23,10 @@ public final class Activation implements ActivationSpec {
 
   private static final int USUAL_SLOTS = 8;
   private static final int MOST_SLOTS = 1_000;
+  private static final Pattern WILDCARD = Pattern.compile("(^|[./])[#*]($|[.])");
+  private static final Pattern LOCAL_FACTORY =
+      Pattern.compile(
+          "(java:)?/?(JmsXA|(restante/)?ConnectionFactory|(jboss|comp)/DefaultJMSConnectionFactory)");
 
   private final Map<String, String> values = new HashMap<>();
   private ResourceAdapter adapter;
@@ -152,6 +158,20 @@ public final class Activation implements ActivationSpec {
           "connectionFactoryLookup has no effect. If that factory has a user or a clientId, give the bean these properties.");
     }
     return wishes;
+  }
+
+  /** Returns why the bean may get no messages from a source, although it can open it. */
+  Optional<String> doubtAbout(Place place) {
+    if (WILDCARD.matcher(place.name()).find()) {
+      return Optional.of(
+          "Restante has no wildcards, so the bean gets only what is sent to exactly %s. Give each destination a bean, or use one topic and a selector."
+              .formatted(place.name()));
+    }
+    return Optional.ofNullable(values.get("connectionFactoryLookup"))
+        .filter(name -> !LOCAL_FACTORY.matcher(name).matches())
+        .map(
+            "connectionFactoryLookup has no effect, and the bean reads from Restante. If %s is the factory of another broker, let the bean name that resource adapter."
+                ::formatted);
   }
 
   /** Returns the JNDI name, the name or the address of the source. */

@@ -15,12 +15,16 @@ import jakarta.transaction.TransactionManager;
 import java.lang.reflect.Method;
 import java.util.Optional;
 import javax.naming.NamingException;
+import org.apache.qpid.jms.message.JmsMessage;
+import org.jboss.logging.Logger;
 
 /** Calls a bean with one message, in the transaction of the container. */
 final class Endpoint {
 
   /** What WildFly throws instead of calling a bean, while it suspends or undeploys. */
   private static final String REFUSED = "EJBComponentUnavailableException";
+
+  private static final Logger LOG = Logger.getLogger(Endpoint.class);
 
   private final MessageEndpointFactory endpoints;
   private final int transactionSeconds;
@@ -43,12 +47,28 @@ final class Endpoint {
    * @param onTimeout see {@link Delivery#join(Runnable)}
    */
   Optional<Delivery.Failure> call(Delivery delivery, Decoder decoder, Runnable onTimeout) {
-    Message message;
+    JmsMessage message;
     try {
       message = decoder.decode(delivery.message());
     } catch (JMSException malformed) {
       return delivery.finish(malformed, null);
     }
+    trace(message, "is leased");
+    Optional<Delivery.Failure> failure = call(delivery, message, onTimeout);
+    if (LOG.isDebugEnabled()) {
+      trace(
+          message,
+          failure
+              .map(failed -> "is not acknowledged. " + failed.text())
+              .orElse(
+                  "is acknowledged"
+                      + delivery.commitPath().map(path -> " on the path " + path).orElse("")));
+    }
+    return failure;
+  }
+
+  private Optional<Delivery.Failure> call(
+      Delivery delivery, JmsMessage message, Runnable onTimeout) {
     MessageEndpoint endpoint = null;
     try {
       endpoint = endpoints.createEndpoint(null);
@@ -62,7 +82,9 @@ final class Endpoint {
       }
       return released(delivery, refused);
     }
+    trace(message, "is passed to onMessage");
     Throwable ofBean = invoke(endpoint, () -> delivery.join(onTimeout), message);
+    trace(message, ofBean == null ? "has returned from onMessage" : "has failed in onMessage");
     Throwable ofCommit = end(endpoint);
     if (ofBean != null && ofBean.getClass().getSimpleName().equals(REFUSED)) {
       return released(delivery, ofBean);
@@ -70,6 +92,18 @@ final class Endpoint {
     return keepsOrder
         ? delivery.finish(ofBean, ofCommit)
         : delivery.finishInAnyOrder(ofBean, ofCommit);
+  }
+
+  /** Logs a step. The id comes from a sender, so it must not begin a new line. */
+  private void trace(JmsMessage message, String step) {
+    if (LOG.isDebugEnabled()) {
+      LOG.debugf(
+          "%s, attempt %d: %.200s %s",
+          endpoints.getEndpointClass().getName(),
+          message.getFacade().getDeliveryCount(),
+          String.valueOf(message.getFacade().getMessageId()).replaceAll("[^ -~]", "?"),
+          step);
+    }
   }
 
   private void begin(MessageEndpoint endpoint)

@@ -5,6 +5,8 @@ import io.restante.jms.spi.Place;
 import io.restante.jms.spi.Refusal;
 import jakarta.jms.Destination;
 import jakarta.jms.JMSException;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.naming.Context;
@@ -78,6 +80,18 @@ final class Lookup {
               .formatted(activation.destination()),
           true);
     }
+  }
+
+  /**
+   * Returns the source that Artemis takes for a {@code destination} which is not bound: the last
+   * part of its name.
+   */
+  Optional<Place> byLastPart() {
+    String last = name.substring(name.lastIndexOf('/') + 1);
+    return activation.isLookup() || last.isEmpty() || last.startsWith("java:")
+        ? Optional.empty()
+        : Optional.of(
+            new Place(last, Objects.requireNonNullElse(activation.type(), Place.Kind.QUEUE)));
   }
 
   private Place bound(Object found, Place.Kind type) {

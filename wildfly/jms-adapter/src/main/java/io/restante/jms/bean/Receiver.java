@@ -2,6 +2,7 @@ package io.restante.jms.bean;
 
 import io.restante.jms.connection.Decoder;
 import io.restante.jms.connection.Reader;
+import io.restante.jms.server.ServerState;
 import io.restante.jms.spi.BeanState;
 import io.restante.jms.spi.Delivery;
 import io.restante.jms.spi.Place;
@@ -56,6 +57,9 @@ public final class Receiver implements Registry.Bean {
   private final Set<Call> running = ConcurrentHashMap.newKeySet();
   private volatile Found found;
   private volatile String lastCommit;
+
+  /** Whether the source is the last part of a JNDI name. A later binding takes precedence. */
+  private boolean isUnbound;
 
   /** When the wait for the last deliveries ends, by {@code nanoTime}. Null until the halt. */
   private volatile Long deadline;
@@ -168,9 +172,8 @@ public final class Receiver implements Registry.Bean {
 
   private void step(Slots.Demand demand) {
     try {
-      if (found == null) {
-        Place place = lookup.find();
-        found = new Found(place, new Reader(activation.request(place)), new Decoder(place));
+      if (found == null || isUnbound) {
+        use(findSource());
       }
       if (found.reader().address() == null) {
         found.reader().open();
@@ -188,6 +191,36 @@ public final class Receiver implements Registry.Bean {
       onRefusal(
           new Refusal(
               "INTERNAL", "The receive has failed. The server's log has the cause.", false));
+    }
+  }
+
+  private Place findSource() {
+    try {
+      Place place = lookup.find();
+      isUnbound = false;
+      return place;
+    } catch (Refusal refusal) {
+      if (!refusal.mayPass()
+          || (!isUnbound
+              && (System.nanoTime() - begun < BINDING.toNanos() || ServerState.isStarting()))) {
+        throw refusal;
+      }
+      Place place = lookup.byLastPart().orElseThrow(() -> refusal);
+      if (!isUnbound) {
+        LOG.infof(
+            "The JNDI name %s is not bound, so the message-driven bean %s of %s reads %s.",
+            activation.destination(), bean, application, place.name());
+      }
+      isUnbound = true;
+      return place;
+    }
+  }
+
+  private void use(Place place) {
+    if (found == null || !found.place().equals(place)) {
+      closeReader();
+      found = new Found(place, new Reader(activation.request(place)), new Decoder(place));
+      activation.doubtAbout(place).ifPresent(error::set);
     }
   }
 

@@ -66,13 +66,28 @@ public final class ServerConnection implements QueueConnection, TopicConnection 
   /** The specification lets the container ignore the mode. Without a transaction, that shows. */
   private ServerSession open(ServerSession.Type type, boolean isTransacted, int mode)
       throws JMSException {
+    if (!isTransacted
+        && (mode < Session.SESSION_TRANSACTED || mode > Session.DUPS_OK_ACKNOWLEDGE)
+        && !isOfAProvider(mode)
+        && !isInTransaction()) {
+      throw new JMSException(mode + " is no session mode.", "VALIDATION_FAILED");
+    }
     boolean isManual =
         isTransacted || mode == Session.SESSION_TRANSACTED || mode == Session.CLIENT_ACKNOWLEDGE;
     if (isManual && !isInTransaction() && HAS_WARNED.compareAndSet(false, true)) {
       LOG.warn(
           "An application asks for a transacted session or for CLIENT_ACKNOWLEDGE, outside a transaction of the container. The session uses AUTO_ACKNOWLEDGE, so each send and receive takes effect at once.");
     }
-    return open(type);
+    ServerSession opened = open(type);
+    if (!isTransacted && mode == Session.DUPS_OK_ACKNOWLEDGE && !isInTransaction()) {
+      opened.allowDuplicates();
+    }
+    return opened;
+  }
+
+  /** Artemis and Qpid JMS have further modes. They work as {@code AUTO_ACKNOWLEDGE}. */
+  private static boolean isOfAProvider(int mode) {
+    return mode == 100 || mode == 101;
   }
 
   boolean hasClientId() {

@@ -1,7 +1,10 @@
 package io.restante.jms.connection;
 
+import io.restante.jms.spi.Refusal;
+import io.restante.jms.spi.Registry;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSContext;
+import jakarta.jms.JMSException;
 import jakarta.jms.QueueConnection;
 import jakarta.jms.QueueConnectionFactory;
 import jakarta.jms.TopicConnection;
@@ -36,38 +39,40 @@ public final class ServerConnectionFactory
   }
 
   @Override
-  public Connection createConnection() {
+  public Connection createConnection() throws JMSException {
     return connect(null);
   }
 
   @Override
-  public Connection createConnection(String user, String ignoredPassword) {
+  public Connection createConnection(String user, String ignoredPassword) throws JMSException {
     return connect(user);
   }
 
   @Override
-  public QueueConnection createQueueConnection() {
+  public QueueConnection createQueueConnection() throws JMSException {
     return connect(null);
   }
 
   @Override
-  public QueueConnection createQueueConnection(String user, String ignoredPassword) {
+  public QueueConnection createQueueConnection(String user, String ignoredPassword)
+      throws JMSException {
     return connect(user);
   }
 
   @Override
-  public TopicConnection createTopicConnection() {
+  public TopicConnection createTopicConnection() throws JMSException {
     return connect(null);
   }
 
   @Override
-  public TopicConnection createTopicConnection(String user, String ignoredPassword) {
+  public TopicConnection createTopicConnection(String user, String ignoredPassword)
+      throws JMSException {
     return connect(user);
   }
 
   @Override
   public JMSContext createContext() {
-    return ServerContext.on(connect(null), JMSContext.AUTO_ACKNOWLEDGE);
+    return createContext(JMSContext.AUTO_ACKNOWLEDGE);
   }
 
   @Override
@@ -77,12 +82,16 @@ public final class ServerConnectionFactory
 
   @Override
   public JMSContext createContext(String user, String ignoredPassword) {
-    return ServerContext.on(connect(user), JMSContext.AUTO_ACKNOWLEDGE);
+    return createContext(user, null, JMSContext.AUTO_ACKNOWLEDGE);
   }
 
   @Override
   public JMSContext createContext(String user, String ignoredPassword, int mode) {
-    return ServerContext.on(connect(user), mode);
+    try {
+      return ServerContext.on(connect(user), mode);
+    } catch (JMSException refused) {
+      throw Errors.unchecked(refused);
+    }
   }
 
   @Override
@@ -95,8 +104,18 @@ public final class ServerConnectionFactory
     this.reference = reference;
   }
 
-  private ServerConnection connect(String user) {
-    return new ServerConnection(
-        user == null || user.isBlank() ? usualUser : user.strip(), clientId, isTransactional);
+  private ServerConnection connect(String user) throws JMSException {
+    String name = user == null || user.isBlank() ? usualUser : user.strip();
+    try {
+      if (name != null) {
+        Registry.engine().requireUser(name);
+      }
+    } catch (Refusal refusal) {
+      // A connection needs no engine yet, so its first call reports any other refusal.
+      if (refusal.code().equals("UNAUTHENTICATED")) {
+        throw Errors.of(refusal);
+      }
+    }
+    return new ServerConnection(name, clientId, isTransactional);
   }
 }

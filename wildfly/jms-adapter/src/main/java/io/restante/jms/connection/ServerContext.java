@@ -5,6 +5,7 @@ import jakarta.jms.ExceptionListener;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
 import jakarta.jms.JMSProducer;
+import jakarta.jms.Session;
 import org.apache.qpid.jms.JmsContext;
 
 /** A context of Qpid JMS on a {@link ServerConnection}. */
@@ -13,18 +14,16 @@ final class ServerContext extends JmsContext {
   private final ServerConnection connection;
   private boolean isStartedByHand;
 
-  private ServerContext(ServerConnection connection) {
-    super(SharedConnection.get(), AUTO_ACKNOWLEDGE);
+  private ServerContext(ServerConnection connection, int mode) {
+    super(SharedConnection.get(), mode);
     this.connection = connection;
   }
 
-  static JMSContext on(ServerConnection connection, int mode) {
-    ServerContext context = new ServerContext(connection);
-    unchecked(
-        () -> {
-          connection.start();
-          SharedConnection.get().lend(connection.createSession(mode), context::createProducer);
-        });
+  static JMSContext on(ServerConnection connection, int mode) throws JMSException {
+    connection.start();
+    Session session = connection.createSession(mode);
+    ServerContext context = new ServerContext(connection, session.getAcknowledgeMode());
+    SharedConnection.get().lend(session, context::createProducer);
     return context;
   }
 

@@ -27,7 +27,7 @@ import org.apache.qpid.jms.message.JmsMessage;
 import org.apache.qpid.jms.meta.JmsConsumerInfo;
 
 /**
- * A session of Qpid JMS with the rules of the container. Its mode is always {@code
+ * A session of Qpid JMS with the rules of the container. It always works as {@code
  * AUTO_ACKNOWLEDGE}. In a transaction, sends and acknowledgements take effect with the commit.
  */
 final class ServerSession extends JmsSession {
@@ -45,6 +45,7 @@ final class ServerSession extends JmsSession {
   private final Set<JmsMessageProducer> producers = ConcurrentHashMap.newKeySet();
   private final Set<ServerConsumer> consumers = ConcurrentHashMap.newKeySet();
   private final AtomicBoolean ended = new AtomicBoolean();
+  private volatile int shownMode = AUTO_ACKNOWLEDGE;
 
   ServerSession(ServerConnection owner, Type type) throws JMSException {
     super(SharedConnection.get(), SharedConnection.get().newSessionId(), AUTO_ACKNOWLEDGE);
@@ -65,6 +66,17 @@ final class ServerSession extends JmsSession {
     } else {
       Transactions.outside(call);
     }
+  }
+
+  /** The mode allows duplicates, but does not need them. So only its name changes. */
+  void allowDuplicates() {
+    shownMode = DUPS_OK_ACKNOWLEDGE;
+  }
+
+  @Override
+  public int getAcknowledgeMode() throws JMSException {
+    checkClosed();
+    return shownMode;
   }
 
   /** Lets the consumers get messages, or not. */

@@ -45,12 +45,16 @@ public final class ServerState {
         if (!refusal.code().equals(Refusal.UNAVAILABLE)
             || System.nanoTime() - startedAt > LONGEST_START.toNanos()
             || Thread.currentThread().isInterrupted()
-            || !read("ProcessState").equals("starting")) {
+            || !isStarting()) {
           throw refusal;
         }
         LockSupport.parkNanos(NEXT_ATTEMPT.toNanos());
       }
     }
+  }
+
+  public static boolean isStarting() {
+    return read("ProcessState").equals("starting");
   }
 
   /** Returns true if the server is deactivating all beans, for a suspension or a stop. */

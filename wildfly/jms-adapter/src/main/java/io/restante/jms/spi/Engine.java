@@ -15,6 +15,12 @@ public interface Engine {
   /** Requires that a selector is valid. It may be null. */
   void requireSelector(String selector);
 
+  /**
+   * Requires that a principal has this name. The engine of {@code 915ec8f3} checks it at the first
+   * use.
+   */
+  default void requireUser(String user) {}
+
   /** Deletes a durable subscription. The client id may be null. */
   void unsubscribe(String user, String clientId, String name);
 
