@@ -39,6 +39,10 @@ final class Archive {
     this.reader = reader;
   }
 
+  static boolean isArchive(String name) {
+    return NESTED.matcher(name).matches();
+  }
+
   static void read(String name, Path path, Consumer<Input> reader) {
     try {
       new Archive(name, reader).read(path);
@@ -80,12 +84,17 @@ final class Archive {
     if (++entries > MOST_ENTRIES || depth > DEEPEST) {
       throw Failure.invalid(name + " has more than 500,000 entries, or 4 levels of archives.");
     }
-    InputStream counted = new Counted(content);
-    if (NESTED.matcher(entry).matches()) {
+    Counted counted = new Counted(content);
+    if (isArchive(entry)) {
       try (ZipInputStream zip = new ZipInputStream(counted, StandardCharsets.ISO_8859_1)) {
         for (ZipEntry next = zip.getNextEntry(); next != null; next = zip.getNextEntry()) {
           readEntry(entry + "!/" + next.getName(), zip, depth + 1);
         }
+      }
+      counted.transferTo(OutputStream.nullOutputStream());
+      // The stream takes a cut or foreign file for a short archive.
+      if (!counted.hasEnd) {
+        throw Failure.invalid(entry + " is no complete archive.");
       }
     } else if (WANTED.matcher(entry).matches()) {
       // Of a larger file, which is data, only the beginning is searched.
@@ -99,6 +108,12 @@ final class Archive {
 
   /** Counts unpacked bytes, and leaves the outer archive open. */
   private final class Counted extends FilterInputStream {
+    /** The signature of the last record of an archive. */
+    private static final int END = 0x504b0506;
+
+    private int last;
+    private boolean hasEnd;
+
     Counted(InputStream content) {
       super(content);
     }
@@ -107,6 +122,10 @@ final class Archive {
     public int read(byte[] buffer, int offset, int length) throws IOException {
       int read = super.read(buffer, offset, length);
       bytes += Math.max(0, read);
+      for (int i = 0; i < read; i++) {
+        last = (last << Byte.SIZE) | Byte.toUnsignedInt(buffer[offset + i]);
+        hasEnd |= last == END;
+      }
       if (bytes > MOST_BYTES) {
         throw Failure.invalid(name + " unpacks to more than the limit of 2 GiB.");
       }

@@ -69,6 +69,12 @@ final class Destinations {
       throw Failure.invalid(where + ": The destination has no usable name.");
     } else if (!address.startsWith(QUEUE + "restante.")) {
       (prefix.equals(QUEUE) ? queues : topics).putIfAbsent(address, where);
+      if (!Identifiers.isValid(withoutPrefix(name))) {
+        report.note(
+            where,
+            "the name " + name,
+            "Restante calls it " + nameOf(address) + ". Applications need no change.");
+      }
     }
     if (queues.size() + topics.size() > MOST) {
       throw Failure.invalid(where + ": There are more than 10,000 destinations.");
@@ -96,10 +102,7 @@ final class Destinations {
     // An application that is not among the archives may define the destination of a setting.
     for (AddressSettings.Setting setting : settings.all()) {
       Stream.of(QUEUE, TOPIC)
-          .filter(
-              prefix ->
-                  setting.match().startsWith(prefix)
-                      && !AddressSettings.hasWildcard(setting.match()))
+          .filter(prefix -> setting.match().startsWith(prefix) && setting.match().matches("[^*#]*"))
           .forEach(prefix -> add(prefix, setting.match(), List.of(), setting.element().where()));
     }
     Map<String, Set<String>> groups = new HashMap<>();
@@ -121,7 +124,7 @@ final class Destinations {
                 report.note(
                     setting.element().where(),
                     "the address setting " + setting.match(),
-                    "It matches no destination of these files. Add the archives that define some, or add them to the definitions."));
+                    "It matches no destination of these files. An address begins with jms.queue. or jms.topic., and a wildcard is a whole word. If an application defines one, add its archive."));
     Map<String, Object> document = new LinkedHashMap<>();
     document.put("version", 1L);
     document.put("domains", Map.of(Identifiers.MAIN_DOMAIN, domain));

@@ -21,6 +21,7 @@ final class Expressions {
   private final Map<String, String> properties = new HashMap<>();
   private final Map<String, String> environment;
   private final Report report;
+  private Map<String, String> ofArchive = Map.of();
 
   /** The properties of the file take precedence over the given ones, as in WildFly. */
   Expressions(
@@ -78,6 +79,11 @@ final class Expressions {
     return Optional.empty();
   }
 
+  /** Sets the {@code jboss.properties} of the archive that is read next. */
+  void useOfArchive(Map<String, String> own) {
+    ofArchive = own;
+  }
+
   private Optional<String> choose(String expression) {
     String[] parts = expression.split(":", 2);
     // Two colons begin a value of a vault, or an encrypted one.
@@ -93,7 +99,7 @@ final class Expressions {
         name.startsWith("env.")
             ? name.substring(4)
             : name.replaceAll("[^A-Za-z0-9]", "_").toUpperCase(Locale.ROOT);
-    return properties.getOrDefault(name, environment.get(variable));
+    return ofArchive.getOrDefault(name, properties.getOrDefault(name, environment.get(variable)));
   }
 
   private static int closingBrace(String text, int opening) {

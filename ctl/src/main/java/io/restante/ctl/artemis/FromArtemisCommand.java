@@ -64,6 +64,9 @@ public final class FromArtemisCommand implements Action {
         .isPresent()) {
       throw Failure.invalid("The destinations of JMS are in the domain main. Leave out --domain.");
     }
+    if (Archive.isArchive(configuration)) {
+      throw Failure.invalid("Name the configuration first, and then the archives.");
+    }
     Report report = new Report();
     Element server =
         ServerConfiguration.require(terminal.read(configuration, Element.LARGEST_FILE));
@@ -71,8 +74,7 @@ public final class FromArtemisCommand implements Action {
     Destinations destinations = new Destinations(new AddressSettings(values), report);
     ServerConfiguration reader = new ServerConfiguration(values, destinations, report);
     reader.read(server);
-    Applications applications = new Applications(reader, values, destinations, report);
-    archives.forEach(archive -> Archive.read(archive, terminal.path(archive), applications::read));
+    archives.forEach(archive -> new Application(reader).read(archive, terminal.path(archive)));
     Map<String, Object> definitions = destinations.definitions();
     if (output != null) {
       terminal.writeFile(output, YamlWriter.lines(definitions));

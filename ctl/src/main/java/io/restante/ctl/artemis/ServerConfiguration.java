@@ -68,7 +68,7 @@ record ServerConfiguration(Expressions values, Destinations destinations, Report
       report.problem(
           server.where(),
           "no subsystem messaging-activemq",
-          "Restante needs it. Check that your server starts with this file, and not with standalone-full.xml.");
+          "Restante needs it. If your server starts with standalone-full.xml, give that file instead.");
     }
     for (Element subsystem : messaging) {
       subsystem.all("server").stream()
@@ -78,10 +78,28 @@ record ServerConfiguration(Expressions values, Destinations destinations, Report
                   report.problem(
                       other.where(),
                       subject(other),
-                      "The destinations and settings of all servers share one domain. Check that their names differ."));
+                      "The definitions mix the destinations and address settings of all servers. Check each server in a file of its own."));
       subsystem.children().forEach(this::readPart);
+      findRemoteFactories(subsystem);
     }
     subsystems(server, "urn:jboss:domain:datasources:").forEach(this::readDatasources);
+    for (Element adapter : server.all("resource-adapter-ref")) {
+      values
+          .of(adapter, "resource-adapter-name")
+          .filter(name -> !name.matches("(activemq-ra|restante)([.]rar)?"))
+          .ifPresent(
+              name ->
+                  report.problem(
+                      adapter.where(),
+                      "the default resource adapter " + name,
+                      "If Restante becomes the default, beans leave this adapter. Let them name it."));
+    }
+    for (Element alias : server.all("lookup")) {
+      if (alias.raw("lookup").filter(PLAIN_FACTORY::equals).isPresent()) {
+        report.problem(
+            alias.where(), "the factory " + alias.raw("name").orElse(""), STAYS_ON_ARTEMIS);
+      }
+    }
   }
 
   /** Reads a part of the messaging subsystem, or of a {@code -jms.xml}. */
@@ -100,6 +118,11 @@ record ServerConfiguration(Expressions values, Destinations destinations, Report
               part.where(),
               subject(part),
               "It is on another broker. Its beans must name their resource adapter, or they read an empty queue of Restante.");
+      case "remote-acceptor", "acceptor" ->
+          report.problem(
+              part.where(),
+              subject(part),
+              "Its clients do not reach Restante, which has AMQP and REST, but not Core, STOMP or MQTT.");
       case "security-setting" ->
           report.note(
               part.where(),
@@ -124,12 +147,13 @@ record ServerConfiguration(Expressions values, Destinations destinations, Report
         if (!isFalse(source, "enabled")) {
           String hints =
               Stream.concat(
-                      Stream.of("connection-url", "xa-datasource-class", "driver")
-                          .flatMap(name -> source.raw(name).stream()),
-                      source.all("xa-datasource-property").stream()
-                          .map(Element::text)
-                          .filter(text -> text.contains("jdbc:")))
-                  .collect(Collectors.joining(" "));
+                          Stream.of("connection-url", "xa-datasource-class", "driver")
+                              .flatMap(name -> source.raw(name).stream()),
+                          source.all("xa-datasource-property").stream()
+                              .map(Element::text)
+                              .filter(text -> text.contains("jdbc:")))
+                      .collect(Collectors.joining(" "))
+                  + driverOf(source, parent);
           datasource(
               values.of(source, "jndi-name").orElse("without a name"),
               hints,
@@ -160,6 +184,7 @@ record ServerConfiguration(Expressions values, Destinations destinations, Report
               .resolved(hints)
               .orElse(hints)
               .toLowerCase(Locale.ROOT)
+              .replaceAll("(//|@)\\S*", "")
               .replace("mssql", "sqlserver")
               .replace("postgres", "postgresql");
       String database =
@@ -170,9 +195,16 @@ record ServerConfiguration(Expressions values, Destinations destinations, Report
       report.note(
           where,
           subject,
-          "OWN_DATASOURCE: its local commit decides about the messages, unless the transaction has a second resource. Add the table: restantectl decision-table "
+          "OWN_DATASOURCE: its local commit decides about the messages, also with XA. A transaction with a second resource has TWO_PHASES with XA, and fails without it. Add the table: restantectl decision-table "
               + database);
     }
+  }
+
+  private static String driverOf(Element source, Element parent) {
+    return parent.all("driver").stream()
+        .filter(driver -> driver.raw("name").equals(source.raw("driver")))
+        .map(driver -> " " + driver.raw("module").orElse(""))
+        .collect(Collectors.joining());
   }
 
   private void destination(String prefix, Element part) {
@@ -201,8 +233,23 @@ record ServerConfiguration(Expressions values, Destinations destinations, Report
     }
     report.note(
         part.where(),
-        "destinations without a definition",
-        "The adapter creates them with ten attempts and no delay, and ignores address settings. For DLQ and ExpiryQueue, set restante.jms.dead-letter-queues.");
+        "address settings do not apply to later destinations",
+        "The adapter creates a destination that the definitions lack with ten attempts and no delay. For DLQ and ExpiryQueue, set restante.jms.dead-letter-queues.");
+  }
+
+  private void findRemoteFactories(Element subsystem) {
+    List<String> local =
+        subsystem.all("in-vm-connector").stream()
+            .flatMap(connector -> connector.raw("name").stream())
+            .toList();
+    for (Element factory : subsystem.all("pooled-connection-factory")) {
+      if (values.of(factory, "connectors").filter(local::contains).isEmpty()) {
+        report.problem(
+            factory.where(),
+            subject(factory) + " connects over the network",
+            "If Restante takes its place, its beans and senders lose that broker and its other clients. Move one application at a time.");
+      }
+    }
   }
 
   private void factory(Element part) {

@@ -114,15 +114,15 @@ record Translation(
     report.problem(
         value.where(),
         value.subject(),
-        "A message has at most 1,000 attempts, and is then a dead letter. Use a longer delay, or redrive it.");
+        "In Artemis, a number below 1 is no limit. Here, a message has at most 1,000 attempts, and is then a dead letter. Use a longer delay, or redrive it.");
     return MOST_ATTEMPTS;
   }
 
   private long usualLongest(Value delay) {
     report.note(
         delay.where(),
-        "redelivery-delay without max-redelivery-delay",
-        "The longest delay is ten times the first, the default of Artemis. Newer versions of WildFly take 0 instead, so your messages may not have waited so far.");
+        "redelivery-delay without a max-redelivery-delay above 0",
+        "The longest delay is ten times the first, the default of Artemis. WildFly 39 takes 0 instead, which cancels the delay. If you want no delay, set retryBaseMillis to 0.");
     return Math.min(10 * millis(delay), RetryPolicy.LONGEST_MILLIS);
   }
 

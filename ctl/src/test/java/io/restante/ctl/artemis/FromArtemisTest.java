@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -80,6 +81,8 @@ class FromArtemisTest {
       delimiter = '|',
       quoteCharacter = '"',
       value = {
+        "<pooled-connection-factory name='activemq-ra' connectors='far'/>|1|over the network",
+        "<address-setting name='jms.queue.sh*'/>|0|matches no destination",
         "<divert name='copy'/>|1|PROBLEM divert copy",
         "<bridge name='far'/>|1|forward",
         "<jms-topic name='news.#'/>|1|wildcard news.#",
@@ -147,6 +150,7 @@ class FromArtemisTest {
                 "java:/ConnectionFactory org.apache.activemq.artemis.api".getBytes(UTF_8)));
     Files.write(directory.resolve("shop.ear"), zip("shop.war", war));
     Files.write(directory.resolve("deep.ear"), zip("a.jar", zip("b.jar", zip("c.jar", war))));
+    Files.write(directory.resolve("cut.ear"), zip("shop.war", Arrays.copyOf(war, 20)));
     Files.write(directory.resolve("cut.war"), Arrays.copyOf(war, 50));
 
     assertThat(check(server, "shop.ear")).isOne();
@@ -155,10 +159,51 @@ class FromArtemisTest {
             "shop.ear!/shop.war!/lib.jar!/spring.xml",
             "a use of java:/ConnectionFactory",
             "classes of Artemis");
-    for (String broken : List.of("deep.ear", "cut.war", "missing.war")) {
+    for (String broken : List.of("deep.ear", "cut.ear", "cut.war", "missing.war")) {
       assertThat(check(server, broken)).isEqualTo(2);
       assertThat(printed.toString(UTF_8)).contains(broken);
     }
+  }
+
+  @Test
+  void descriptorsAndPropertiesOfAnUnpackedArchiveAreMerged() throws IOException {
+    Path descriptors = Files.createDirectories(directory.resolve("shop/META-INF"));
+    Files.writeString(
+        descriptors.resolve("ejb-jar.xml"),
+        bean(
+            Map.of(
+                "destination",
+                "news",
+                "destinationType",
+                "Topic",
+                "subscriptionDurability",
+                "Durable",
+                "subscriptionName",
+                "old")));
+    Files.writeString(
+        descriptors.resolve("jboss-ejb3.xml"),
+        bean(Map.of("subscriptionName", "${name:usual}", "messageSelector", "kind = 'XPATH '")));
+    Files.writeString(descriptors.resolve("jboss.properties"), "name=billing");
+
+    assertThat(check(configuration("").getBytes(UTF_8), "shop", "-o", "out.yaml")).isZero();
+
+    assertThat(directory.resolve("out.yaml"))
+        .content()
+        .contains("billing:")
+        .doesNotContain("old", "usual");
+  }
+
+  private static String bean(Map<String, String> properties) {
+    return properties.entrySet().stream()
+        .map(
+            each ->
+                "<%1$s><%1$s-name>%2$s</%1$s-name><%1$s-value>%3$s</%1$s-value></%1$s>"
+                    .formatted("activation-config-property", each.getKey(), each.getValue()))
+        .collect(
+            Collectors.joining(
+                "",
+                "<ejb-jar><!-- java:/ConnectionFactory --><message-driven><ejb-name>A</ejb-name>",
+                "</message-driven></ejb-jar>"));
   }
 
   private JsonObject queue(String settings) throws IOException {

@@ -1,31 +1,85 @@
 package io.restante.ctl.artemis;
 
 import io.restante.ctl.terminal.Input;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
-import java.util.function.Function;
+import java.util.Properties;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Reads what the classes and descriptors of applications ask of Artemis. */
-record Applications(
-    ServerConfiguration server, Expressions values, Destinations destinations, Report report) {
+/** Reads what the classes and descriptors of one archive ask of Artemis. */
+final class Application {
   private static final Pattern DESCRIPTOR =
       Pattern.compile(
           "(?s).*(-jms|-ds|-INF/(web|web-fragment|application|ejb-jar|jboss-ejb3))[.]xml");
   private static final Pattern OF_ARTEMIS =
       Pattern.compile("org[./]apache[./]activemq[./]artemis[./]");
 
-  void read(Input file) {
+  /**
+   * The name of the plain factory as a constant of a class, which follows its length, or as a text
+   * of XML.
+   */
+  private static final Pattern PLAIN_FACTORY =
+      Pattern.compile("java:/?ConnectionFactory|[\\x12\"'>=]/ConnectionFactory");
+
+  private final ServerConfiguration server;
+  private final Expressions values;
+  private final Destinations destinations;
+  private final Report report;
+  private final Beans beans;
+
+  Application(ServerConfiguration server) {
+    this.server = server;
+    values = server.values();
+    destinations = server.destinations();
+    report = server.report();
+    beans = new Beans(values, destinations, report);
+  }
+
+  /** Reads an archive twice, because its properties may come after the files that use them. */
+  void read(String name, Path path) {
+    Map<String, String> properties = new HashMap<>();
+    Archive.read(
+        name,
+        path,
+        file -> {
+          if (file.name().endsWith("META-INF/jboss.properties")) {
+            properties.putAll(propertiesOf(file));
+          }
+        });
+    values.useOfArchive(properties);
+    Archive.read(name, path, this::read);
+    beans.check();
+    values.useOfArchive(Map.of());
+  }
+
+  private static Map<String, String> propertiesOf(Input file) {
+    Properties all = new Properties();
+    try {
+      all.load(new ByteArrayInputStream(file.bytes()));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return all.stringPropertyNames().stream()
+        .collect(Collectors.toMap(name -> name, all::getProperty));
+  }
+
+  private void read(Input file) {
     if (OF_ARTEMIS.matcher(file.name()).find() || file.name().contains("META-INF/maven/")) {
       return;
     }
     // Without its zero bytes, UTF-16 can be searched, too.
     String text = new String(file.bytes(), StandardCharsets.ISO_8859_1).replace("\0", "");
-    search(text, file.name());
+    search(
+        file.name().endsWith(".xml") ? text.replaceAll("(?s)<!--.*?(-->|\\z)", "") : text,
+        file.name());
     if (DESCRIPTOR.matcher(file.name()).matches()) {
       readDescriptor(Element.read(file));
     } else if (file.name().endsWith(".class")
@@ -43,14 +97,14 @@ record Applications(
   }
 
   private void search(String text, String where) {
-    if (text.contains(ServerConfiguration.PLAIN_FACTORY)
-        || text.contains("java:ConnectionFactory")) {
+    if (PLAIN_FACTORY.matcher(text).find()) {
       report.problem(
           where,
           "a use of " + ServerConfiguration.PLAIN_FACTORY,
           ServerConfiguration.STAYS_ON_ARTEMIS);
     }
-    if (OF_ARTEMIS.matcher(text).find()) {
+    // The name of a connector is only an activation property.
+    if (OF_ARTEMIS.matcher(text.replace(".artemis.core.remoting.", "")).find()) {
       report.problem(
           where,
           "a use of classes of Artemis",
@@ -63,7 +117,7 @@ record Applications(
           "Restante needs jakarta.jms. Move the application to Jakarta EE 10 first.");
     }
     if (text.contains("JMSXGroupID")) {
-      report.note(
+      report.problem(
           where,
           "a use of JMSXGroupID",
           "To keep the order of each group, give its queue the ordering STRICT_PER_KEY in the definitions.");
@@ -79,14 +133,7 @@ record Applications(
         .forEach(found -> destination(found, "interface-name", "destination-name"));
     root.all("jms-connection-factory").forEach(found -> factory(found, "resource-adapter"));
     root.all("data-source").forEach(found -> datasource(found, "class-name"));
-    root.all("message-driven")
-        .forEach(
-            found ->
-                bean(
-                    found,
-                    "activation-config-property",
-                    "activation-config-property-name",
-                    "activation-config-property-value"));
+    root.all("message-driven").forEach(beans::addDescribed);
     root.all("resource-adapter-binding").forEach(found -> adapter(found, "resource-adapter-name"));
   }
 
@@ -96,8 +143,7 @@ record Applications(
         .forEach(found -> destination(found, "interfaceName", "destinationName"));
     root.all("JMSConnectionFactoryDefinition").forEach(found -> factory(found, "resourceAdapter"));
     root.all("DataSourceDefinition").forEach(found -> datasource(found, "className"));
-    root.all("MessageDriven")
-        .forEach(found -> bean(found, "ActivationConfigProperty", "propertyName", "propertyValue"));
+    root.all("MessageDriven").forEach(beans::addAnnotated);
     root.all("ResourceAdapter").forEach(found -> adapter(found, "value"));
     type.createdNames().stream()
         .filter(AddressSettings::hasWildcard)
@@ -154,57 +200,5 @@ record Applications(
         definition.raw(classField).orElse(""),
         !definition.raw("transactional").orElse("").equals("false"),
         definition.where());
-  }
-
-  private void bean(Element bean, String property, String nameField, String valueField) {
-    Map<String, String> all = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-    bean.all(property)
-        .forEach(each -> all.put(each.raw(nameField).orElse(""), each.raw(valueField).orElse("")));
-    Function<String, Optional<String>> activation =
-        name ->
-            Optional.ofNullable(all.get(name))
-                .flatMap(text -> values.of(text, name, bean.where()))
-                .filter(text -> !text.isEmpty());
-    if (activation.apply("connectorClassName").filter(name -> !name.contains("InVM")).isPresent()) {
-      report.problem(
-          bean.where(),
-          "a bean on a remote broker",
-          "Restante refuses it. Let it name the resource adapter activemq-ra.");
-      return;
-    }
-    activation
-        .apply("connectionFactoryLookup")
-        .ifPresent(
-            name ->
-                report.problem(
-                    bean.where(),
-                    "connectionFactoryLookup " + name,
-                    "It has no effect. If the factory is that of another broker, let the bean name its resource adapter."));
-    activation
-        .apply("messageSelector")
-        .filter(
-            text ->
-                text.matches(
-                    "(?is).*(\\bXPATH\\s*'|hyphenated_props:|convert_string_expressions:).*"))
-        .ifPresent(
-            text ->
-                report.problem(
-                    bean.where(),
-                    "a selector with an extension of Artemis",
-                    "Restante has the selectors of the specification. Select by a property."));
-    String group =
-        activation
-            .apply("subscriptionDurability")
-            .filter("Durable"::equalsIgnoreCase)
-            .flatMap(durable -> activation.apply("subscriptionName"))
-            .map(name -> activation.apply("clientId").map(id -> id + ".").orElse("") + name)
-            .orElse(null);
-    boolean isOfTopic = activation.apply("destinationType").orElse("").endsWith("Topic");
-    activation
-        .apply("destinationLookup")
-        .or(() -> activation.apply("destination"))
-        .ifPresent(
-            name ->
-                destinations.add(new Destinations.Consumer(name, isOfTopic, group, bean.where())));
   }
 }
