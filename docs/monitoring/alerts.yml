@@ -127,7 +127,7 @@ groups:
         annotations:
           summary: "{{ $value }} commits of applications hold their messages, because their outcome is unknown."
           description: GET /admin/commits names their datasources.
-          runbook: commits-in-doubt.md
+          runbook: commits-in-doubt.md#remove-the-cause
       - alert: RestanteOutboxDead
         expr: max by (job, type) (restante_outbox_events{state="DEAD"}) > 0
         for: 5m
