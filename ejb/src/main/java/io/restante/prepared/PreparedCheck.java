@@ -1,7 +1,7 @@
 package io.restante.prepared;
 
 import io.restante.database.Sql;
-import io.restante.prepared.Reservations.Reserved;
+import io.restante.resource.Amount;
 import io.restante.resource.ResourceId;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -29,9 +29,9 @@ public class PreparedCheck {
   @PersistenceContext private EntityManager entities;
   @Inject private PreparedStore store;
 
-  private record Line(String column, CommitId commit, Reserved room) {}
+  private record Line(String column, CommitId commit, Amount room) {}
 
-  private record Found(Reservations noted, Map<CommitId, Reserved> ofRows) {}
+  private record Found(Reservations noted, Map<CommitId, Amount> ofRows) {}
 
   public boolean isConsistent(ResourceId resource) {
     return difference(resource).isEmpty();
@@ -60,13 +60,13 @@ public class PreparedCheck {
                     new Line(
                         row.text(),
                         new CommitId(row.number(), row.number()),
-                        new Reserved(row.number(), row.number())),
+                        new Amount(row.number(), row.number())),
                 resource.id(),
                 resource.kind().name());
     Reservations noted =
         new Reservations(
             lines.stream().map(Line::column).filter(Objects::nonNull).findAny().orElse(null));
-    Map<CommitId, Reserved> ofRows =
+    Map<CommitId, Amount> ofRows =
         lines.stream()
             .filter(line -> line.column() == null)
             .collect(Collectors.toMap(Line::commit, Line::room));

@@ -2,6 +2,7 @@ package io.restante.prepared;
 
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
+import io.restante.resource.Amount;
 import io.restante.resource.ResourceKind;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -37,16 +38,7 @@ public final class Reservations {
 
   private final List<Entry> entries = new ArrayList<>();
 
-  /** The room of some sends. */
-  public record Reserved(long messages, long bytes) {
-    public static final Reserved NONE = new Reserved(0, 0);
-
-    Reserved plus(Reserved more) {
-      return new Reserved(messages + more.messages, bytes + more.bytes);
-    }
-  }
-
-  private record Entry(String commit, String writer, String key, Reserved room) {
+  private record Entry(String commit, String writer, String key, Amount room) {
     boolean hasKey(String other) {
       return !key.equals(NO_KEY)
           && !other.equals(NO_KEY)
@@ -74,7 +66,7 @@ public final class Reservations {
                 fields[0],
                 fields[1],
                 fields[2],
-                new Reserved(Long.parseLong(fields[3]), Long.parseLong(fields[4]))));
+                new Amount(Long.parseLong(fields[3]), Long.parseLong(fields[4]))));
       }
     }
   }
@@ -91,11 +83,11 @@ public final class Reservations {
     return entries.isEmpty();
   }
 
-  public Reserved all() {
+  public Amount all() {
     return sum(entry -> true);
   }
 
-  public Reserved ofKey(String key) {
+  public Amount ofKey(String key) {
     String hash = hash(key);
     return sum(entry -> entry.hasKey(hash));
   }
@@ -115,7 +107,7 @@ public final class Reservations {
   public void add(CommitId id, String writer, String key, int bytes) {
     String commit = id.text();
     String hash = key == null ? NO_KEY : hash(key);
-    Reserved room = new Reserved(1, bytes);
+    Amount room = new Amount(1, bytes);
     int keys = 0;
     for (int i = entries.size() - 1; i >= 0 && entries.get(i).commit().equals(commit); i--) {
       Entry own = entries.get(i);
@@ -153,16 +145,16 @@ public final class Reservations {
         .map(Entry::id);
   }
 
-  Map<CommitId, Reserved> byCommit() {
-    return entries.stream().collect(Collectors.toMap(Entry::id, Entry::room, Reserved::plus));
+  Map<CommitId, Amount> byCommit() {
+    return entries.stream().collect(Collectors.toMap(Entry::id, Entry::room, Amount::plus));
   }
 
   /**
    * Makes the entries match the rows. A restored entry is in no order with the others, because a
    * guessed order could contradict that of another resource.
    */
-  void repair(Map<CommitId, Reserved> ofRows) {
-    Map<CommitId, Reserved> noted = byCommit();
+  void repair(Map<CommitId, Amount> ofRows) {
+    Map<CommitId, Amount> noted = byCommit();
     entries.removeIf(entry -> !noted.get(entry.id()).equals(ofRows.get(entry.id())));
     ofRows.forEach(
         (id, room) -> {
@@ -190,8 +182,8 @@ public final class Reservations {
             .collect(Collectors.joining(";"));
   }
 
-  private Reserved sum(Predicate<Entry> counts) {
-    Reserved sum = Reserved.NONE;
+  private Amount sum(Predicate<Entry> counts) {
+    Amount sum = Amount.NONE;
     for (Entry entry : entries) {
       sum = counts.test(entry) ? sum.plus(entry.room()) : sum;
     }

@@ -3,7 +3,7 @@ package io.restante.prepared;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.restante.prepared.Reservations.Reserved;
+import io.restante.resource.Amount;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -19,8 +19,8 @@ class ReservationsTest {
     String column =
         "01798714800000fffffffffffffffe 1skjwar 1skjwar 1 10;000000000000020000000000000000 1skjwar - 2 11";
     assertThat(reservations.column()).isEqualTo(column);
-    assertThat(new Reservations(column).all()).isEqualTo(new Reserved(3, 21));
-    assertThat(new Reservations(column).ofKey("a")).isEqualTo(new Reserved(1, 10));
+    assertThat(new Reservations(column).all()).isEqualTo(new Amount(3, 21));
+    assertThat(new Reservations(column).ofKey("a")).isEqualTo(new Amount(1, 10));
   }
 
   @Test

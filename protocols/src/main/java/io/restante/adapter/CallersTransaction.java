@@ -12,6 +12,7 @@ import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.identifier.Address;
 import io.restante.queue.commit.QueuesAtCommit;
+import io.restante.resource.Amount;
 import io.restante.resource.ResourceId;
 import io.restante.time.Deadline;
 import io.restante.time.StopLimit;
@@ -71,12 +72,6 @@ class CallersTransaction {
    * @param sent what the transaction has sent to each target
    */
   record End(boolean isCommitted, Map<Address, Amount> sent, PathChoice choice) {}
-
-  record Amount(long messages, long bytes) {
-    Amount plus(Amount more) {
-      return new Amount(messages + more.messages, bytes + more.bytes);
-    }
-  }
 
   @Inject private DeferredCommands deferred;
   @Inject private QueuesAtCommit queues;

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
@@ -19,14 +20,16 @@ final class EarlierPins {
   private static final Duration PATIENCE = Duration.ofSeconds(5);
   private static final Duration NEXT_LOOK = Duration.ofMillis(100);
 
-  private final UnaryOperator<Set<CommitId>> pinning;
+  private final Supplier<Set<CommitId>> pinning;
+  private final UnaryOperator<Set<CommitId>> stillPrepared;
   private final AtomicBoolean isExpected = new AtomicBoolean(true);
 
   /**
-   * @param pinning returns those of some commits that pin a message of the source, or all for null
+   * @param pinning returns the commits that pin a message of the source
    */
-  EarlierPins(UnaryOperator<Set<CommitId>> pinning) {
+  EarlierPins(Supplier<Set<CommitId>> pinning, UnaryOperator<Set<CommitId>> stillPrepared) {
     this.pinning = pinning;
+    this.stillPrepared = stillPrepared;
   }
 
   void expect() {
@@ -43,9 +46,9 @@ final class EarlierPins {
       return;
     }
     Deadline deadline = Deadline.in(PATIENCE);
-    for (Set<CommitId> left = pinning.apply(null);
+    for (Set<CommitId> left = pinning.get();
         !left.isEmpty() && !isClosed.getAsBoolean();
-        left = pinning.apply(left)) {
+        left = stillPrepared.apply(left)) {
       if (deadline.isOver()) {
         throw new RestanteException(
             ErrorCode.UNAVAILABLE,

@@ -21,7 +21,6 @@ import java.util.function.Predicate;
  *     quote a body, so this has only its class
  */
 record FailedDelivery(String reason, String detail, String shown, Fault fault) {
-  static final String ROLLBACK = Ending.ROLLBACK;
   static final String TIMED_OUT = "The transaction has timed out while the bean was at work.";
 
   private static final Set<String> OUTAGES =
@@ -44,7 +43,7 @@ record FailedDelivery(String reason, String detail, String shown, Fault fault) {
    */
   static FailedDelivery of(Throwable ofBean, Throwable ofCommit, Predicate<Address> couldTake) {
     Throwable failure = ofBean == null ? ofCommit : ofBean;
-    String reason = ofBean == null ? ROLLBACK : "EXCEPTION";
+    String reason = ofBean == null ? Ending.ROLLBACK : "EXCEPTION";
     if (failure == null) {
       return saying(reason, "The transaction was marked for rollback.", Fault.DELIVERY);
     }

@@ -1,6 +1,5 @@
 package io.restante.adapter;
 
-import io.restante.adapter.CallersTransaction.Amount;
 import io.restante.command.prepared.Ending;
 import io.restante.decision.CommitPath;
 import io.restante.decision.OpenCommit;
@@ -12,6 +11,7 @@ import io.restante.pipeline.Decision;
 import io.restante.protocol.lease.Leases;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.Settlement;
+import io.restante.resource.Amount;
 import io.restante.time.Deadline;
 import java.time.Duration;
 import java.util.Map;
@@ -94,7 +94,7 @@ final class HeldMessage implements Delivery {
                     end = ended;
                     if (!ended.isCommitted() && !Thread.currentThread().equals(ofBean)) {
                       onTimeout.run();
-                      var unused = nack(FailedDelivery.ROLLBACK, FailedDelivery.TIMED_OUT);
+                      var unused = nack(Ending.ROLLBACK, FailedDelivery.TIMED_OUT);
                     }
                     return CompletableFuture.completedFuture(null);
                   }));
@@ -183,7 +183,7 @@ final class HeldMessage implements Delivery {
     }
     return ended.choice().hasMetOutage()
         ? settle(Settlement.RELEASE, DeliverySettlement.of(lease.token()))
-        : nack(FailedDelivery.ROLLBACK, null);
+        : nack(Ending.ROLLBACK, null);
   }
 
   private Delivery.Failure settleFailed(FailedDelivery failure, boolean mayPostpone) {

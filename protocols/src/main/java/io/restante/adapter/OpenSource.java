@@ -1,7 +1,6 @@
 package io.restante.adapter;
 
 import io.restante.access.Caller;
-import io.restante.adapter.CallersTransaction.Amount;
 import io.restante.body.LargeMessages;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
@@ -20,6 +19,7 @@ import io.restante.protocol.resource.Feed;
 import io.restante.protocol.resource.Outgoing;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.Settlement;
+import io.restante.resource.Amount;
 import io.restante.resource.ResourceId;
 import io.restante.time.Deadline;
 import java.time.Duration;
@@ -80,11 +80,14 @@ final class OpenSource implements Source, Holder {
     this.leases = new Leases(this, feed);
     this.pins =
         new EarlierPins(
-            among ->
+            () ->
                 services
                     .applications()
-                    .call(
-                        opening.user(), same -> services.sources().pinning(feed.address(), among)));
+                    .call(opening.user(), same -> services.sources().pinning(feed.address())),
+            commits ->
+                services
+                    .applications()
+                    .call(opening.user(), same -> services.sources().stillPrepared(commits)));
     this.strand = threads.newStrand(leases::submit);
   }
 

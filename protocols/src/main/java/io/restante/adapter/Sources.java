@@ -147,18 +147,17 @@ class Sources {
             false);
   }
 
-  /**
-   * Returns the prepared commits that pin messages of a source.
-   *
-   * @param among null for all
-   */
-  Set<CommitId> pinning(Address source, Set<CommitId> among) {
-    return among != null
-        ? prepared.existing(among)
-        : prepared.pinning(
-            source instanceof QueueAddress queue
-                ? queueDirectory.require(queue).resource()
-                : groupDirectory.require((GroupAddress) source).resource());
+  /** Returns the prepared commits that pin messages of a source. */
+  Set<CommitId> pinning(Address source) {
+    return prepared.pinning(
+        source instanceof QueueAddress queue
+            ? queueDirectory.require(queue).resource()
+            : groupDirectory.require((GroupAddress) source).resource());
+  }
+
+  /** Returns those of some commits that have not ended. */
+  Set<CommitId> stillPrepared(Set<CommitId> commits) {
+    return prepared.existing(commits);
   }
 
   Address createTemporary(Caller caller, boolean isTopic) {

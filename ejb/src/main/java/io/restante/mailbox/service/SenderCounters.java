@@ -8,7 +8,7 @@ import io.restante.mailbox.store.Mailbox;
 import io.restante.mailbox.store.Room;
 import io.restante.mailbox.store.SenderStore;
 import io.restante.mailbox.store.SenderStore.SenderKey;
-import io.restante.prepared.Reservations;
+import io.restante.resource.Amount;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
@@ -58,7 +58,7 @@ final class SenderCounters {
     if (!mailbox.hasShare()) {
       return true;
     }
-    Reservations.Reserved reserved = mailbox.reservations().ofKey(sender);
+    Amount reserved = mailbox.reservations().ofKey(sender);
     return mailbox.isWithinShare(
         taken(new SenderKey(mailbox.id(), sender))
             .plus(new Room(reserved.messages(), reserved.bytes()))

@@ -15,6 +15,7 @@ import io.restante.mailbox.Submission;
 import io.restante.outbox.EventType;
 import io.restante.outbox.OutboxIntent;
 import io.restante.prepared.Reservations;
+import io.restante.resource.Amount;
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EnumType;
@@ -277,7 +278,7 @@ public class Mailbox {
   }
 
   public boolean hasRoomFor(long envelopes, long bytes) {
-    Reservations.Reserved reserved = reservations().all();
+    Amount reserved = reservations().all();
     return envelopes <= maxPendingCount - pendingCount - reserved.messages()
         && bytes <= maxPendingBytes - pendingBytes - reserved.bytes();
   }

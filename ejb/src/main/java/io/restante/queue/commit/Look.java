@@ -1,7 +1,7 @@
 package io.restante.queue.commit;
 
 import io.restante.queue.QueuePolicy;
-import io.restante.queue.store.ReadyMessages.Amount;
+import io.restante.resource.Amount;
 
 /**
  * A queue as a node has read it, without a lock.

@@ -11,7 +11,7 @@ import io.restante.queue.message.MessageMark;
 import io.restante.queue.message.MessageTerms;
 import io.restante.queue.store.MessageIndex;
 import io.restante.queue.store.QueueEntry;
-import io.restante.queue.store.ReadyMessages.Amount;
+import io.restante.resource.Amount;
 import io.restante.resource.Temporary;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

@@ -2,7 +2,7 @@ package io.restante.queue.commit;
 
 import io.restante.queue.message.MessageMark;
 import io.restante.queue.store.QueueEntry;
-import io.restante.queue.store.ReadyMessages.Amount;
+import io.restante.resource.Amount;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

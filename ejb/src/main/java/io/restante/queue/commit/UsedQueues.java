@@ -8,14 +8,13 @@ import io.restante.error.RestanteException;
 import io.restante.installation.Feature;
 import io.restante.installation.FeatureStore;
 import io.restante.notification.Arrivals;
-import io.restante.prepared.Reservations;
 import io.restante.queue.intake.IntakeStore;
 import io.restante.queue.message.QueueCounterRow;
 import io.restante.queue.service.LockedQueue;
 import io.restante.queue.service.QueueChange;
 import io.restante.queue.store.QueueEntry;
 import io.restante.queue.store.QueueStore;
-import io.restante.queue.store.ReadyMessages.Amount;
+import io.restante.resource.Amount;
 import io.restante.time.Ticker;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -66,7 +65,7 @@ class UsedQueues {
 
   private static Look look(QueueStore.Locked read, Optional<IntakeStore.Gate> gate, boolean isOn) {
     QueueCounterRow counters = read.counters();
-    Reservations.Reserved reserved = counters.reservations().all();
+    Amount reserved = counters.reservations().all();
     Amount stored =
         new Amount(
             counters.counters().storedMessages() + reserved.messages(),

@@ -4,7 +4,7 @@ import io.restante.body.EncryptedBody;
 import io.restante.queue.message.MessageKey;
 import io.restante.queue.message.MessageTerms;
 import io.restante.queue.message.QueueMessage;
-import io.restante.queue.store.ReadyMessages.Amount;
+import io.restante.resource.Amount;
 import java.time.Instant;
 
 /**

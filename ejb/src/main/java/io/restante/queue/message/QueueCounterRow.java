@@ -9,6 +9,7 @@ import io.restante.queue.MessageState;
 import io.restante.queue.QueueBacklog;
 import io.restante.queue.QueueCounters;
 import io.restante.queue.QueuePolicy;
+import io.restante.resource.Amount;
 import jakarta.persistence.Column;
 import jakarta.persistence.Embedded;
 import jakarta.persistence.Entity;
@@ -361,7 +362,7 @@ public class QueueCounterRow {
 
   /** Returns true if the queue has room for more messages with this sum of bytes. */
   public boolean hasRoom(long messages, long bytes, QueuePolicy policy) {
-    Reservations.Reserved reserved = reservations().all();
+    Amount reserved = reservations().all();
     return messages <= policy.maxStoredMessages() - storedMessages - reserved.messages()
         && bytes <= policy.maxStoredBytes() - storedBytes - reserved.bytes();
   }

@@ -8,6 +8,7 @@ import io.restante.queue.message.QueueMessage;
 import io.restante.queue.store.MessageEncryption;
 import io.restante.queue.store.MessageStore;
 import io.restante.queue.store.ReadyMessages;
+import io.restante.resource.Amount;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -20,7 +21,7 @@ class MessageHeads {
   static final int MESSAGES = 1_000;
 
   /** The most bytes of one step, unless its first message has more. */
-  private static final ReadyMessages.Amount STEP = new ReadyMessages.Amount(MESSAGES, 4 << 20);
+  private static final Amount STEP = new Amount(MESSAGES, 4 << 20);
 
   @Inject private MessageStore messages;
   @Inject private MessageEncryption encryption;
@@ -47,7 +48,7 @@ class MessageHeads {
    * @param end the sequence up to which the list has all messages of interest
    */
   Step first(List<QueueMessage> ascending, long end) {
-    List<QueueMessage> first = STEP.firstOf(ascending);
+    List<QueueMessage> first = ReadyMessages.firstOf(STEP, ascending);
     List<Read> read =
         memory.read(first.stream().mapToLong(QueueMessage::bytes).sum(), () -> decrypt(first));
     return new Step(

@@ -26,10 +26,10 @@ import io.restante.queue.store.MessageRetention;
 import io.restante.queue.store.Queue;
 import io.restante.queue.store.QueueEntry;
 import io.restante.queue.store.QueueStore;
-import io.restante.queue.store.ReadyMessages;
 import io.restante.queue.store.SentId;
 import io.restante.queue.store.TimerStore;
 import io.restante.queue.subqueue.Subqueues;
+import io.restante.resource.Amount;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -259,7 +259,7 @@ public final class LockedQueue {
    * Applies due transitions if the queue has no room for new messages. They remove expired
    * messages.
    */
-  void makeRoom(ReadyMessages.Amount needed) {
+  void makeRoom(Amount needed) {
     int sweeps = 0;
     while (sweeps < MAX_SWEEPS
         && !counters.hasRoom(needed.messages(), needed.bytes(), policy)
@@ -341,12 +341,12 @@ public final class LockedQueue {
   boolean hasRoom(MessageTerms terms) {
     List<QueueMessage> replaced = replacedBy(terms);
     return replaced.isEmpty()
-        ? hasRoom(new ReadyMessages.Amount(1, terms.bytes()))
+        ? hasRoom(new Amount(1, terms.bytes()))
         : hasQuota(0, terms.bytes() - replaced.stream().mapToLong(QueueMessage::bytes).sum());
   }
 
   /** Returns true if the queue may grow. New messages must not overtake the rows of the intake. */
-  boolean hasRoom(ReadyMessages.Amount more) {
+  boolean hasRoom(Amount more) {
     return !hasRestInIntake && hasQuota(more.messages(), more.bytes());
   }
 

@@ -14,6 +14,7 @@ import io.restante.queue.store.MessageBodies;
 import io.restante.queue.store.MessageChanges;
 import io.restante.queue.store.MessageIndex;
 import io.restante.queue.store.ReadyMessages;
+import io.restante.resource.Amount;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -122,10 +123,11 @@ final class SelectedLeases {
       if (!bodies.isKnown(message)) {
         ReceiveRequest request = limit.request();
         bodies.read(
-            new ReadyMessages.Amount(
+            ReadyMessages.firstOf(
+                new Amount(
                     request.maxMessages() - leased.size(),
-                    Math.min(request.maxBytes() - bytes, bodies.room()))
-                .firstOf(next));
+                    Math.min(request.maxBytes() - bytes, bodies.room())),
+                next));
       }
       leaseOrPark(message, wanted, length);
     }

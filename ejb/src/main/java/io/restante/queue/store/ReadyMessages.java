@@ -3,6 +3,7 @@ package io.restante.queue.store;
 import io.restante.body.EncryptedBody;
 import io.restante.queue.ReceiveRequest;
 import io.restante.queue.message.QueueMessage;
+import io.restante.resource.Amount;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -56,36 +57,19 @@ public final class ReadyMessages {
     List<QueueMessage> load(long first, int limit, long largest);
   }
 
-  /** A number of messages and the sum of their bytes. */
-  public record Amount(long messages, long bytes) {
-    public static final Amount NONE = new Amount(0, 0);
-
-    public Amount minus(Amount other) {
-      return new Amount(messages - other.messages, bytes - other.bytes);
-    }
-
-    public Amount plus(Amount other) {
-      return new Amount(messages + other.messages, bytes + other.bytes);
-    }
-
-    /** Returns the first message, and as many of the next ones as fit into this amount. */
-    public List<QueueMessage> firstOf(Iterable<QueueMessage> all) {
-      List<QueueMessage> first = new ArrayList<>();
-      long sum = 0;
-      for (QueueMessage message : all) {
-        sum += message.bytes();
-        boolean enough = first.size() >= messages || sum > bytes;
-        if (enough && !first.isEmpty()) {
-          break;
-        }
-        first.add(message);
+  /** Returns the first message, and as many of the next ones as fit into an amount. */
+  public static List<QueueMessage> firstOf(Amount amount, Iterable<QueueMessage> all) {
+    List<QueueMessage> first = new ArrayList<>();
+    long sum = 0;
+    for (QueueMessage message : all) {
+      sum += message.bytes();
+      boolean enough = first.size() >= amount.messages() || sum > amount.bytes();
+      if (enough && !first.isEmpty()) {
+        break;
       }
-      return first;
+      first.add(message);
     }
-
-    private Amount atMost(Amount other) {
-      return new Amount(Math.min(messages, other.messages), Math.min(bytes, other.bytes));
-    }
+    return first;
   }
 
   /** The messages of one source. */
@@ -152,7 +136,7 @@ public final class ReadyMessages {
   public Optional<EncryptedBody> body(Amount wanted, Amount room) {
     QueueMessage first = firstPart().read.element();
     if (!bodies.isKnown(first)) {
-      bodies.read(worthReading(wanted, room).firstOf(firstPart().read));
+      bodies.read(firstOf(worthReading(wanted, room), firstPart().read));
     }
     return bodies.body(first);
   }

@@ -7,8 +7,8 @@ import io.restante.queue.message.ContradictionException;
 import io.restante.queue.message.QueueMessage;
 import io.restante.queue.store.MessageBodies;
 import io.restante.queue.store.ReadyMessages;
-import io.restante.queue.store.ReadyMessages.Amount;
 import io.restante.queue.store.UnionAll;
+import io.restante.resource.Amount;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -182,7 +182,8 @@ public final class ReadyTurns {
   /** Returns the first message, and as many of the next ones as are worth reading. */
   private List<QueueMessage> nextMessages(Amount amount) {
     List<SubqueueRow> next = nextTurns(amount);
-    return amount.firstOf(
+    return ReadyMessages.firstOf(
+        amount,
         next.stream()
             .flatMap(
                 row ->

@@ -5,6 +5,7 @@ import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
 import io.restante.prepared.Reservations;
+import io.restante.resource.Amount;
 import io.restante.topic.OutgoingEvent;
 import io.restante.topic.TopicSettings;
 import io.restante.topic.WhenFull;
@@ -139,7 +140,7 @@ final class LockedTopic {
   }
 
   private TopicCounters withRoom(int events, int bytes) {
-    Reservations.Reserved reserved = reservations.all();
+    Amount reserved = reservations.all();
     Predicate<TopicCounters> hasRoom =
         after -> after.hasRoom(reserved.messages() + events, reserved.bytes() + bytes, settings);
     if (hasRoom.test(counters)) {

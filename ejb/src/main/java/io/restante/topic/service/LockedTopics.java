@@ -7,7 +7,7 @@ import io.restante.command.Participant;
 import io.restante.command.UnitOfWork;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
-import io.restante.prepared.Reservations;
+import io.restante.resource.Amount;
 import io.restante.resource.ResourceKind;
 import io.restante.topic.TopicSettings;
 import io.restante.topic.WhenFull;
@@ -123,7 +123,7 @@ public final class LockedTopics implements Participant {
     }
     List<EventDraft> expected =
         announced.stream().filter(event -> event.topic().id() == counters.topicId()).toList();
-    Reservations.Reserved reserved = topic.reservations().all();
+    Amount reserved = topic.reservations().all();
     int number = expected.size() + (int) reserved.messages();
     long bytes = expected.stream().mapToLong(EventDraft::bytes).sum() + reserved.bytes();
     if (!counters.hasRoom(number, bytes, settings)) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.restante.queue.QueuePolicy;
 import io.restante.queue.message.MessageKey;
 import io.restante.queue.message.MessageMark;
-import io.restante.queue.store.ReadyMessages.Amount;
+import io.restante.resource.Amount;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;

@@ -9,7 +9,7 @@ import io.restante.queue.message.MessageKey;
 import io.restante.queue.message.MessageTerms;
 import io.restante.queue.message.QueueCounterRow;
 import io.restante.queue.message.QueueMessage;
-import io.restante.queue.store.ReadyMessages.Amount;
+import io.restante.resource.Amount;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
