@@ -9,6 +9,7 @@
 #
 # "apply" also sets up HTTPS if RESTANTE_TLS_KEYSTORE is set, and traces if RESTANTE_OTLP_ENDPOINT is set.
 # "apply" makes Restante the default for Jakarta Messaging if RESTANTE_DEFAULT_JMS is true.
+# "apply" gives java:/ConnectionFactory to Restante if RESTANTE_LOCAL_JMS is true.
 # "apply" also adds the JDBC drivers, the resource adapter and the problem document of 40-http.cli to $JBOSS_HOME, or
 # updates them. "undo" leaves them: see 05-driver-module-undo.cli and 07-adapter-module-undo.cli.
 # "apply" replaces Undertow 2.3.23, and "undo" restores it: see 06-undertow-module.cli.
@@ -18,6 +19,18 @@ set -eu
 export JBOSS_HOME
 cd "$(dirname "$0")"
 cli="$JBOSS_HOME/bin/jboss-cli.sh"
+
+# Leaves out an optional script, unless it is wanted. The arguments are the script, its variable and the value.
+keep_if() {
+  case ${3:-false} in
+  true | on) ;;
+  false | off) scripts=$(echo "$scripts" | grep -v "$1") ;;
+  *)
+    echo "Nothing was changed, because $2 must be true or false." >&2
+    exit 2
+    ;;
+  esac
+}
 
 case "${1-}" in
 apply)
@@ -29,18 +42,12 @@ apply)
   if [ -z "${RESTANTE_OTLP_ENDPOINT-}" ]; then
     scripts=$(echo "$scripts" | grep -v traces)
   fi
-  case ${RESTANTE_DEFAULT_JMS:-false} in
-  true | on) ;;
-  false | off) scripts=$(echo "$scripts" | grep -v default-jms) ;;
-  *)
-    echo "Nothing was changed, because RESTANTE_DEFAULT_JMS must be true or false." >&2
-    exit 2
-    ;;
-  esac
+  keep_if default-jms RESTANTE_DEFAULT_JMS "${RESTANTE_DEFAULT_JMS-}"
+  keep_if local-jms RESTANTE_LOCAL_JMS "${RESTANTE_LOCAL_JMS-}"
   ;;
 undo) scripts=$(ls -r [1-9]*-undo.cli) ;;
 *)
-  sed -n '2,14s/^# \{0,1\}//p' "$0" >&2
+  sed -n '2,15s/^# \{0,1\}//p' "$0" >&2
   exit 2
   ;;
 esac

@@ -228,11 +228,6 @@ class ConnectionsIT {
   }
 
   private long stored() {
-    return Inside.admin()
-        .get("/domains/main/queues/" + name)
-        .expect(200)
-        .json()
-        .path("storedMessages")
-        .asLong();
+    return Inside.stored(name);
   }
 }

@@ -48,4 +48,13 @@ final class Inside {
       throw new UncheckedIOException(e);
     }
   }
+
+  static long stored(String queue) {
+    return admin()
+        .get("/domains/main/queues/" + queue)
+        .expect(200)
+        .json()
+        .path("storedMessages")
+        .asLong();
+  }
 }

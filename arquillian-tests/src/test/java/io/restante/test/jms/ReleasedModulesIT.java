@@ -58,7 +58,10 @@ class ReleasedModulesIT {
     try (Stream<Path> files = Files.walk(installed.resolve("io/restante"))) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
         Path copy = modules.resolve(installed.relativize(file));
-        Path released = release.file("jars").resolve(file.getFileName());
+        Path released =
+            file.endsWith("ra.xml")
+                ? release.file("ra.xml")
+                : release.file("jars").resolve(file.getFileName());
         Files.createDirectories(copy.getParent());
         Files.copy(Files.exists(released) ? released : file, copy);
       }

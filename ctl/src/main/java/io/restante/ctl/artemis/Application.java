@@ -101,7 +101,7 @@ final class Application {
       report.problem(
           where,
           "a use of " + ServerConfiguration.PLAIN_FACTORY,
-          ServerConfiguration.STAYS_ON_ARTEMIS);
+          ServerConfiguration.NEEDS_LOCAL_JMS);
     }
     // The name of a connector is only an activation property.
     if (OF_ARTEMIS.matcher(text.replace(".artemis.core.remoting.", "")).find()) {

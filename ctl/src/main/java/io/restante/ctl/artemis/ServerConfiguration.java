@@ -19,6 +19,8 @@ record ServerConfiguration(Expressions values, Destinations destinations, Report
   static final String PLAIN_FACTORY = "java:/ConnectionFactory";
   static final String STAYS_ON_ARTEMIS =
       "This factory stays with Artemis, so no bean gets its messages. Use java:/JmsXA or an injected JMSContext.";
+  static final String NEEDS_LOCAL_JMS =
+      "Set RESTANTE_LOCAL_JMS=true, or this factory stays with Artemis, and no bean gets its messages. On Restante, it refuses setMessageListener.";
 
   private static final String MESSAGING = "urn:jboss:domain:messaging-activemq:";
   private static final String OF_A_BRIDGE =
@@ -97,7 +99,7 @@ record ServerConfiguration(Expressions values, Destinations destinations, Report
     for (Element alias : server.all("lookup")) {
       if (alias.raw("lookup").filter(PLAIN_FACTORY::equals).isPresent()) {
         report.problem(
-            alias.where(), "the factory " + alias.raw("name").orElse(""), STAYS_ON_ARTEMIS);
+            alias.where(), "the factory " + alias.raw("name").orElse(""), NEEDS_LOCAL_JMS);
       }
     }
   }
@@ -260,9 +262,9 @@ record ServerConfiguration(Expressions values, Destinations destinations, Report
             "the remote factory " + entry,
             "Its clients do not reach Restante. Give them Qpid JMS over AMQP, or REST.");
       } else if (entry.equals(PLAIN_FACTORY)) {
-        report.note(part.where(), "the factory " + entry, STAYS_ON_ARTEMIS);
+        report.note(part.where(), "the factory " + entry, NEEDS_LOCAL_JMS);
       } else if (!entry.matches(
-          "java:(/JmsXA|jboss/DefaultJMSConnectionFactory|/artemis/JmsXA|.*[Rr]estante.*)")) {
+          "java:(/JmsXA|jboss/DefaultJMSConnectionFactory|/artemis/.*|.*[Rr]estante.*)")) {
         report.problem(part.where(), "the factory " + entry, STAYS_ON_ARTEMIS);
       }
     }

@@ -35,6 +35,12 @@ final class CliScripts {
   /** The optional script that makes Restante the default for Jakarta Messaging. */
   static final String DEFAULT_JMS = "93-default-jms";
 
+  /** The optional script that gives {@code java:/ConnectionFactory} to Restante. */
+  static final String LOCAL_JMS = "94-local-jms";
+
+  /** The optional scripts whose variable is true or false. */
+  static final List<String> OF_JMS = List.of(DEFAULT_JMS, LOCAL_JMS);
+
   /** The scripts that change the configuration of a server. */
   static final List<String> CONFIGURATION =
       List.of(
@@ -56,7 +62,9 @@ final class CliScripts {
           "91-traces",
           "RESTANTE_OTLP_ENDPOINT",
           DEFAULT_JMS,
-          "RESTANTE_DEFAULT_JMS");
+          "RESTANTE_DEFAULT_JMS",
+          LOCAL_JMS,
+          "RESTANTE_LOCAL_JMS");
 
   /** The scripts that administrators apply only if they want to. */
   static final List<String> OPTIONAL = SWITCHES.keySet().stream().sorted().toList();
@@ -77,7 +85,7 @@ final class CliScripts {
   static boolean isOn(String script, Map<String, String> variables) {
     String variable = SWITCHES.get(script);
     String value = variables.getOrDefault(variable, "").strip();
-    if (!script.equals(DEFAULT_JMS)) {
+    if (!OF_JMS.contains(script)) {
       return !value.isEmpty();
     }
     return switch (value) {

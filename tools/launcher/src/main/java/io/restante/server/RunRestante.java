@@ -148,8 +148,10 @@ public final class RunRestante {
                     .getOrDefault(
                         AUTO_CREATE, Boolean.toString(Files.exists(file(AUTO_CREATE_FILE)))))
             .environment(Unlimited.forValidCallers());
-    if (CliScripts.isOn(CliScripts.DEFAULT_JMS, System.getenv())) {
-      builder.alsoConfiguredBy(CliScripts.DEFAULT_JMS);
+    for (String script : CliScripts.OF_JMS) {
+      if (CliScripts.isOn(script, System.getenv())) {
+        builder.alsoConfiguredBy(script);
+      }
     }
     server = builder.build().start();
   }

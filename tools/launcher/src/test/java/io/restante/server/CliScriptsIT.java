@@ -51,8 +51,9 @@ class CliScriptsIT {
             step("stock", List.of()),
             step("applied", CliScripts.CONFIGURATION),
             step("appliedTwice", CliScripts.CONFIGURATION),
-            step("default", List.of(CliScripts.DEFAULT_JMS)),
-            step("defaultTwice", List.of(CliScripts.DEFAULT_JMS)),
+            step("default", CliScripts.OF_JMS),
+            step("defaultTwice", CliScripts.OF_JMS),
+            step("noLocal", Collections.nCopies(2, CliScripts.LOCAL_JMS + "-undo")),
             step("noDefault", Collections.nCopies(2, CliScripts.DEFAULT_JMS + "-undo")),
             step("damaged", DAMAGE),
             step("repaired", CliScripts.CONFIGURATION),
@@ -87,7 +88,9 @@ class CliScriptsIT {
     };
 
     assertThat(after("applied", FULL)).contains("io.restante.jms").contains(defaults);
-    assertThat(after("default", FULL)).doesNotContain(defaults).contains("java:/artemis/JmsXA");
+    assertThat(after("default", FULL))
+        .doesNotContain(defaults)
+        .contains("java:/artemis/JmsXA", "java:/artemis/ConnectionFactory");
     assertThat(after("defaultTwice", FULL)).isEqualTo(after("default", FULL));
     assertThat(after("noDefault", FULL)).isEqualTo(after("applied", FULL));
   }

@@ -70,8 +70,11 @@ class StockServerIT {
   void scriptsConfigureAndRestoreAStoppedAndARunningServer() throws Exception {
     SSLContext trust = certificate();
     environment.put("RESTANTE_DEFAULT_JMS", "true");
+    environment.put("RESTANTE_LOCAL_JMS", "true");
     configure("apply");
     environment.remove("RESTANTE_DEFAULT_JMS");
+    environment.remove("RESTANTE_LOCAL_JMS");
+    assertThat(configuration()).contains("java:/artemis/ConnectionFactory");
     ServerPorts ports = ServerPorts.free();
     start(ports);
     assertThat(Waiting.until(LIMIT, () -> log().contains("WFLYSRV0025"))).as("started").isTrue();

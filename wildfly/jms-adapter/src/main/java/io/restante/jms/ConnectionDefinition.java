@@ -1,5 +1,6 @@
 package io.restante.jms;
 
+import io.restante.jms.connection.Demarcation;
 import io.restante.jms.connection.ServerConnectionFactory;
 import jakarta.resource.NotSupportedException;
 import jakarta.resource.ResourceException;
@@ -13,10 +14,11 @@ import java.util.Set;
 import javax.security.auth.Subject;
 
 /**
- * The definition of a connection factory, with the properties {@code user} and {@code clientId}.
- * The factory never asks the server for a managed connection, because its connections hold nothing.
+ * The definition of a connection factory, with the properties {@code user}, {@code clientId} and
+ * {@code localTransactions}. The factory never asks the server for a managed connection, because
+ * its connections hold nothing.
  */
-public final class ConnectionDefinition implements ManagedConnectionFactory {
+public class ConnectionDefinition implements ManagedConnectionFactory {
 
   private static final long serialVersionUID = 1L;
 
@@ -25,7 +27,18 @@ public final class ConnectionDefinition implements ManagedConnectionFactory {
 
   private String user;
   private String clientId;
+  private boolean localTransactions;
   private transient PrintWriter logWriter;
+
+  /** WildFly needs a class of its own for each interface that a definition may name. */
+  public static final class OfQueues extends ConnectionDefinition {
+    private static final long serialVersionUID = 1L;
+  }
+
+  /** The same for {@code TopicConnectionFactory}. */
+  public static final class OfTopics extends ConnectionDefinition {
+    private static final long serialVersionUID = 1L;
+  }
 
   public String getUser() {
     return user;
@@ -43,6 +56,14 @@ public final class ConnectionDefinition implements ManagedConnectionFactory {
     this.clientId = orNull(clientId);
   }
 
+  public Boolean getLocalTransactions() {
+    return localTransactions;
+  }
+
+  public void setLocalTransactions(Boolean wanted) {
+    localTransactions = Boolean.TRUE.equals(wanted);
+  }
+
   public String getPassword() {
     return null;
   }
@@ -52,13 +73,20 @@ public final class ConnectionDefinition implements ManagedConnectionFactory {
 
   @Override
   public Object createConnectionFactory() {
-    return new ServerConnectionFactory(user, clientId, true);
+    return factory(Demarcation.CONTAINER);
   }
 
   @Override
   public Object createConnectionFactory(ConnectionManager manager) {
+    return factory(
+        !isOfAnApplication() || isTransactional(manager)
+            ? Demarcation.CONTAINER
+            : Demarcation.NONE);
+  }
+
+  private ServerConnectionFactory factory(Demarcation usual) {
     return new ServerConnectionFactory(
-        user, clientId, !isOfAnApplication() || isTransactional(manager));
+        user, clientId, localTransactions ? Demarcation.LOCAL : usual);
   }
 
   /**
@@ -102,12 +130,13 @@ public final class ConnectionDefinition implements ManagedConnectionFactory {
   public boolean equals(Object other) {
     return other instanceof ConnectionDefinition that
         && Objects.equals(user, that.user)
-        && Objects.equals(clientId, that.clientId);
+        && Objects.equals(clientId, that.clientId)
+        && localTransactions == that.localTransactions;
   }
 
   @Override
   public int hashCode() {
-    return Objects.hash(user, clientId);
+    return Objects.hash(user, clientId, localTransactions);
   }
 
   private static String orNull(String value) {

@@ -88,7 +88,7 @@ final class LocalProvider extends AmqpProvider {
             ServerSession session = session(envelope.getProducerId().getParentId());
             Place target = Destinations.placeOf(envelope.getDestination());
             byte[] message = ByteBufUtil.getBytes((ByteBuf) envelope.getPayload());
-            session.run(
+            session.runSend(
                 () ->
                     Errors.translated(
                         () -> Registry.engine().send(session.user(), target, message)));
@@ -106,15 +106,18 @@ final class LocalProvider extends AmqpProvider {
   @Override
   public void acknowledge(JmsInboundMessageDispatch envelope, ACK_TYPE type, AsyncResult request) {
     JmsConsumerId id = envelope.getConsumerId();
-    answer(
-        request,
-        () -> session(id.getParentId()).run(() -> consumer(id).settle(type == ACK_TYPE.ACCEPTED)));
+    if (type == ACK_TYPE.ACCEPTED || type == ACK_TYPE.DELIVERED) {
+      answer(
+          request,
+          () -> session(id.getParentId()).runAcknowledgement(() -> consumer(id).settle(true)));
+    } else {
+      answer(request, () -> consumer(id).settle(false));
+    }
   }
 
-  /** Each message is acknowledged with its receive, so there is nothing to recover. */
   @Override
-  public void recover(JmsSessionId session, AsyncResult request) {
-    request.onSuccess();
+  public void acknowledge(JmsSessionId id, ACK_TYPE type, AsyncResult request) {
+    answer(request, session(id)::acknowledgeReceived);
   }
 
   private static ServerSession session(JmsSessionId id) {

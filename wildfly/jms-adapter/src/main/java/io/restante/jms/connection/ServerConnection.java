@@ -9,6 +9,7 @@ import jakarta.jms.ConnectionConsumer;
 import jakarta.jms.ConnectionMetaData;
 import jakarta.jms.Destination;
 import jakarta.jms.ExceptionListener;
+import jakarta.jms.InvalidClientIDException;
 import jakarta.jms.JMSException;
 import jakarta.jms.Queue;
 import jakarta.jms.QueueConnection;
@@ -19,33 +20,42 @@ import jakarta.jms.Session;
 import jakarta.jms.Topic;
 import jakarta.jms.TopicConnection;
 import jakarta.jms.TopicSession;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.qpid.jms.JmsConnectionMetaData;
 import org.apache.qpid.jms.JmsDestination;
 import org.jboss.logging.Logger;
 
-/** A connection. It holds only its session and its temporary destinations, so it needs no pool. */
+/** A connection. It holds only its sessions and its temporary destinations, so it needs no pool. */
 public final class ServerConnection implements QueueConnection, TopicConnection {
 
   private static final Logger LOG = Logger.getLogger(ServerConnection.class);
   private static final int MOST_TEMPORARY = 100;
+  private static final int MOST_SESSIONS = 1_000;
+  private static final int PRE_ACKNOWLEDGE = 100;
+  private static final int INDIVIDUAL_ACKNOWLEDGE = 101;
   private static final AtomicBoolean HAS_WARNED = new AtomicBoolean();
 
   private final String user;
-  private final String clientId;
-  private final boolean isTransactional;
+  private final Demarcation demarcation;
 
   /** Each temporary destination has an owner of its own in the registry. */
   private final Map<String, Object> temporary = new HashMap<>();
 
-  private ServerSession session;
-  private boolean started;
+  private final List<ServerSession> sessions = new ArrayList<>();
+  private volatile String clientId;
+
+  /** It is never called, because the connection cannot break. */
+  private volatile ExceptionListener listener;
+
+  private volatile boolean started;
   private volatile boolean closed;
 
-  ServerConnection(String user, String clientId, boolean isTransactional) {
-    this.isTransactional = isTransactional;
+  ServerConnection(String user, String clientId, Demarcation demarcation) {
+    this.demarcation = demarcation;
     this.user = user;
     this.clientId = clientId;
   }
@@ -55,54 +65,71 @@ public final class ServerConnection implements QueueConnection, TopicConnection 
   }
 
   boolean isTransactional() {
-    return isTransactional;
+    return demarcation == Demarcation.CONTAINER;
   }
 
   /** Returns true if the calls of this thread take part in its transaction. */
   boolean isInTransaction() throws JMSException {
-    return isTransactional && Transactions.isPresent();
+    return isTransactional() && Transactions.isPresent();
   }
 
-  /** The specification lets the container ignore the mode. Without a transaction, that shows. */
-  private ServerSession open(ServerSession.Type type, boolean isTransacted, int mode)
-      throws JMSException {
-    if (!isTransacted
-        && (mode < Session.SESSION_TRANSACTED || mode > Session.DUPS_OK_ACKNOWLEDGE)
-        && !isOfAProvider(mode)
-        && !isInTransaction()) {
-      throw new JMSException(mode + " is no session mode.", "VALIDATION_FAILED");
-    }
-    boolean isManual =
-        isTransacted || mode == Session.SESSION_TRANSACTED || mode == Session.CLIENT_ACKNOWLEDGE;
-    if (isManual && !isInTransaction() && HAS_WARNED.compareAndSet(false, true)) {
-      LOG.warn(
-          "An application asks for a transacted session or for CLIENT_ACKNOWLEDGE, outside a transaction of the container. The session uses AUTO_ACKNOWLEDGE, so each send and receive takes effect at once.");
-    }
-    ServerSession opened = open(type);
-    if (!isTransacted && mode == Session.DUPS_OK_ACKNOWLEDGE && !isInTransaction()) {
-      opened.allowDuplicates();
-    }
-    return opened;
-  }
-
-  /** Artemis and Qpid JMS have further modes. They work as {@code AUTO_ACKNOWLEDGE}. */
-  private static boolean isOfAProvider(int mode) {
-    return mode == 100 || mode == 101;
+  boolean isStarted() {
+    return started;
   }
 
   boolean hasClientId() {
     return clientId != null;
   }
 
-  synchronized ServerSession open(ServerSession.Type type) throws JMSException {
+  private synchronized ServerSession open(ServerSession.Type type, int mode) throws JMSException {
     requireOpen();
-    if (session != null && !session.isClosed()) {
+    sessions.removeIf(ServerSession::isClosed);
+    if (demarcation != Demarcation.LOCAL && !sessions.isEmpty()) {
       throw Errors.illegal(
           "On the server, a connection has one session at a time. Close the other one.");
     }
-    session = new ServerSession(this, type);
-    session.setStarted(started);
+    if (sessions.size() >= MOST_SESSIONS) {
+      throw new ResourceAllocationException(
+          "A connection may have at most " + MOST_SESSIONS + " open sessions.",
+          "RESOURCE_EXHAUSTED");
+    }
+    ServerSession session = new ServerSession(this, type, granted(mode));
+    sessions.add(session);
     return session;
+  }
+
+  /** As on Artemis, {@code createSession(false, 0)} is not transacted. */
+  private static int modeOf(boolean isTransacted, int mode) {
+    if (isTransacted) {
+      return Session.SESSION_TRANSACTED;
+    }
+    return mode == Session.SESSION_TRANSACTED ? Session.AUTO_ACKNOWLEDGE : mode;
+  }
+
+  /** The specification lets the container ignore the mode. Without a transaction, that shows. */
+  private int granted(int mode) throws JMSException {
+    boolean isLocal = demarcation == Demarcation.LOCAL;
+    if (mode == Session.AUTO_ACKNOWLEDGE || mode == PRE_ACKNOWLEDGE || isInTransaction()) {
+      return Session.AUTO_ACKNOWLEDGE;
+    }
+    if (mode == Session.DUPS_OK_ACKNOWLEDGE || (isLocal && ServerSession.isManual(mode))) {
+      return mode;
+    }
+    if (isLocal || !(ServerSession.isManual(mode) || mode == INDIVIDUAL_ACKNOWLEDGE)) {
+      throw new JMSException(mode + " is no session mode of JMS.", "VALIDATION_FAILED");
+    }
+    if (HAS_WARNED.compareAndSet(false, true)) {
+      LOG.warn(
+          "An application asks for a transacted session or for CLIENT_ACKNOWLEDGE, outside a transaction of the container. The session uses AUTO_ACKNOWLEDGE, so each send and receive takes effect at once. java:/restante/LocalConnectionFactory has these modes.");
+    }
+    return Session.AUTO_ACKNOWLEDGE;
+  }
+
+  private void requireLocal(String method) throws JMSException {
+    if (demarcation != Demarcation.LOCAL) {
+      throw Errors.forbidden(method);
+    }
+    requireOpen();
   }
 
   synchronized JmsDestination createTemporary(boolean isTopic) throws JMSException {
@@ -126,7 +153,7 @@ public final class ServerConnection implements QueueConnection, TopicConnection 
   }
 
   synchronized void delete(JmsDestination destination) throws JMSException {
-    if (session != null && session.consumesFrom(destination)) {
+    if (sessions.stream().anyMatch(session -> session.consumesFrom(destination))) {
       throw Errors.illegal("The temporary destination has a consumer. Close it first.");
     }
     Object owner = temporary.remove(destination.getAddress());
@@ -135,12 +162,9 @@ public final class ServerConnection implements QueueConnection, TopicConnection 
     }
   }
 
-  synchronized void setStarted(boolean wanted) throws JMSException {
+  void setStarted(boolean wanted) throws JMSException {
     requireOpen();
     started = wanted;
-    if (session != null) {
-      session.setStarted(wanted);
-    }
   }
 
   void requireOpen() throws JMSException {
@@ -151,27 +175,27 @@ public final class ServerConnection implements QueueConnection, TopicConnection 
 
   @Override
   public Session createSession() throws JMSException {
-    return open(ServerSession.Type.ANY);
+    return createSession(Session.AUTO_ACKNOWLEDGE);
   }
 
   @Override
   public Session createSession(int mode) throws JMSException {
-    return open(ServerSession.Type.ANY, false, mode);
+    return open(ServerSession.Type.ANY, mode);
   }
 
   @Override
   public Session createSession(boolean isTransacted, int mode) throws JMSException {
-    return open(ServerSession.Type.ANY, isTransacted, mode);
+    return open(ServerSession.Type.ANY, modeOf(isTransacted, mode));
   }
 
   @Override
   public QueueSession createQueueSession(boolean isTransacted, int mode) throws JMSException {
-    return open(ServerSession.Type.QUEUE, isTransacted, mode);
+    return open(ServerSession.Type.QUEUE, modeOf(isTransacted, mode));
   }
 
   @Override
   public TopicSession createTopicSession(boolean isTransacted, int mode) throws JMSException {
-    return open(ServerSession.Type.TOPIC, isTransacted, mode);
+    return open(ServerSession.Type.TOPIC, modeOf(isTransacted, mode));
   }
 
   @Override
@@ -182,7 +206,7 @@ public final class ServerConnection implements QueueConnection, TopicConnection 
   @Override
   public synchronized void close() throws JMSException {
     closed = true;
-    if (session != null) {
+    for (ServerSession session : sessions) {
       session.close();
     }
     temporary.values().forEach(owner -> Registry.deleteTemporary(owner, user));
@@ -204,22 +228,31 @@ public final class ServerConnection implements QueueConnection, TopicConnection 
   @Override
   public ExceptionListener getExceptionListener() throws JMSException {
     requireOpen();
-    return null;
+    return listener;
   }
 
   @Override
   public void stop() throws JMSException {
-    throw Errors.forbidden("stop");
+    requireLocal("stop");
+    started = false;
   }
 
   @Override
-  public void setClientID(String id) throws JMSException {
-    throw Errors.forbidden("setClientID. Give the connection factory the property clientId");
+  public synchronized void setClientID(String id) throws JMSException {
+    requireLocal("setClientID. Give the connection factory the property clientId");
+    if (id == null || id.isBlank()) {
+      throw new InvalidClientIDException("The client id is empty.");
+    }
+    if (clientId != null) {
+      throw Errors.illegal("The connection already has a client id.");
+    }
+    clientId = id;
   }
 
   @Override
   public void setExceptionListener(ExceptionListener listener) throws JMSException {
-    throw Errors.forbidden("setExceptionListener");
+    requireLocal("setExceptionListener");
+    this.listener = listener;
   }
 
   @Override

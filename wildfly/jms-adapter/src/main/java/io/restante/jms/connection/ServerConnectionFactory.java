@@ -14,8 +14,7 @@ import java.io.Serializable;
 import javax.naming.Reference;
 
 /**
- * The connection factory. It ignores passwords, because Restante trusts applications on the server,
- * and the mode of a session, because the container's transaction decides.
+ * The connection factory. It ignores passwords, because Restante trusts applications on the server.
  */
 public final class ServerConnectionFactory
     implements QueueConnectionFactory, TopicConnectionFactory, Referenceable, Serializable {
@@ -24,16 +23,12 @@ public final class ServerConnectionFactory
 
   private final String usualUser;
   private final String clientId;
-  private final boolean isTransactional;
+  private final Demarcation demarcation;
   private Reference reference;
 
-  /**
-   * The user and the client id may be null.
-   *
-   * @param isTransactional false if the connections ignore the transaction of the thread
-   */
-  public ServerConnectionFactory(String usualUser, String clientId, boolean isTransactional) {
-    this.isTransactional = isTransactional;
+  /** The user and the client id may be null. */
+  public ServerConnectionFactory(String usualUser, String clientId, Demarcation demarcation) {
+    this.demarcation = demarcation;
     this.usualUser = usualUser;
     this.clientId = clientId;
   }
@@ -116,6 +111,6 @@ public final class ServerConnectionFactory
         throw Errors.of(refusal);
       }
     }
-    return new ServerConnection(name, clientId, isTransactional);
+    return new ServerConnection(name, clientId, demarcation);
   }
 }

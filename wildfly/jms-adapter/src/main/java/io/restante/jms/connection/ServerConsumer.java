@@ -1,12 +1,15 @@
 package io.restante.jms.connection;
 
 import io.restante.jms.spi.Delivery;
+import io.restante.jms.spi.Refusal;
 import jakarta.jms.JMSException;
 import jakarta.jms.MessageConsumer;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import org.apache.qpid.jms.JmsDestination;
 import org.apache.qpid.jms.message.JmsInboundMessageDispatch;
 import org.apache.qpid.jms.meta.JmsConsumerInfo;
@@ -17,14 +20,19 @@ final class ServerConsumer {
   /** After this time, a receive checks its transaction and its grant again. */
   private static final Duration WAIT = Duration.ofSeconds(10);
 
+  /** How often a receive looks whether its stopped connection was started. */
+  private static final Duration NEXT_LOOK = Duration.ofMillis(50);
+
   private final JmsConsumerInfo info;
   private final Reader reader;
   private final Decoder decoder;
+  private final BooleanSupplier isStarted;
 
   /** The message that Qpid JMS has, until the receive returns it. */
   private final AtomicReference<Delivery> pending = new AtomicReference<>();
 
-  ServerConsumer(JmsConsumerInfo info, Reader reader) {
+  ServerConsumer(JmsConsumerInfo info, Reader reader, BooleanSupplier isStarted) {
+    this.isStarted = isStarted;
     this.info = info;
     this.reader = reader;
     this.decoder = new Decoder(info.getDestination());
@@ -44,10 +52,17 @@ final class ServerConsumer {
     long begun = System.nanoTime();
     long left = limit;
     do {
-      List<Delivery> page = reader.receive(1, Duration.ofNanos(Math.min(left, WAIT.toNanos())));
-      if (!page.isEmpty()) {
-        dispatch(page.get(0));
-        return;
+      if (isStarted.getAsBoolean()) {
+        List<Delivery> page = reader.receive(1, Duration.ofNanos(Math.min(left, WAIT.toNanos())));
+        if (!page.isEmpty() && isStarted.getAsBoolean()) {
+          dispatch(page.get(0));
+          return;
+        }
+        page.forEach(Delivery::release);
+      } else if (Thread.currentThread().isInterrupted()) {
+        throw new JMSException("The receive was interrupted.", Refusal.UNAVAILABLE);
+      } else {
+        LockSupport.parkNanos(Math.min(left, NEXT_LOOK.toNanos()));
       }
       left = limit - (System.nanoTime() - begun);
     } while (left > 0 && !reader.isClosed());

@@ -48,6 +48,7 @@ final class ServerContext extends JmsContext {
   @Override
   public void stop() {
     unchecked(connection::stop);
+    isStartedByHand = false;
   }
 
   @Override
@@ -67,6 +68,15 @@ final class ServerContext extends JmsContext {
   @Override
   public void setClientID(String id) {
     unchecked(() -> connection.setClientID(id));
+  }
+
+  @Override
+  public ExceptionListener getExceptionListener() {
+    try {
+      return connection.getExceptionListener();
+    } catch (JMSException closed) {
+      throw Errors.unchecked(closed);
+    }
   }
 
   @Override

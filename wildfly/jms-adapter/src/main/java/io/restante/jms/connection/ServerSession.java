@@ -27,8 +27,8 @@ import org.apache.qpid.jms.message.JmsMessage;
 import org.apache.qpid.jms.meta.JmsConsumerInfo;
 
 /**
- * A session of Qpid JMS with the rules of the container. It always works as {@code
- * AUTO_ACKNOWLEDGE}. In a transaction, sends and acknowledgements take effect with the commit.
+ * A session of Qpid JMS with the rules of the container. Its sends and acknowledgements take effect
+ * at once, with the transaction of the thread, or with a {@link LocalTransaction}.
  */
 final class ServerSession extends JmsSession {
 
@@ -45,21 +45,35 @@ final class ServerSession extends JmsSession {
   private final Set<JmsMessageProducer> producers = ConcurrentHashMap.newKeySet();
   private final Set<ServerConsumer> consumers = ConcurrentHashMap.newKeySet();
   private final AtomicBoolean ended = new AtomicBoolean();
-  private volatile int shownMode = AUTO_ACKNOWLEDGE;
+  private final int mode;
+  private final LocalTransaction local = new LocalTransaction();
 
-  ServerSession(ServerConnection owner, Type type) throws JMSException {
-    super(SharedConnection.get(), SharedConnection.get().newSessionId(), AUTO_ACKNOWLEDGE);
+  /**
+   * Qpid's own transactions need a peer. So for Qpid, a transacted session acknowledges by hand.
+   */
+  ServerSession(ServerConnection owner, Type type, int mode) throws JMSException {
+    super(
+        SharedConnection.get(),
+        SharedConnection.get().newSessionId(),
+        isManual(mode) ? CLIENT_ACKNOWLEDGE : AUTO_ACKNOWLEDGE);
+    this.mode = mode;
     this.owner = owner;
     this.type = type;
     this.hasBegunInTransaction = owner.isInTransaction();
     getSessionId().setProviderHint(this);
+    // The consumers themselves wait while the connection is stopped.
+    start();
+  }
+
+  static boolean isManual(int mode) {
+    return mode == SESSION_TRANSACTED || mode == CLIENT_ACKNOWLEDGE;
   }
 
   String user() {
     return owner.user();
   }
 
-  /** Runs a send, a receive or an acknowledgement, in the transaction if the factory follows it. */
+  /** Runs a call in the transaction of the thread, if the factory follows it. */
   void run(Transactions.Call call) throws JMSException {
     if (owner.isTransactional()) {
       call.run();
@@ -68,24 +82,46 @@ final class ServerSession extends JmsSession {
     }
   }
 
-  /** The mode allows duplicates, but does not need them. So only its name changes. */
-  void allowDuplicates() {
-    shownMode = DUPS_OK_ACKNOWLEDGE;
+  void runSend(Transactions.Call send) throws JMSException {
+    if (mode == SESSION_TRANSACTED) {
+      local.add(send);
+    } else {
+      run(send);
+    }
+  }
+
+  void runAcknowledgement(Transactions.Call acknowledgement) throws JMSException {
+    if (isManual(mode)) {
+      local.add(acknowledgement);
+    } else {
+      run(acknowledgement);
+    }
+  }
+
+  void acknowledgeReceived() throws JMSException {
+    checkClosed();
+    if (mode == CLIENT_ACKNOWLEDGE) {
+      local.commit();
+    }
+  }
+
+  @Override
+  public void recover() throws JMSException {
+    if (getTransacted()) {
+      throw Errors.illegal("A transacted session has rollback in place of recover.");
+    }
+    local.rollback();
   }
 
   @Override
   public int getAcknowledgeMode() throws JMSException {
     checkClosed();
-    return shownMode;
+    return mode;
   }
 
-  /** Lets the consumers get messages, or not. */
-  void setStarted(boolean started) throws JMSException {
-    if (started) {
-      start();
-    } else {
-      stop();
-    }
+  @Override
+  public boolean getTransacted() throws JMSException {
+    return getAcknowledgeMode() == SESSION_TRANSACTED;
   }
 
   boolean consumesFrom(JmsDestination destination) {
@@ -105,7 +141,7 @@ final class ServerSession extends JmsSession {
             SourceRequest.ofConsumer(
                 user(), Destinations.placeOf(info.getDestination()), named, info.getSelector()));
     var unused = ServerState.afterStart(reader::open);
-    ServerConsumer consumer = new ServerConsumer(info, reader);
+    ServerConsumer consumer = new ServerConsumer(info, reader, owner::isStarted);
     consumers.add(consumer);
     return consumer;
   }
@@ -178,13 +214,13 @@ final class ServerSession extends JmsSession {
   @Override
   public void commit() throws JMSException {
     requireOwnTransaction("commit");
-    super.commit();
+    local.commit();
   }
 
   @Override
   public void rollback() throws JMSException {
     requireOwnTransaction("rollback");
-    super.rollback();
+    local.rollback();
   }
 
   /** Spring calls {@code commit} after the end of the transaction, and expects this exception. */
@@ -193,6 +229,9 @@ final class ServerSession extends JmsSession {
     if (hasBegunInTransaction || owner.isInTransaction()) {
       throw new TransactionInProgressException(
           "The session belongs to a transaction of the container, so " + method + " is refused.");
+    }
+    if (mode != SESSION_TRANSACTED) {
+      throw Errors.illegal("Not a transacted session");
     }
   }
 
@@ -273,6 +312,7 @@ final class ServerSession extends JmsSession {
       for (JmsMessageProducer producer : producers) {
         producer.close();
       }
+      local.close();
     }
   }
 
