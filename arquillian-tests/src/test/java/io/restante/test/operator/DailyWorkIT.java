@@ -101,7 +101,8 @@ class DailyWorkIT extends BrowserCase {
                   .evaluate(
                       """
                       async kind => (await import(new URL("js/actions/kinds.js", document.baseURI)))[kind + "_FIELDS"]
-                        .filter(field => field.type !== "flag").map(field => field.name + " " + (field.usual ?? 0))
+                        .filter(field => field.type !== "flag")
+                        .map(field => field.name + " " + (field.usual ?? (field.removable ? "" : 0)))
                       """,
                       kind);
       assertThat(fields.stream().map(field -> field.toString().split(" ", 2)))

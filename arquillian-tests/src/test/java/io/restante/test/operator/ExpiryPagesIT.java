@@ -24,11 +24,10 @@ class ExpiryPagesIT extends BrowserCase {
     patiently().until(() -> !queue.finding("NOT_MOVED").isEmpty());
     Rounds.next();
 
-    open("")
-        .shows("3 messages have expired")
+    tab.show(at(""), "3 messages have expired")
         .shows("The queue does not exist")
         .inspect("overview-expiry");
-    open(queue.resource()).shows("LATE").inspect("queue-expiry");
+    tab.show(at(queue.resource()), "LATE").inspect("queue-expiry");
     tab.begin(tab.head(), "Edit")
         .fill("Queue for expired messages (empty: none)", "")
         .confirm("Save");
