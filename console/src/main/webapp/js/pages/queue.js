@@ -38,7 +38,7 @@ import { Subqueues } from "./queue-subqueues.js";
 export const STILL_SECONDS = 300;
 
 const [RATES, BACKLOG] = QUEUE_CHARTS;
-const CHARTS = [
+const WITH_EXPIRED = [
   { ...RATES, lines: [...RATES.lines, { field: "expired", label: T.expiredItems, color: 3, rate: true }] },
   BACKLOG,
 ];
@@ -114,7 +114,7 @@ function QueueBody({ queue, push }) {
         [T.quotaUsedText, html`<${Fullness} percent=${percent} />`],
       ]}
     />
-    <${Charts} path=${inDomain(`${resource}/samples`)} charts=${CHARTS} />
+    <${Charts} path=${inDomain(`${resource}/samples`)} charts=${queue.expiredMessages ? WITH_EXPIRED : QUEUE_CHARTS} />
     ${may("queue:inspect", resource) && html`<${Subqueues} queue=${queue} />`}
     <${QueueMessages} queue=${queue} />
     <${ResourceAccess} resource=${resource} />
