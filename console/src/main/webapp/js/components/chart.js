@@ -10,7 +10,7 @@ import { theme } from "../theme.js";
 const HEIGHT = 170;
 
 /** Each line of a chart has its own pattern, so that color is not the only sign. The legend has the same ones. */
-const DASHES = [undefined, [7, 4], [2, 3]];
+const DASHES = [undefined, [7, 4], [2, 3], [9, 3, 2, 3]];
 
 /**
  * A chart. Its legend has the values of the last step, or of the step under the pointer.
@@ -37,7 +37,7 @@ export function Chart({ title, lines, steps }) {
       resizing.disconnect();
       chart.destroy();
     };
-  }, [shownTheme]);
+  }, [shownTheme, data.length]);
   useEffect(() => plot.current?.setData(data), [JSON.stringify(data)]);
   const step = steps[Math.min(pointed ?? Infinity, steps.length - 1)];
   return html`

@@ -563,7 +563,6 @@ public final class LockedQueue {
    */
   public boolean purge(QueueMessage read, Instant before) {
     QueueMessage message = changes.track(read);
-
     if (!message.isWaiting() || message.enqueuedAt().isAfter(before)) {
       return false;
     }
