@@ -97,8 +97,7 @@ public final class Terminal {
     } catch (IOException e) {
       throw new Failure(
           ExitCode.OUTPUT,
-          name
-              + " cannot be written. Check that its directory exists, has room and is writable.");
+          name + " cannot be written. Check that its directory exists, has room and is writable.");
     }
   }
 
