@@ -26,7 +26,7 @@ while [ -e "$target.dodeploy" ] || [ -e "$target.isdeploying" ]; do
   sleep 1
 done
 if [ -e "$target.failed" ]; then
-  cat "$target.failed" >&2
+  printf '%s is not deployed:\n%s\n' "$(basename "$archive")" "$(cat "$target.failed")" >&2
   exit 1
 fi
 echo "$(basename "$archive") is deployed."

@@ -250,12 +250,13 @@ class MessageCommandsIT {
   void expiryAndReplacementAreSetShownAndExported() {
     ctl.ok("create queue prices --set defaultTtlSeconds=60 --set expiryQueue=missing");
     ctl.ok("send prices 1 --id old --replace-key lamp");
-    assertThat(ctl.ok("send prices 2 --replace-key lamp")).contains("It replaces old.");
+    assertThat(ctl.ok("send prices 2 --id new --replace-key lamp")).contains("It replaces old.");
 
     TestServer.advanceClock(Duration.ofSeconds(61));
     ctl.run("receive prices").expect(0);
 
     assertThat(ctl.run("status").out()).contains("queues/prices: 1 message has expired");
+    assertThat(ctl.ok("show message prices new")).contains("moves dead letters");
     assertThat(ctl.ok("export --domain " + domain.domain()))
         .containsOnlyOnce("expiryQueue")
         .containsOnlyOnce("onExpiry")

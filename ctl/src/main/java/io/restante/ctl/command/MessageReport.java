@@ -6,6 +6,7 @@ import io.restante.ctl.api.Api;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /** A message of a queue, with a sentence that says why it waits. */
 final class MessageReport {
@@ -19,9 +20,12 @@ final class MessageReport {
       why.add(explain(obstacle, message, queue));
     }
     if (!message.has("finishedAt")) {
-      api.call(queue.get(""))
-          .objects("failingSenders")
-          .forEach(each -> why.add(failing(each, queue)));
+      JsonObject state = api.call(queue.get(""));
+      if (obstacle != null && obstacle.text("why").equals("PARKED") && movesDeadLetters(state)) {
+        why.add(
+            "The queue moves dead letters to another one. If this one stays, see: restantectl status");
+      }
+      state.objects("failingSenders").forEach(each -> why.add(failing(each, queue)));
     }
     JsonObject report =
         message.with(
@@ -34,6 +38,11 @@ final class MessageReport {
       }
     }
     return report;
+  }
+
+  private static boolean movesDeadLetters(JsonObject queue) {
+    return Stream.of("deadLetterQueue", "expiryQueue")
+        .anyMatch(setting -> queue.has(setting) && !queue.text(setting).isEmpty());
   }
 
   private static String failing(JsonObject sender, Address queue) {
