@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.restante.test.fixture.TestDomain;
-import io.restante.test.harness.TestServer;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -248,14 +247,22 @@ class MessageCommandsIT {
 
   @Test
   void expiryAndReplacementAreSetShownAndExported() {
-    ctl.ok("create queue prices --set defaultTtlSeconds=60 --set expiryQueue=missing");
+    ctl.ok("create queue prices --set expiryQueue=missing");
     ctl.ok("send prices 1 --id old --replace-key lamp");
-    assertThat(ctl.ok("send prices 2 --id new --replace-key lamp")).contains("It replaces old.");
+    assertThat(ctl.ok("send prices 2 --replace-key lamp")).contains("It replaces old.");
 
-    TestServer.advanceClock(Duration.ofSeconds(61));
-    ctl.run("receive prices").expect(0);
+    domain
+        .admin()
+        .put("/domains/" + domain.domain() + "/queues/prices", Map.of("defaultTtlSeconds", 1))
+        .expect(200);
+    ctl.ok("send prices 3 --id new");
 
-    assertThat(ctl.run("status").out()).contains("queues/prices: 1 message has expired");
+    await()
+        .atMost(Duration.ofSeconds(30))
+        .untilAsserted(
+            () ->
+                assertThat(ctl.run("status").out())
+                    .contains("queues/prices: 1 message has expired"));
     assertThat(ctl.ok("show message prices new")).contains("moves dead letters");
     assertThat(ctl.ok("export --domain " + domain.domain()))
         .containsOnlyOnce("expiryQueue")

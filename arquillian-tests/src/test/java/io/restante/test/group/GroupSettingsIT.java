@@ -69,6 +69,7 @@ record GroupSettingsIT(TestDomain domain, RestTopic topic) {
             "retryMaxMillis=300000",
             "retryFactor=2.0",
             "retryJitter=\"NONE\"",
+            "deadLetterQueue=\"\"",
             "paused=false",
             "inconsistent=false",
             "generation=1",
