@@ -15,4 +15,5 @@ fi
 value() { sed -n "s/.*\"$1\": *\"\([^\"]*\)\".*/\1/p" "$run"; }
 
 controller=$(value consoleUrl | sed 's#http://##; s#/.*##')
-exec "$(value wildflyHome)/bin/jboss-cli.sh" --connect --controller="$controller" --command="$command"
+# After a reload, the CLI would wait only six seconds for the server.
+exec "$(value wildflyHome)/bin/jboss-cli.sh" --connect --timeout=60000 --controller="$controller" --command="$command"

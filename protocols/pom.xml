@@ -14,6 +14,13 @@
   <description>The AMQP 1.0 endpoint and the engine of the resource adapter, a library of the module web.</description>
 
   <dependencies>
+    <!-- WildFly's version. It is there only with 91-traces.cli. -->
+    <dependency>
+      <groupId>io.opentelemetry</groupId>
+      <artifactId>opentelemetry-api</artifactId>
+      <version>${version.opentelemetry.wildfly}</version>
+      <scope>provided</scope>
+    </dependency>
     <!-- With it come proton-j and the other libraries of the EAR. -->
     <dependency>
       <groupId>io.restante</groupId>

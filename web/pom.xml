@@ -44,7 +44,7 @@
     <dependency>
       <groupId>io.opentelemetry</groupId>
       <artifactId>opentelemetry-api</artifactId>
-      <version>1.48.0</version>
+      <version>${version.opentelemetry.wildfly}</version>
       <scope>provided</scope>
     </dependency>
     <dependency>

@@ -156,6 +156,7 @@
           <systemPropertyVariables>
             <restante.distribution>${restante.distribution}</restante.distribution>
             <restante.ear>${restante.ear}</restante.ear>
+            <restante.wildfly.zip>${settings.localRepository}/org/wildfly/wildfly-dist/${version.wildfly}/wildfly-dist-${version.wildfly}.zip</restante.wildfly.zip>
           </systemPropertyVariables>
         </configuration>
       </plugin>

@@ -6,6 +6,9 @@
 #                                                this changes nothing.
 #   configure.sh apply|undo --connect [options]  Changes a running server. The options are those of jboss-cli.sh, such
 #                                                as --controller.
+#   configure.sh apply --shared [--connect ...]  For a server with other applications. It changes none of their
+#                                                settings, and prints what cannot be kept apart. The server stays
+#                                                shared until "undo".
 #
 # "apply" also sets up HTTPS if RESTANTE_TLS_KEYSTORE is set, and traces if RESTANTE_OTLP_ENDPOINT is set.
 # "apply" makes Restante the default for Jakarta Messaging if RESTANTE_DEFAULT_JMS is true.
@@ -47,12 +50,21 @@ apply)
   ;;
 undo) scripts=$(ls -r [1-9]*-undo.cli) ;;
 *)
-  sed -n '2,15s/^# \{0,1\}//p' "$0" >&2
+  sed -n '2,18s/^# \{0,1\}//p' "$0" >&2
   exit 2
   ;;
 esac
 action=$1
 shift
+shared=false
+for argument in "$@"; do
+  shift
+  if [ "$argument" = --shared ]; then
+    shared=true
+  else
+    set -- "$@" "$argument"
+  fi
+done
 
 # Prints the process ids of the servers that use the base directory. It looks at the arguments of processes, because a
 # crashed server leaves files behind, and any server can use the ports. The prefix /proc/ID/root tells apart the paths
@@ -84,6 +96,44 @@ if [ $# -eq 0 ]; then
   fi
 fi
 
+# The configuration says in which mode the scripts were applied. The other mode would overwrite settings.
+if [ $# -eq 0 ]; then
+  directory=$base/configuration
+  for option in ${JAVA_OPTS-}; do
+    case $option in -Djboss.server.config.dir=*) directory=${option#*=} ;; esac
+  done
+  present=$(cd "$directory" && cat "${RESTANTE_SERVER_CONFIG:-standalone-full.xml}")
+elif ! present=$(sh "$cli" "$@" --commands='ls /system-property,ls /subsystem=datasources/data-source'); then
+  echo "Nothing was changed. $present" >&2
+  exit 1
+fi
+case $shared:$present in
+*io.restante.own-broker*) shared=true ;;
+true:*RestanteDS*)
+  echo 'Nothing was changed, because the scripts were applied without --shared. Run "configure.sh undo" first.' >&2
+  echo 'Before that, copy the settings of the config source "restante", which the undo removes.' >&2
+  exit 1
+  ;;
+esac
+if $shared; then
+  scripts=$(echo "$scripts" | grep -v -e '^[4568]' -e '^75' -e '^90' -e '^70.*undo')
+  if [ "$action" = apply ]; then
+    scripts="08-shared.cli $scripts"
+  else
+    scripts="$scripts 08-shared-undo.cli"
+  fi
+fi
+
+# Prints the commands of a script for this server.
+commands_of() {
+  case $shared:$1 in
+  true:10-* | true:70-*)
+    sed -e '/^# BEGIN not on a shared/,/^# END not on a shared/d' -e 's,/server=default/,/server=restante/,' "$1"
+    ;;
+  *) cat "$1" ;;
+  esac
+}
+
 # Adds a module by its command in a script, or updates its jars. The arguments are the script, the module and the jars.
 install_module() {
   module=$JBOSS_HOME/modules/$(echo "$2" | tr . /)/main
@@ -104,11 +154,12 @@ install_module() {
 all=$(mktemp)
 trap 'rm -f "$all"' EXIT
 if [ "$action" = apply ]; then
-  install_module 05-driver-module.cli org.mariadb.jdbc mariadb-java-client.jar
+  $shared || install_module 05-driver-module.cli org.mariadb.jdbc mariadb-java-client.jar
   install_module 05-driver-module.cli io.restante.driver restante-driver.jar mariadb-java-client.jar
   install_module 05-driver-module.cli io.restante.sorter restante-driver.jar
   install_module 07-adapter-module.cli io.restante.jms restante-adapter.jar qpid-jms-client.jar adapter/META-INF/ra.xml
   cmp -s adapter-module.xml "$module/module.xml" || cp adapter-module.xml "$module/module.xml"
+  mkdir -p "$JBOSS_HOME/welcome-content"
   cp restante-unavailable.problem "$JBOSS_HOME/welcome-content/"
 fi
 
@@ -132,9 +183,12 @@ for script in $scripts; do
   if [ "$script" = 10-driver-undo.cli ] && [ $# -gt 0 ]; then
     echo reload
   fi
-  cat "$script"
+  commands_of "$script"
 done >>"$all"
 sh "$cli" "$@" --file="$all"
+if $shared && [ "$action" = apply ]; then
+  cat shared.txt
+fi
 if [ $# -eq 0 ]; then
   echo "configure.sh $action: done. You can start WildFly."
 else

@@ -13,6 +13,9 @@ import java.util.regex.Pattern;
  */
 public final class JmsNames {
 
+  /** The queue of each domain in which events wait for the end of their delivery delay. */
+  public static final String DELAYED_EVENTS = "restante~delayed-events";
+
   private static final int HASH_BYTES = 10;
   private static final Pattern UNREADABLE = Pattern.compile("[^A-Za-z0-9._-]");
 

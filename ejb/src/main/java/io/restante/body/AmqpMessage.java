@@ -263,23 +263,53 @@ public final class AmqpMessage {
     Properties properties = new Properties(properties());
     properties.setAbsoluteExpiryTime(null);
     properties.setTo(to);
-    Map<String, Object> added = new LinkedHashMap<>(more);
-    added.values().removeIf(Objects::isNull);
     ByteArrayOutputStream message = new ByteArrayOutputStream();
     message.writeBytes(AmqpCodec.encode(header));
     message.writeBytes(copy(MessageAnnotations.class::isInstance));
     message.writeBytes(AmqpCodec.encode(properties));
     message.writeBytes(
-        more.isEmpty()
-            ? copy(ApplicationProperties.class::isInstance)
-            : AmqpCodec.changeMap(
-                APPLICATION_PROPERTIES,
-                bytes,
-                placed(ApplicationProperties.class).orElse(null),
-                key -> !more.containsKey(String.valueOf(key)),
-                added));
+        more.isEmpty() ? copy(ApplicationProperties.class::isInstance) : propertiesWith(more));
     message.writeBytes(copy(AmqpMessage::isBody));
     return read(message.toByteArray());
+  }
+
+  /**
+   * Returns the message with other annotations. The sections after them stay as they are.
+   *
+   * @param change changes the header of the sender, or a new one
+   * @param more a value that is null removes its annotation
+   */
+  public AmqpMessage annotated(Consumer<Header> change, Map<Symbol, Object> more) {
+    Header header = new Header(header());
+    change.accept(header);
+    Map<Symbol, Object> added = new LinkedHashMap<>(more);
+    added.values().removeIf(Objects::isNull);
+    ByteArrayOutputStream message = new ByteArrayOutputStream();
+    message.writeBytes(AmqpCodec.encode(header));
+    message.writeBytes(
+        annotationsWith(key -> !(key instanceof Symbol name && more.containsKey(name)), added));
+    message.writeBytes(copy(section -> !CHANGEABLE.contains(section.getClass())));
+    return read(message.toByteArray());
+  }
+
+  /** Returns the message with more application properties, and without its footer. */
+  public AmqpMessage withProperties(Map<String, Object> more) {
+    ByteArrayOutputStream message = new ByteArrayOutputStream();
+    message.writeBytes(copy(section -> HEAD.contains(section.getClass())));
+    message.writeBytes(propertiesWith(more));
+    message.writeBytes(copy(AmqpMessage::isBody));
+    return read(message.toByteArray());
+  }
+
+  private byte[] propertiesWith(Map<String, Object> more) {
+    Map<String, Object> added = new LinkedHashMap<>(more);
+    added.values().removeIf(Objects::isNull);
+    return AmqpCodec.changeMap(
+        APPLICATION_PROPERTIES,
+        bytes,
+        placed(ApplicationProperties.class).orElse(null),
+        key -> !more.containsKey(String.valueOf(key)),
+        added);
   }
 
   private byte[] annotationsWith(Predicate<Object> keeps, Map<Symbol, Object> more) {

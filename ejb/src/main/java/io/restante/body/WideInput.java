@@ -92,6 +92,15 @@ public class WideInput {
     versions.require(REPLACEMENT_MIGRATION, feature);
   }
 
+  /**
+   * Requires that all nodes know {@code noLocal}, delayed events and long selectors.
+   *
+   * @param feature the subject of a sentence
+   */
+  public void requireAllOfJms(String feature) {
+    versions.require(REPLACEMENT_MIGRATION, feature);
+  }
+
   /** Requires that all nodes can read the size limit of a queue or a topic. */
   public void requirePayloadLimit(int bytes) {
     if (LargeMessages.isLarge(bytes)) {

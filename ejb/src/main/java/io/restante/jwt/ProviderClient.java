@@ -1,13 +1,14 @@
 package io.restante.jwt;
 
+import io.restante.config.Own;
 import io.restante.http.BoundedHttp;
 import io.restante.http.CallFailedException;
 import io.restante.time.Deadline;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
-import jakarta.annotation.Resource;
 import jakarta.enterprise.concurrent.ManagedScheduledExecutorService;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonReader;
@@ -37,7 +38,7 @@ class ProviderClient {
   private static final Duration LIMIT = Duration.ofSeconds(5);
   private static final int MAX_BYTES = 256 << 10;
 
-  @Resource private ManagedScheduledExecutorService timers;
+  @Inject @Own private ManagedScheduledExecutorService timers;
 
   private BoundedHttp http;
 

@@ -2,7 +2,7 @@ package io.restante.notification;
 
 import io.restante.body.Allowance;
 import io.restante.body.LargeMessages;
-import jakarta.annotation.Resource;
+import io.restante.config.Own;
 import jakarta.enterprise.concurrent.ManagedExecutorService;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -14,7 +14,7 @@ import java.util.function.IntFunction;
 @ApplicationScoped
 public class LargeReceives {
   @Inject private LargeMessages memory;
-  @Resource private ManagedExecutorService executor;
+  @Inject @Own private ManagedExecutorService executor;
 
   /** The result of one attempt of a receive. */
   public interface Result {

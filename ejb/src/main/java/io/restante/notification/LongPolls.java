@@ -1,9 +1,9 @@
 package io.restante.notification;
 
+import io.restante.config.Own;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.resource.ResourceId;
-import jakarta.annotation.Resource;
 import jakarta.enterprise.concurrent.ManagedExecutorService;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -21,7 +21,7 @@ import java.util.function.Supplier;
 @ApplicationScoped
 public class LongPolls {
   @Inject private Arrivals arrivals;
-  @Resource private ManagedExecutorService executor;
+  @Inject @Own private ManagedExecutorService executor;
 
   /** A read that is repeated until it finds something. */
   public interface Poll<T> {

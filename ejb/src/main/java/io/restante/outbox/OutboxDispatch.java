@@ -1,9 +1,9 @@
 package io.restante.outbox;
 
+import io.restante.config.Own;
 import io.restante.database.BoundedSweep;
 import io.restante.database.FailureLog;
 import io.restante.dispatch.DispatchGate;
-import jakarta.annotation.Resource;
 import jakarta.enterprise.concurrent.ManagedExecutorService;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -30,7 +30,7 @@ public class OutboxDispatch {
   @Inject private UnwrittenFailures unwritten;
   @Inject private Broker broker;
   @Inject private DispatchGate gate;
-  @Resource private ManagedExecutorService executor;
+  @Inject @Own private ManagedExecutorService executor;
 
   /** The number of requested runs. It is 0 if no run is active. */
   private final AtomicInteger requests = new AtomicInteger();

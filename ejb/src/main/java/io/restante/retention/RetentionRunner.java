@@ -1,5 +1,6 @@
 package io.restante.retention;
 
+import io.restante.config.Own;
 import io.restante.consistency.Comparison;
 import io.restante.consistency.ConsistencyCheck;
 import io.restante.consistency.CountStore;
@@ -9,7 +10,6 @@ import io.restante.dispatch.DispatchGate;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.mailbox.administration.MailboxTotals;
-import jakarta.annotation.Resource;
 import jakarta.enterprise.concurrent.ManagedExecutorService;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -31,7 +31,7 @@ public class RetentionRunner {
   @Inject private CountStore<MailboxTotals> counters;
   @Inject private TransactionRetry retry;
   @Inject private DispatchGate gate;
-  @Resource private ManagedExecutorService executor;
+  @Inject @Own private ManagedExecutorService executor;
 
   /** Starts a run on another thread. If no thread is free, the timer starts the next run. */
   public void startSoon() {

@@ -100,6 +100,8 @@ public record MessageFields(MessageHead head, OfRow row, Protection hidden)
       case "JMSTimestamp" -> millis(properties.getCreationTime());
       case "JMSExpiration" -> millis(properties.getAbsoluteExpiryTime());
       case "JMSXGroupID" -> properties.getGroupId();
+      case Publisher.CLIENT, Publisher.CONNECTION ->
+          selectable(message.annotation(Publisher.ANNOTATIONS.get(identifier)));
       case "JMSXGroupSeq" -> selectable(properties.getGroupSequence());
       case "JMSXUserID" ->
           properties.getUserId() == null

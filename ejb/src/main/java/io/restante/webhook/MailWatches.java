@@ -1,6 +1,7 @@
 package io.restante.webhook;
 
 import io.restante.access.Caller;
+import io.restante.config.Own;
 import io.restante.error.RestanteException;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.service.EnvelopeReader;
@@ -8,7 +9,6 @@ import io.restante.mailbox.service.EnvelopeService;
 import io.restante.notification.Arrivals;
 import io.restante.notification.StreamLimits;
 import io.restante.resource.ResourceKind;
-import jakarta.annotation.Resource;
 import jakarta.enterprise.concurrent.ManagedExecutorService;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -25,7 +25,7 @@ public class MailWatches {
   @Inject private EnvelopeReader reader;
   @Inject private Arrivals arrivals;
 
-  @Resource private ManagedExecutorService executor;
+  @Inject @Own private ManagedExecutorService executor;
 
   /**
    * Begins to watch a mailbox.

@@ -1,8 +1,8 @@
 package io.restante.webhook;
 
+import io.restante.config.Own;
 import io.restante.error.RestanteException;
 import jakarta.annotation.PreDestroy;
-import jakarta.annotation.Resource;
 import jakarta.enterprise.concurrent.ManagedScheduledExecutorService;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 /** Calls webhooks. A call waits for the name service and the receiver, without any lock. */
 @ApplicationScoped
 class WebhookCalls {
-  @Resource private ManagedScheduledExecutorService timers;
+  @Inject @Own private ManagedScheduledExecutorService timers;
 
   private Clock clock;
   private WebhookGuard guard;

@@ -12,7 +12,10 @@ import io.restante.time.Ticker;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.concurrent.ManagedThreadFactory;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Produces;
+import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.util.List;
 
@@ -31,6 +34,7 @@ public class AdapterNode {
   @Inject private LeaseHolders holders;
   @Inject private LargeMessages large;
   @Inject private Ticker ticker;
+  @Inject private Traces traces;
   @Inject private CommitFindings findings;
   @Resource private ManagedThreadFactory threads;
 
@@ -60,7 +64,8 @@ public class AdapterNode {
                   temporary,
                   holders,
                   large.incoming(),
-                  ticker),
+                  ticker,
+                  traces),
               threads);
     }
   }
@@ -89,6 +94,14 @@ public class AdapterNode {
             .whyUnfed(Addresses.parse(bean.source(), false))
             .map(why -> bean.withError(why, clock.instant()))
             .orElse(bean);
+  }
+
+  @Produces
+  @Singleton
+  static Traces tracesOfServer(BeanManager beans) {
+    return AdapterNode.class.getResource("/io/opentelemetry/api/OpenTelemetry.class") == null
+        ? Traces.NONE
+        : OpenTelemetryTraces.of(beans);
   }
 
   private static boolean hasModule() {

@@ -5,6 +5,7 @@ import io.restante.decision.CommitPath;
 import io.restante.decision.OpenCommit;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
+import io.restante.failure.Failure;
 import io.restante.identifier.Address;
 import io.restante.jms.spi.Delivery;
 import io.restante.pipeline.Decision;
@@ -19,6 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** A message that a source has leased, until it is settled. */
 final class HeldMessage implements Delivery {
@@ -59,6 +61,11 @@ final class HeldMessage implements Delivery {
   @Override
   public byte[] message() {
     return message;
+  }
+
+  @Override
+  public Optional<Failure> traced(Supplier<Optional<Failure>> call) {
+    return source.traced(message, call);
   }
 
   @Override

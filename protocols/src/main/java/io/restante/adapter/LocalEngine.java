@@ -21,6 +21,7 @@ import io.restante.protocol.resource.Feed;
 import io.restante.protocol.resource.FeedRequest;
 import io.restante.protocol.resource.TemporaryResources;
 import io.restante.resource.Temporary;
+import io.restante.selector.Publisher;
 import io.restante.selector.Selector;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.TopicAddress;
@@ -83,19 +84,26 @@ final class LocalEngine implements Engine, AdapterNode.Running {
 
   @Override
   public void send(String user, Place target, byte[] message) {
+    send(user, target, message, null, null);
+  }
+
+  @Override
+  public void send(
+      String user, Place target, byte[] message, String clientId, String connectionId) {
+    Publisher publisher = new Publisher(clientId, connectionId);
     if (!LargeMessages.isLarge(message.length)) {
-      sendNow(user, target, message);
+      sendNow(user, target, message, publisher);
       return;
     }
     Allowance.Share memory = Refusals.translated(() -> services.largeSends().await(message.length));
     try {
-      sendNow(user, target, message);
+      sendNow(user, target, message, publisher);
     } finally {
       memory.release();
     }
   }
 
-  private void sendNow(String user, Place target, byte[] message) {
+  private void sendNow(String user, Place target, byte[] message, Publisher publisher) {
     CallersTransaction.State state = services.transaction().state();
     OneItem command =
         call(
@@ -104,7 +112,12 @@ final class LocalEngine implements Engine, AdapterNode.Running {
               OneItem prepared =
                   services
                       .sends()
-                      .prepare(caller, addressOf(target), target.kind().isTemporary(), message);
+                      .prepare(
+                          caller,
+                          addressOf(target),
+                          target.kind().isTemporary(),
+                          message,
+                          publisher);
               if (state == CallersTransaction.State.NONE) {
                 services.transaction().awaitEarlierCommits(prepared);
                 services.sends().store(prepared);
@@ -128,6 +141,13 @@ final class LocalEngine implements Engine, AdapterNode.Running {
   @Override
   public void requireSelector(String selector) {
     var unused = Refusals.translated(() -> Selector.parseForJms(selector));
+  }
+
+  @Override
+  public String withoutLocal(String selector, boolean isDurable, String id) {
+    return Refusals.translated(
+        () ->
+            Publisher.skipping(Selector.parseForJms(selector).orElse(null), isDurable, id).text());
   }
 
   @Override

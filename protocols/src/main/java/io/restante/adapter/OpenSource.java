@@ -33,6 +33,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** The source of one consumer or bean. Its feed and its leases are used only on its strand. */
 final class OpenSource implements Source, Holder {
@@ -363,5 +364,9 @@ final class OpenSource implements Source, Holder {
     if (!result.complete(deliveries)) {
       deliveries.forEach(Delivery::release);
     }
+  }
+
+  <T> Optional<T> traced(byte[] message, Supplier<Optional<T>> delivery) {
+    return services.traces().process(feed.address(), message, delivery);
   }
 }

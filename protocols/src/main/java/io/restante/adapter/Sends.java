@@ -19,6 +19,7 @@ import io.restante.protocol.resource.Item;
 import io.restante.protocol.resource.Targets;
 import io.restante.queue.service.QueueCommands;
 import io.restante.resource.Amount;
+import io.restante.selector.Publisher;
 import io.restante.time.Deadline;
 import io.restante.topic.service.TopicCommands;
 import io.restante.topic.service.TopicParts;
@@ -47,6 +48,7 @@ class Sends {
   @Inject private TopicCommands topics;
   @Inject private EnvelopeCommands envelopes;
   @Inject private CommandBus bus;
+  @Inject private Traces traces;
   @Inject private Clock clock;
 
   /** The commit checks the size again, so an outdated limit only changes the time of the error. */
@@ -54,12 +56,15 @@ class Sends {
       Caffeine.newBuilder().maximumSize(10_000).expireAfterWrite(Duration.ofSeconds(10)).build();
 
   /** Returns the command for a message. Takes no lock, and ignores whether there is room. */
-  OneItem prepare(Caller caller, Address target, boolean isTemporary, byte[] message) {
+  OneItem prepare(
+      Caller caller, Address target, boolean isTemporary, byte[] message, Publisher publisher) {
     applications.require(caller, Targets.capability(target), target);
     try {
       resources.ensure(caller, target, isTemporary);
-      requireSize(target, message.length + FRAME);
-      return command(caller, target, AmqpMessage.read(message));
+      int room = requireSize(target, message.length + FRAME);
+      AmqpMessage sent = AmqpMessage.read(message);
+      return command(
+          caller, target, room < Traces.MOST_BYTES ? sent : traces.continuedBy(sent), publisher);
     } catch (NotFoundException missing) {
       throw Addresses.named(missing, List.of(Addresses.of(target)));
     }
@@ -93,8 +98,9 @@ class Sends {
     return new Amount(1, message.length + FRAME);
   }
 
-  private OneItem command(Caller caller, Address target, AmqpMessage sent) {
-    Item item = Item.of(target, sent, clock.instant(), true);
+  private OneItem command(Caller caller, Address target, AmqpMessage sent, Publisher publisher) {
+    Item item =
+        Item.of(target, sent, clock.instant(), new Item.Sender(caller, publisher, true, targets));
     if (item.message() != null) {
       return OneItem.ofQueue(
           queues.sendAtCommit(caller, item.message(), item.hasDuplicateId()),
@@ -117,7 +123,8 @@ class Sends {
         true);
   }
 
-  private void requireSize(Address target, int bytes) {
+  /** Returns how many more bytes the target would take. */
+  private int requireSize(Address target, int bytes) {
     Integer limit = limits.getIfPresent(target);
     if (limit == null || bytes > limit) {
       limit = targets.largest(target);
@@ -129,5 +136,6 @@ class Sends {
           "The message has %d bytes, but %s takes at most %d. See its payloadLimitBytes."
               .formatted(bytes, Addresses.of(target), limit));
     }
+    return limit - bytes;
   }
 }

@@ -14,4 +14,5 @@ record Services(
     TemporaryResources temporary,
     LeaseHolders holders,
     Allowance largeSends,
-    Ticker ticker) {}
+    Ticker ticker,
+    Traces traces) {}

@@ -39,7 +39,7 @@ class OpenSourceTest {
     try {
       OpenSource source =
           new OpenSource(
-              new Services(null, null, null, null, null, null, null, ticker),
+              new Services(null, null, null, null, null, null, null, ticker, Traces.NONE),
               threads,
               new OpenSource.Opening(null, new Caller("principal"), feed, false, () -> {}),
               null);

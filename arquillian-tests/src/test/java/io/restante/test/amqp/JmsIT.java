@@ -262,15 +262,8 @@ class JmsIT {
   }
 
   @Test
-  void missingFeaturesAreRefused() {
-    RestTopic topic = RestTopic.in(domain, Map.of());
+  void missingDestinationIsRefused() {
     try (JMSContext jms = connect(JMSContext.AUTO_ACKNOWLEDGE, "jms.clientID=c")) {
-      Topic news = jms.createTopic(topic.name());
-
-      assertThatThrownBy(() -> jms.createConsumer(news, null, true))
-          .hasMessageContaining("noLocal");
-      assertThatThrownBy(() -> jms.createProducer().setDeliveryDelay(60_000).send(news, "x"))
-          .hasMessageContaining("Only a queue delays");
       assertThatThrownBy(() -> jms.createConsumer(jms.createQueue("absent")))
           .isInstanceOf(InvalidDestinationRuntimeException.class)
           .hasMessageContaining("absent\"");

@@ -51,6 +51,7 @@ class BackupIT {
           "apply due transitions of messages",
           "take in messages of applications",
           "move dead letters to their queues",
+          "publish delayed events",
           "delete old receipts",
           "delete the correlation ids of finished messages",
           "delete abandoned temporary topics",

@@ -137,4 +137,26 @@ class InterruptedDeliveriesIT {
       assertThat(source.inspect("held").json().path("attempts").asInt()).isOne();
     }
   }
+
+  @Test
+  void killLeavesNothingOfALocalTransaction() {
+    application.source().put(Map.of()).expect(201);
+    application.bean("destination=" + application.name() + "-unused").deploy();
+    String text = application.send("local");
+    String path = "/local?name=" + application.name();
+    CompletableFuture<?> killed = CompletableFuture.runAsync(() -> application.control(path));
+    application.awaitGate(text);
+
+    own.node(0).kill();
+    assertThat(killed).failsWithin(Duration.ofMinutes(1));
+    own.node(0).start().awaitReady();
+
+    assertThat(application.takeReplies()).isEmpty();
+    CompletableFuture<?> repeated = CompletableFuture.runAsync(() -> application.control(path));
+    application.awaitGate(text);
+    application.open(text);
+    assertThat(repeated).succeedsWithin(Duration.ofMinutes(1));
+    application.awaitState(text, "ACKED");
+    assertThat(application.takeReplies()).containsExactly(text);
+  }
 }

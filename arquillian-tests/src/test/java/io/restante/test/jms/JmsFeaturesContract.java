@@ -18,6 +18,7 @@ import jakarta.jms.Queue;
 import jakarta.jms.QueueBrowser;
 import jakarta.jms.TemporaryQueue;
 import jakarta.jms.TemporaryTopic;
+import jakarta.jms.TextMessage;
 import jakarta.jms.Topic;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -104,6 +105,67 @@ abstract class JmsFeaturesContract extends JmsRulesContract {
         .send(destination, "light");
     jms.createProducer().send(destination, "bare");
     jms.createProducer().setProperty("last", true).send(destination, "last");
+  }
+
+  @Test
+  void noLocalSkipsTheEventsOfItsOwnConnection() throws JMSException {
+    try (JMSContext own = connect(null);
+        JMSContext other = connect(null)) {
+      Topic topic = topic(own);
+      JMSConsumer foreign = own.createConsumer(topic, "a OR b", true);
+      JMSConsumer all = other.createConsumer(topic);
+
+      own.createProducer().setProperty("a", true).send(topic, "own");
+      Message received = all.receive(WAIT);
+      received.clearBody();
+      ((TextMessage) received).setText("passed on");
+      other.createProducer().send(topic, "not selected").send(topic, received);
+
+      assertThat(next(foreign)).isEqualTo("passed on");
+    }
+  }
+
+  @Test
+  void durableNoLocalSkipsTheEventsOfItsClientId() throws JMSException {
+    try (JMSContext first = connect("shop")) {
+      first.createDurableConsumer(topic(first), name, null, true).close();
+    }
+    try (JMSContext later = connect("shop");
+        JMSContext other = connect("shop.eu")) {
+      Topic topic = later.createTopic(name);
+      later.createProducer().send(topic, "own");
+      other.createProducer().send(topic, "foreign");
+
+      assertThat(next(later.createDurableConsumer(topic, name, null, true))).isEqualTo("foreign");
+    }
+  }
+
+  @Test
+  void delayedEventsGetTheirPositionsWhenTheyAreDue() throws JMSException {
+    List<String> texts = IntStream.range(0, 5).mapToObj(i -> "later" + i).toList();
+    try (JMSContext jms = connect(null)) {
+      Topic topic = topic(jms);
+      JMSConsumer consumer = jms.createConsumer(topic);
+      jms.createProducer().setDeliveryDelay(3_600_000).send(topic, "in an hour");
+      jms.createProducer().send(topic, "now");
+      texts.forEach(
+          text ->
+              jms.createProducer()
+                  .setDeliveryDelay(1_500)
+                  .setTimeToLive(600_000)
+                  .send(topic, text));
+
+      assertThat(next(consumer)).isEqualTo("now");
+      for (String text : texts) {
+        Message message = consumer.receive(WAIT);
+        assertThat(message.getBody(String.class)).isEqualTo(text);
+        assertThat(message.getJMSDeliveryTime())
+            .isEqualTo(message.getJMSTimestamp() + 1_500)
+            .isLessThanOrEqualTo(System.currentTimeMillis());
+        assertThat(message.getJMSDestination()).isEqualTo(topic);
+      }
+      assertThat(admin().get(topicPath()).text("lastPosition")).isEqualTo("6");
+    }
   }
 
   @Test

@@ -6,15 +6,20 @@ import static org.awaitility.Awaitility.await;
 
 import io.restante.test.harness.RestClient;
 import jakarta.annotation.Resource;
+import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSConnectionFactoryDefinition;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
+import jakarta.jms.JMSException;
+import jakarta.jms.Message;
+import jakarta.jms.MessageProducer;
 import jakarta.jms.Queue;
 import jakarta.jms.Topic;
 import jakarta.servlet.ServletContextListener;
 import jakarta.servlet.annotation.WebListener;
 import jakarta.transaction.UserTransaction;
+import java.util.List;
 import java.util.stream.IntStream;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
@@ -142,6 +147,47 @@ class ThroughAdapterIT extends JmsFeaturesContract {
       await()
           .pollInSameThread()
           .until(() -> admin().get(queuePath()).text("storedMessages").equals("0"));
+    }
+  }
+
+  @Test
+  void delayedEventFollowsItsTransaction() throws Exception {
+    try (JMSContext jms = connect(null)) {
+      JMSConsumer consumer = jms.createConsumer(topic(jms));
+      transaction.begin();
+      jms.createProducer().setDeliveryDelay(1_000).send(topic(jms), "rolled back");
+      transaction.rollback();
+      transaction.begin();
+      jms.createProducer().setDeliveryDelay(1_000).send(topic(jms), "committed");
+      transaction.commit();
+
+      assertThat(next(consumer)).isEqualTo("committed");
+    }
+  }
+
+  @Test
+  void producersAndMessagesReturnTheDestinationsThatTheyWereGiven() throws JMSException {
+    Queue foreign = () -> name;
+    try (Connection connection = factory.createConnection();
+        JMSContext jms = connect(null)) {
+      MessageProducer producer = connection.createSession().createProducer(foreign);
+      assertThat(producer.getDestination()).isSameAs(foreign);
+      assertThat(jms.createProducer().setJMSReplyTo(foreign).getJMSReplyTo()).isSameAs(foreign);
+
+      for (Message message :
+          List.of(
+              jms.createMessage(),
+              jms.createTextMessage(),
+              jms.createBytesMessage(),
+              jms.createMapMessage(),
+              jms.createObjectMessage(),
+              jms.createStreamMessage())) {
+        message.setJMSReplyTo(foreign);
+        producer.send(message);
+
+        assertThat(message.getJMSDestination()).isSameAs(foreign);
+        assertThat(message.getJMSReplyTo()).isSameAs(foreign);
+      }
     }
   }
 }

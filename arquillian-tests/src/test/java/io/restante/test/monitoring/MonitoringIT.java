@@ -15,6 +15,7 @@ import io.restante.test.harness.Management;
 import io.restante.test.harness.Metrics;
 import io.restante.test.harness.OnExtendedServer;
 import io.restante.test.harness.OwnServer;
+import io.restante.test.jms.Example;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.record.RestCollection;
 import io.restante.test.route.ScheduleCalls;
@@ -379,5 +380,43 @@ class MonitoringIT {
 
   private static String bytes(String hex) {
     return new String(HexFormat.of().parseHex(hex), StandardCharsets.ISO_8859_1);
+  }
+
+  @Test
+  @Order(6)
+  void beanContinuesTheTraceOfItsMessageInItsSends() {
+    String trace = "0af7651916cd43dd8448eb211c80319c";
+    String sender = "b7ad6b7169203331";
+    try (Management management = own.management(0)) {
+      management.deploy(Example.archive());
+      RestQueue confirmations = RestQueue.named(own.admin(0), "main", "confirmations");
+      confirmations.put(Map.of());
+      RestQueue.named(own.admin(0), "main", "orders")
+          .enqueue(
+              "traced",
+              Map.of(
+                  "payload",
+                  "lamp",
+                  "headers",
+                  Map.of("traceparent", "00-" + trace + "-" + sender + "-01")))
+          .expect(201);
+
+      String[] sent =
+          confirmations
+              .receive(Map.of("waitSeconds", 20))
+              .json()
+              .findValue("traceparent")
+              .asText()
+              .split("-", -1);
+
+      assertThat(sent).contains(trace).doesNotContain(sender);
+      await()
+          .atMost(LIMIT)
+          .until(
+              () ->
+                  Stream.of(bytes(sent[2]), bytes(sender), "process queues/orders")
+                      .allMatch(collector.received()::contains));
+      management.remove("example.war");
+    }
   }
 }

@@ -32,6 +32,7 @@ class TimersIT {
     "take in messages of applications, *",
     "recover prepared commits, *",
     "move dead letters to their queues, *",
+    "publish delayed events, *",
     "delete old decisions, 8/10",
     "delete old receipts, 4/10",
     "count the backlogs of queues, 7/10",

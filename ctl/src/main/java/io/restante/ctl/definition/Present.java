@@ -3,6 +3,7 @@ package io.restante.ctl.definition;
 import io.restante.client.json.JsonObject;
 import io.restante.ctl.api.Address;
 import io.restante.ctl.terminal.Json;
+import io.restante.identifier.JmsNames;
 import io.restante.identifier.Times;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,7 +21,7 @@ import java.util.regex.Pattern;
 record Present(Address address, Map<String, Object> settings, JsonObject state) {
   private static final Set<String> TIMES = Set.of("at", "from", "until");
   private static final Pattern TEMPORARY =
-      Pattern.compile("tmp\\.([0-9a-f]{8}-[0-9a-f-]{27}|.*~\\w+)");
+      Pattern.compile("tmp\\.([0-9a-f]{8}-[0-9a-f-]{27}|.*~\\w+)|" + JmsNames.DELAYED_EVENTS);
 
   static Present of(Address address, JsonObject state) {
     Map<String, Object> settings = new LinkedHashMap<>();
@@ -45,7 +46,7 @@ record Present(Address address, Map<String, Object> settings, JsonObject state) 
   /**
    * Returns true for things that a file does not manage. The first administrator has another name
    * in each installation. A disabled principal and a schedule that has ended are history. A
-   * temporary resource of JMS ends with its client.
+   * temporary resource of JMS ends with its client. Restante creates the queue of delayed events.
    */
   boolean isUnmanaged() {
     return switch (address.kind()) {

@@ -212,8 +212,10 @@ public class AccessControl {
         isVisible
             ? new RestanteException(
                 ErrorCode.FORBIDDEN,
-                "You need the capability %s on this resource. Ask an administrator for a grant."
-                    .formatted(wanted.text()))
+                Grant.isWithheld(wanted, resource)
+                    ? "Only Restante sends to this queue and reads its messages. They are the delayed events of topics."
+                    : "You need the capability %s on this resource. Ask an administrator for a grant."
+                        .formatted(wanted.text()))
             : new NotFoundException();
     throw refused(entry(caller, wanted).in(domain).on(resource), caller, refusal);
   }

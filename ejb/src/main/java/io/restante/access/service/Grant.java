@@ -3,6 +3,7 @@ package io.restante.access.service;
 import io.restante.access.Capability;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Identifiers;
+import io.restante.identifier.JmsNames;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
@@ -55,7 +56,15 @@ public record Grant(String domain, Capability capability, String resource) {
   }
 
   boolean allows(Capability wanted, String aDomain, String aResource) {
-    return concerns(aDomain, aResource) && includes(wanted);
+    return concerns(aDomain, aResource) && includes(wanted) && !isWithheld(wanted, aResource);
+  }
+
+  /** Returns true for the content of delayed events, which only the grants of their topics open. */
+  static boolean isWithheld(Capability wanted, String resource) {
+    return resource.equals("queues/" + JmsNames.DELAYED_EVENTS)
+        && (wanted == Capability.QUEUE_ENQUEUE
+            || wanted == Capability.QUEUE_CONSUME
+            || wanted == Capability.QUEUE_READ);
   }
 
   /** Returns true if the grant has this capability itself, and not only by {@code admin}. */

@@ -121,6 +121,11 @@ public class QueueAdministration {
   /** Creates a queue, unless it exists. */
   public void ensure(Caller caller, QueueAddress address, QueuePolicy policy) {
     requireManager(caller, address);
+    ensureOwn(caller, address, policy);
+  }
+
+  /** Does {@link #ensure} for a queue that Restante needs for the caller. Checks no grant. */
+  public void ensureOwn(Caller caller, QueueAddress address, QueuePolicy policy) {
     if (store.find(address).isEmpty()) {
       create(caller, address, usual -> policy, Protection.NONE);
     }

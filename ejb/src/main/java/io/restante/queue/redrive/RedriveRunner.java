@@ -1,12 +1,12 @@
 package io.restante.queue.redrive;
 
+import io.restante.config.Own;
 import io.restante.database.BoundedSweep;
 import io.restante.database.FailureLog;
 import io.restante.database.TransactionRetry;
 import io.restante.dispatch.DispatchGate;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
-import jakarta.annotation.Resource;
 import jakarta.enterprise.concurrent.ManagedExecutorService;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -26,7 +26,7 @@ public class RedriveRunner {
   @Inject private RedriveTransaction transaction;
   @Inject private TransactionRetry retry;
   @Inject private DispatchGate gate;
-  @Resource private ManagedExecutorService executor;
+  @Inject @Own private ManagedExecutorService executor;
 
   /** Starts a run on another thread. If no thread is free, the timer starts the next run. */
   void startSoon() {

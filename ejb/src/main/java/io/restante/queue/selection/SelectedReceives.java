@@ -4,6 +4,7 @@ import io.restante.access.Caller;
 import io.restante.body.WideInput;
 import io.restante.command.CommandTransaction;
 import io.restante.command.Lull;
+import io.restante.config.Own;
 import io.restante.database.TransactionRetry;
 import io.restante.notification.Arrivals;
 import io.restante.notification.LongPolls;
@@ -20,7 +21,6 @@ import io.restante.queue.service.QueueService;
 import io.restante.queue.service.ReceiveCommand;
 import io.restante.selector.Selector;
 import io.restante.time.Deadline;
-import jakarta.annotation.Resource;
 import jakarta.enterprise.concurrent.ManagedExecutorService;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -45,7 +45,7 @@ public class SelectedReceives {
   @Inject private WideInput wide;
   @Inject private Arrivals arrivals;
   @Inject private Clock clock;
-  @Resource private ManagedExecutorService executor;
+  @Inject @Own private ManagedExecutorService executor;
 
   /** One consumer's request, and what the consumer knows. */
   public record Asked(

@@ -418,6 +418,10 @@ public final class LockedQueue {
     return how.delay() == null ? failed : failed.retryAt(now.plusMillis(how.delay().toMillis()));
   }
 
+  public boolean hasLeases() {
+    return counters.inFlightMessages() > 0;
+  }
+
   /** Ends a delivery as {@link QueueMessage#postpone} does. Returns the new state. */
   MessageState postpone(QueueMessage message, long fence, DeliverySettlement how) {
     return change(message, message.postpone(fence, how.reason(), how.delay(), counters, now))

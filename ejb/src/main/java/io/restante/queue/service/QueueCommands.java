@@ -5,6 +5,7 @@ import io.restante.access.Capability;
 import io.restante.access.Protection;
 import io.restante.access.service.AccessControl;
 import io.restante.body.AmqpMessage;
+import io.restante.body.DelayedEvent;
 import io.restante.body.EncryptedBody;
 import io.restante.body.MessageBody;
 import io.restante.body.ProtectedContent;
@@ -296,8 +297,10 @@ public class QueueCommands {
             ? null
             : new EnqueueCommand.OrderingKey(message.queue(), message.orderingKey());
     Decision<QueueEntry> target =
-        targets.computeIfAbsent(
-            message.queue(), queue -> Decision.from(() -> requireProducer(caller, queue)));
+        isOwnDelayedEvent(caller, message)
+            ? Decision.from(() -> directory.require(message.queue()))
+            : targets.computeIfAbsent(
+                message.queue(), queue -> Decision.from(() -> requireProducer(caller, queue)));
     Decision<byte[]> stored =
         target.then(
             queue -> {
@@ -381,6 +384,16 @@ public class QueueCommands {
     return token.refusal() == null
         ? new SettleCommand.Item(token.result(), wanted.result(), null)
         : SettleCommand.Item.refused(token.refusal());
+  }
+
+  /** The grant for a topic lets the caller's own events wait for their time. */
+  private boolean isOwnDelayedEvent(Caller caller, OutgoingMessage message) {
+    return DelayedEvent.in(message.queue(), message.amqp())
+        .filter(
+            event ->
+                event.sender().equals(caller)
+                    && access.allows(caller, Capability.TOPIC_PUBLISH, event.topic()))
+        .isPresent();
   }
 
   private QueueEntry requireProducer(Caller caller, QueueAddress queue) {

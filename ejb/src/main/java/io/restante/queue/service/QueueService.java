@@ -4,6 +4,7 @@ import io.restante.access.Caller;
 import io.restante.command.CommandBus;
 import io.restante.command.ItemOrder;
 import io.restante.command.Lull;
+import io.restante.config.Own;
 import io.restante.idempotency.Answer;
 import io.restante.idempotency.Replay;
 import io.restante.notification.Arrivals;
@@ -21,7 +22,6 @@ import io.restante.queue.ReceiveRequest;
 import io.restante.queue.Settlement;
 import io.restante.queue.message.MessageBusyException;
 import io.restante.queue.message.ReceivedPage;
-import jakarta.annotation.Resource;
 import jakarta.enterprise.concurrent.ManagedExecutorService;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -55,7 +55,7 @@ public class QueueService {
   @Inject private LargeReceives large;
   @Inject private Clock clock;
 
-  @Resource private ManagedExecutorService executor;
+  @Inject @Own private ManagedExecutorService executor;
 
   /**
    * Sends messages. Each has its own result.

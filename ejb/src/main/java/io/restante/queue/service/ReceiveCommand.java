@@ -64,6 +64,11 @@ public record ReceiveCommand(
         principalId);
   }
 
+  /** Returns the receive of a task of the node, which needs no grant and has its own memory. */
+  public static ReceiveCommand ofNode(QueueEntry queue, String holder, ReceiveRequest request) {
+    return new ReceiveCommand(queue, holder, request, false, Protection.NONE);
+  }
+
   /** Returns the receive of a forward. The caller checks the grants. */
   public static ReceiveCommand ofForward(QueueEntry queue, Caller runsAs, ReceiveRequest request) {
     return new ReceiveCommand(

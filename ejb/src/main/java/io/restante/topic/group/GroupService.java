@@ -4,6 +4,7 @@ import io.restante.access.Caller;
 import io.restante.command.AllItems;
 import io.restante.command.CommandBus;
 import io.restante.command.CommandTransaction;
+import io.restante.config.Own;
 import io.restante.idempotency.Answer;
 import io.restante.idempotency.Replay;
 import io.restante.notification.Arrivals;
@@ -22,7 +23,6 @@ import io.restante.topic.EventDelivery;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.GroupSettings;
 import io.restante.topic.group.store.GroupEntry;
-import jakarta.annotation.Resource;
 import jakarta.enterprise.concurrent.ManagedExecutorService;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -50,7 +50,7 @@ public class GroupService {
   @Inject private CommandTransaction transaction;
   @Inject private Clock clock;
 
-  @Resource private ManagedExecutorService executor;
+  @Inject @Own private ManagedExecutorService executor;
 
   /**
    * The result of a receive.

@@ -1,9 +1,9 @@
 package io.restante.topic.group;
 
+import io.restante.config.Own;
 import io.restante.notification.Arrivals;
 import io.restante.resource.ResourceKind;
 import io.restante.topic.group.store.EventRun;
-import jakarta.annotation.Resource;
 import jakarta.enterprise.concurrent.ManagedExecutorService;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -36,7 +36,7 @@ class SelectedArrivals {
 
   @Inject private Arrivals arrivals;
   @Inject private GroupReader reader;
-  @Resource private ManagedExecutorService executor;
+  @Inject @Own private ManagedExecutorService executor;
 
   /** A consumer that waits. */
   static final class Wait {

@@ -3,6 +3,7 @@ package io.restante.topic.stream;
 import com.github.benmanes.caffeine.cache.AsyncCache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.restante.config.HeapShare;
+import io.restante.config.Own;
 import io.restante.notification.LongPolls;
 import io.restante.notification.StreamLimits;
 import io.restante.resource.ResourceId;
@@ -11,7 +12,6 @@ import io.restante.topic.EventQuery;
 import io.restante.topic.PublishedEvent;
 import io.restante.topic.service.TopicReader;
 import io.restante.topic.store.TopicEntry;
-import jakarta.annotation.Resource;
 import jakarta.enterprise.concurrent.ManagedExecutorService;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -45,7 +45,7 @@ class SharedPages {
   @Inject private LongPolls polls;
   @Inject private StreamLimits limits;
 
-  @Resource private ManagedExecutorService executor;
+  @Inject @Own private ManagedExecutorService executor;
 
   private record Place(TopicEntry topic, long after) {}
 

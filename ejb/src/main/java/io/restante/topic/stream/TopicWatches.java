@@ -1,6 +1,7 @@
 package io.restante.topic.stream;
 
 import io.restante.access.Caller;
+import io.restante.config.Own;
 import io.restante.error.NotFoundException;
 import io.restante.notification.StreamLimits;
 import io.restante.topic.EventPage;
@@ -10,7 +11,6 @@ import io.restante.topic.TopicAddress;
 import io.restante.topic.service.TopicReader;
 import io.restante.topic.service.TopicService;
 import io.restante.topic.store.TopicEntry;
-import jakarta.annotation.Resource;
 import jakarta.enterprise.concurrent.ManagedExecutorService;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -34,7 +34,7 @@ public class TopicWatches {
   @Inject private SharedPages shared;
   @Inject private StreamLimits limits;
 
-  @Resource private ManagedExecutorService executor;
+  @Inject @Own private ManagedExecutorService executor;
 
   /** Begins to follow a topic. Fails if a read with this query would fail. */
   public Watch open(Caller caller, TopicAddress address, EventQuery query) {

@@ -42,6 +42,7 @@ final class Attachments {
   private final Transactions transactions;
   private final OwnResources temporary;
   private final Subscriptions subscriptions;
+  private final LocalEvents local = new LocalEvents();
 
   Attachments(Peer peer, Transactions transactions, OwnResources temporary) {
     this.subscriptions = new Subscriptions(peer, temporary);
@@ -90,7 +91,7 @@ final class Attachments {
       answer.setAddress(wanted.getAddress());
       answer.setCapabilities(wanted.getCapabilities());
       receiver.setMaxMessageSize(UnsignedLong.valueOf(Targets.LARGEST));
-      return new ProducerLink(peer, receiver, null, transactions, true);
+      return new ProducerLink(peer, receiver, null, transactions, local, true);
     }
     return open(
         wanted,
@@ -102,7 +103,8 @@ final class Attachments {
             targets.require(peer.caller(), target);
           }
           receiver.setMaxMessageSize(UnsignedLong.valueOf(targets.largest(target)));
-          return new ProducerLink(peer, receiver, target, transactions, !wanted.getDynamic());
+          return new ProducerLink(
+              peer, receiver, target, transactions, local, !wanted.getDynamic());
         });
   }
 
@@ -110,14 +112,15 @@ final class Attachments {
     Selector selector = Termini.selector(wanted);
     boolean showsTokens = Termini.has(sender.getRemoteDesiredCapabilities(), TOKEN);
     Source answer = new Source();
-    answer.setFilter(selector == null ? null : wanted.getFilter());
+    answer.setFilter(selector == null && !Termini.hasNoLocal(wanted) ? null : wanted.getFilter());
     return open(
         wanted,
         answer,
         source -> {
           boolean isTopic = source instanceof TopicAddress;
           boolean browses = browses(wanted, source);
-          FeedRequest request = new FeedRequest(source, selector, browses, showsTokens);
+          FeedRequest request =
+              new FeedRequest(source, withoutLocal(sender, source, selector), browses, showsTokens);
           peer.createIfMissing(
               source,
               isTopic
@@ -129,6 +132,19 @@ final class Attachments {
               ? subscriptions.subscribe(sender, request, link)
               : link.apply(peer.shared().feeds().open(peer.caller(), request));
         });
+  }
+
+  /** JMS gives {@code noLocal} no effect on a queue. */
+  private Selector withoutLocal(Sender sender, Address source, Selector selector) {
+    Source wanted = (Source) sender.getRemoteSource();
+    if (!Termini.hasNoLocal(wanted) || source instanceof QueueAddress) {
+      return selector;
+    }
+    if (!(source instanceof TopicAddress)
+        || Termini.has(wanted.getCapabilities(), Termini.SHARED)) {
+      throw Conditions.unsupported("noLocal needs a topic, and a subscription that is not shared.");
+    }
+    return local.skippedBy(sender, selector, Termini.isDurable(wanted));
   }
 
   /**

@@ -17,6 +17,8 @@ import io.restante.protocol.resource.Addresses;
 import io.restante.protocol.resource.Item;
 import io.restante.protocol.resource.Targets;
 import io.restante.ratelimit.RateLimit;
+import io.restante.selector.Publisher;
+import io.restante.topic.TopicAddress;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -64,6 +66,7 @@ final class ProducerLink extends IncomingLink {
 
   private final Address target;
   private final Transactions transactions;
+  private final LocalEvents local;
   private final boolean needsGrant;
   private final Deque<Sent> waiting = new ArrayDeque<>();
   private int running;
@@ -111,7 +114,12 @@ final class ProducerLink extends IncomingLink {
    * @param needsGrant false for the link that only holds a temporary queue or topic
    */
   ProducerLink(
-      Peer peer, Receiver receiver, Address target, Transactions transactions, boolean needsGrant) {
+      Peer peer,
+      Receiver receiver,
+      Address target,
+      Transactions transactions,
+      LocalEvents local,
+      boolean needsGrant) {
     super(
         peer,
         receiver,
@@ -119,6 +127,7 @@ final class ProducerLink extends IncomingLink {
         !(target instanceof MailboxAddress));
     this.target = target;
     this.transactions = transactions;
+    this.local = local;
     this.needsGrant = needsGrant;
     this.checked = peer.now();
   }
@@ -127,16 +136,7 @@ final class ProducerLink extends IncomingLink {
   void onMessage(Arrived arrived) {
     Delivery delivery = arrived.delivery();
     peer.shared().rates().takeMore(RateLimit.SUBMIT, peer.owner().principalId(), 1);
-    Decision<Item> item =
-        arrived
-            .message()
-            .then(
-                sent ->
-                    Item.of(
-                        target(sent),
-                        sent,
-                        peer.shared().clock().instant(),
-                        peer.shared().config().strictIds()));
+    Decision<Item> item = arrived.message().then(this::itemOf);
     if (delivery.getRemoteState() instanceof TransactionalState state) {
       addToTransaction(arrived, state, item.then(this::routable));
     } else if (item.refusal() != null) {
@@ -201,6 +201,24 @@ final class ProducerLink extends IncomingLink {
         running + waiting.size());
   }
 
+  private Item itemOf(AmqpMessage sent) {
+    Shared node = peer.shared();
+    Address named = target(sent);
+    Publisher publisher = Publisher.UNKNOWN;
+    if (named instanceof TopicAddress) {
+      publisher = local.publisherOf(endpoint(), sent);
+      if (target == null) {
+        // A delayed event is checked at once, so its topic must exist.
+        createIfMissing(named);
+      }
+    }
+    return Item.of(
+        named,
+        sent,
+        node.clock().instant(),
+        new Item.Sender(peer.owner(), publisher, node.config().strictIds(), node.targets()));
+  }
+
   private Address target(AmqpMessage sent) {
     return target != null
         ? target
@@ -226,7 +244,7 @@ final class ProducerLink extends IncomingLink {
    * commit.
    */
   private Item routable(Item item) {
-    if (target == null) {
+    if (target == null && !item.isDelayedEvent()) {
       createIfMissing(item.target());
       RestanteException refusal =
           refusalOf(() -> peer.shared().targets().require(peer.caller(), item.target()));

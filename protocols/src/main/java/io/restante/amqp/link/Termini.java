@@ -77,7 +77,7 @@ final class Termini {
   }
 
   /**
-   * Returns the selector of a source, or null. Refuses all other filters: Qpid JMS does not check
+   * Returns the selector of a source, or null. Refuses unknown filters: Qpid JMS does not check
    * whether its filter is in force, and would consume all messages.
    */
   static Selector selector(Source source) {
@@ -86,22 +86,29 @@ final class Termini {
     for (Object filter : filters.values()) {
       Object descriptor =
           filter instanceof DescribedType described ? described.getDescriptor() : null;
-      if (descriptor != null && NO_LOCAL.contains(descriptor)) {
-        throw Conditions.unsupported(
-            "noLocal is not supported. Mark your own messages, and exclude them by a selector.");
-      }
       if (descriptor != null
           && SELECTOR.contains(descriptor)
           && ((DescribedType) filter).getDescribed() instanceof String text) {
         selectors.add(text);
-      } else if (filter != null) {
+      } else if (filter != null && !isNoLocal(filter)) {
         throw Conditions.unsupported(
-            "The only supported filter is apache.org:selector-filter:string.");
+            "The only supported filters are apache.org:selector-filter:string and apache.org:no-local-filter:list.");
       }
     }
     if (selectors.size() > 1) {
       throw Conditions.unsupported("A source takes one selector. Join the conditions by AND.");
     }
     return selectors.stream().findAny().flatMap(Selector::parse).orElse(null);
+  }
+
+  static boolean hasNoLocal(Source source) {
+    Map<?, ?> filters = source.getFilter() == null ? Map.of() : source.getFilter();
+    return filters.values().stream().anyMatch(Termini::isNoLocal);
+  }
+
+  private static boolean isNoLocal(Object filter) {
+    return filter instanceof DescribedType described
+        && described.getDescriptor() != null
+        && NO_LOCAL.contains(described.getDescriptor());
   }
 }

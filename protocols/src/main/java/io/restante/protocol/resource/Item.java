@@ -1,8 +1,10 @@
 package io.restante.protocol.resource;
 
 import com.github.f4b6a3.uuid.UuidCreator;
+import io.restante.access.Caller;
 import io.restante.body.AmqpBodies;
 import io.restante.body.AmqpMessage;
+import io.restante.body.DelayedEvent;
 import io.restante.body.MessageBody;
 import io.restante.config.WarningOnce;
 import io.restante.error.ValidationFailedException;
@@ -16,7 +18,7 @@ import io.restante.queue.OutgoingMessage;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.Subqueue;
 import io.restante.selector.MessageFields;
-import io.restante.topic.EventDetails;
+import io.restante.selector.Publisher;
 import io.restante.topic.OutgoingEvent;
 import io.restante.topic.TopicAddress;
 import java.time.Duration;
@@ -27,7 +29,6 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Function;
 import org.apache.qpid.proton.amqp.Symbol;
-import org.apache.qpid.proton.amqp.messaging.Properties;
 
 /**
  * A transfer as its service takes it. Exactly one of message, event and envelope is present.
@@ -44,18 +45,23 @@ public record Item(
   private static final Symbol DELIVERY_TIME = Symbol.valueOf("x-opt-delivery-time");
   private static final Symbol DELIVERY_DELAY = Symbol.valueOf("x-opt-delivery-delay");
   private static final String REPLACE_KEY = "restanteReplaceKey";
-  private static final String DEFAULT_TYPE = "message";
 
   /**
-   * Converts a message.
+   * The connection that has sent a message.
+   *
+   * @param hasStrictIds whether {@code _AMQ_DUPL_ID} is the id of its messages
+   */
+  public record Sender(Caller caller, Publisher publisher, boolean hasStrictIds, Targets targets) {}
+
+  /**
+   * Converts a message. A delayed event becomes a message for the queue in which it waits.
    *
    * @param now the time of its arrival
-   * @param strictIds whether {@code _AMQ_DUPL_ID} is its id
    * @throws RestanteException if its target cannot take it
    */
-  public static Item of(Address target, AmqpMessage sent, Instant now, boolean strictIds) {
+  public static Item of(Address target, AmqpMessage sent, Instant now, Sender sender) {
     ArtemisProperties artemis =
-        ArtemisProperties.of(sent, strictIds, target instanceof QueueAddress);
+        ArtemisProperties.of(sent, sender.hasStrictIds(), target instanceof QueueAddress);
     String id = artemis.id() == null ? id(sent) : artemis.id();
     Instant notBefore = notBefore(sent, artemis, now);
     String to = sent.properties().getTo();
@@ -63,15 +69,23 @@ public record Item(
       return new Item(
           message(queue, id, sent, now, notBefore), null, null, to, artemis.id() != null);
     }
-    if (notBefore != null) {
-      throw Conditions.unsupported("Only a queue delays a message. Use a queue or a schedule.");
+    if (notBefore != null && !(target instanceof TopicAddress)) {
+      throw Conditions.unsupported("Only queues and topics delay a message. Use a schedule.");
     }
     if (sent.applicationProperties().containsKey(REPLACE_KEY)) {
       WarningOnce.log(
           "Only a queue replaces messages. Topics and mailboxes ignore " + REPLACE_KEY + ".");
     }
     if (target instanceof TopicAddress topic) {
-      return new Item(null, event(topic, id, sent), null, to, artemis.id() != null);
+      OutgoingEvent event = AmqpBodies.event(topic, id, sender.publisher().mark(sent));
+      if (notBefore == null) {
+        return new Item(null, event, null, to, artemis.id() != null);
+      }
+      OutgoingMessage waiting =
+          sender
+              .targets()
+              .delay(sender.caller(), event, notBefore, expiresAt(sent, now, notBefore));
+      return new Item(waiting, null, null, Addresses.of(topic), artemis.id() != null);
     }
     if (target instanceof MailboxAddress mailbox) {
       return new Item(null, null, envelope(mailbox, id, sent, now), to, artemis.id() != null);
@@ -84,6 +98,10 @@ public record Item(
       return message.queue();
     }
     return event != null ? event.topic() : envelope.mailbox();
+  }
+
+  public boolean isDelayedEvent() {
+    return message != null && DelayedEvent.in(message.queue(), message.amqp()).isPresent();
   }
 
   /** Returns the address for an error. */
@@ -109,10 +127,7 @@ public record Item(
 
   private static OutgoingMessage message(
       QueueAddress queue, String id, AmqpMessage sent, Instant now, Instant notBefore) {
-    Instant expiresAt = expiresAt(sent, now);
-    if (expiresAt != null && notBefore != null && !expiresAt.isAfter(notBefore)) {
-      throw new ValidationFailedException("ttl", "must end after the time of the delivery");
-    }
+    Instant expiresAt = expiresAt(sent, now, notBefore);
     MessageBody content = AmqpBodies.content(sent);
     String group = sent.properties().getGroupId();
     return new OutgoingMessage(
@@ -146,23 +161,6 @@ public record Item(
         key == null ? null : Ids.require(MessageFields.FAIRNESS_KEY, key.toString()));
   }
 
-  private static OutgoingEvent event(TopicAddress topic, String id, AmqpMessage sent) {
-    MessageBody content = AmqpBodies.content(sent);
-    Properties properties = sent.properties();
-    return new OutgoingEvent(
-        topic,
-        id,
-        Ids.isValid(properties.getSubject()) ? properties.getSubject() : DEFAULT_TYPE,
-        sent.groupKey(),
-        content.payload(),
-        content.headers(),
-        EventDetails.NONE,
-        OutgoingEvent.Expected.ANYTHING,
-        null,
-        content.contentType(),
-        content.amqp());
-  }
-
   private static Submission envelope(
       MailboxAddress mailbox, String id, AmqpMessage sent, Instant now) {
     byte[] body =
@@ -171,7 +169,7 @@ public record Item(
                 () ->
                     new ValidationFailedException(
                         "body", "must be bytes for a mailbox: data, or a BytesMessage"));
-    Instant expiresAt = expiresAt(sent, now);
+    Instant expiresAt = expiresAt(sent, now, null);
     String type = Objects.toString(sent.properties().getContentType(), "");
     return new Submission(
         mailbox,
@@ -190,10 +188,13 @@ public record Item(
     return usable ? id.toString() : UuidCreator.getTimeOrderedEpochFast().toString();
   }
 
-  private static Instant expiresAt(AmqpMessage sent, Instant now) {
+  private static Instant expiresAt(AmqpMessage sent, Instant now, Instant notBefore) {
     Instant time = sent.expiresAt(now);
     if (time != null && time.toEpochMilli() <= now.toEpochMilli()) {
       throw new ValidationFailedException("absolute-expiry-time", "must be in the future");
+    }
+    if (time != null && notBefore != null && !time.isAfter(notBefore)) {
+      throw new ValidationFailedException("ttl", "must end after the time of the delivery");
     }
     return time;
   }

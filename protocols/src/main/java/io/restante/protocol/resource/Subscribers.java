@@ -3,6 +3,7 @@ package io.restante.protocol.resource;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
 import io.restante.access.service.AccessControl;
+import io.restante.config.Own;
 import io.restante.database.TransactionRetry;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
@@ -17,7 +18,6 @@ import io.restante.topic.group.administration.GroupAdministration;
 import io.restante.topic.group.administration.Subscription;
 import io.restante.topic.group.administration.SubscriptionConsumers;
 import io.restante.topic.group.administration.SubscriptionGroups;
-import jakarta.annotation.Resource;
 import jakarta.enterprise.concurrent.ManagedScheduledExecutorService;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -49,7 +49,7 @@ public class Subscribers {
   @Inject private ThisNode node;
   @Inject private TransactionRetry retry;
   @Inject private DeadLetterDefaults defaults;
-  @Resource private ManagedScheduledExecutorService later;
+  @Inject @Own private ManagedScheduledExecutorService later;
 
   private final AtomicLong numbers = new AtomicLong();
   private final Map<Object, SubscriptionConsumers.Membership> memberships = new WeakHashMap<>();

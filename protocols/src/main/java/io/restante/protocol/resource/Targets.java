@@ -7,7 +7,10 @@ import io.restante.atomic.AtomicMembers;
 import io.restante.atomic.AtomicResult;
 import io.restante.atomic.AtomicService;
 import io.restante.command.ItemOrder;
+import io.restante.database.TransactionRetry;
+import io.restante.delay.Delays;
 import io.restante.error.ErrorCode;
+import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.idempotency.Answer;
 import io.restante.idempotency.IdempotencyKeys;
@@ -20,11 +23,13 @@ import io.restante.mailbox.service.EnvelopeService;
 import io.restante.pipeline.Decision;
 import io.restante.protocol.Conditions;
 import io.restante.queue.DeliverySettlement;
+import io.restante.queue.OutgoingMessage;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.QueuePolicy;
 import io.restante.queue.service.QueueDirectory;
 import io.restante.queue.service.QueueService;
 import io.restante.topic.GroupAddress;
+import io.restante.topic.OutgoingEvent;
 import io.restante.topic.TopicAddress;
 import io.restante.topic.TopicSettings;
 import io.restante.topic.service.TopicReader;
@@ -32,6 +37,7 @@ import io.restante.topic.service.TopicService;
 import io.restante.topic.store.TopicDirectory;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -57,6 +63,8 @@ public class Targets {
   @Inject private TopicReader topicReader;
   @Inject private EnvelopeService envelopes;
   @Inject private EnvelopeCommands envelopeCommands;
+  @Inject private Delays delays;
+  @Inject private TransactionRetry retry;
   @Inject private AtomicService atomic;
   @Inject private IdempotencyKeys keys;
 
@@ -84,6 +92,15 @@ public class Targets {
     return target instanceof TopicAddress topic
         ? topicReader.settings(topicDirectory.require(topic)).payloadLimitBytes()
         : LARGEST_ENVELOPE;
+  }
+
+  /** See {@link Delays#messageFor}. */
+  public OutgoingMessage delay(Caller caller, OutgoingEvent event, Instant due, Instant expiresAt) {
+    try {
+      return retry.call(() -> delays.messageFor(caller, event, due, expiresAt));
+    } catch (NotFoundException missing) {
+      throw Addresses.named(missing, List.of(Addresses.of(event.topic())));
+    }
   }
 
   /** Stores items that {@linkplain Item#fitsWith fit together}. Each has its own result. */

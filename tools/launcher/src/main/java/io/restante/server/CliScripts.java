@@ -47,6 +47,7 @@ final class CliScripts {
           "10-driver",
           "20-datasource",
           "30-config-source",
+          "35-threads",
           "40-http",
           "50-transactions",
           "60-observability",

@@ -98,7 +98,9 @@ class CliScriptsIT {
   @ParameterizedTest
   @ValueSource(strings = {FULL, HIGH_AVAILABILITY})
   void portOfTheApiOffersNothingElse(String configuration) throws IOException {
-    String[] endpoints = {"<http-acceptor", "http-remoting-connector", "http-invoker"};
+    String[] endpoints = {
+      "<http-acceptor", "http-remoting-connector", "http-invoker", "RemoteConnectionFactory"
+    };
     assertThat(after("stock", configuration)).contains(endpoints);
     assertThat(after("applied", configuration))
         .doesNotContain(endpoints)
@@ -155,7 +157,7 @@ class CliScriptsIT {
                       CliScripts.ADAPTER_MODULE),
                   CliScripts.CONFIGURATION,
                   CliScripts.OPTIONAL,
-                  List.of("75-cluster"))
+                  List.of("08-shared", "75-cluster"))
               .flatMap(List::stream)
               .flatMap(name -> Stream.of(name + ".cli", name + "-undo.cli"))
               .toList();

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
@@ -17,8 +16,6 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import javax.net.ssl.SSLContext;
@@ -36,31 +33,24 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("system")
 class StockServerIT {
 
-  private static final Duration LIMIT = Duration.ofMinutes(6);
-  private static final Path SCRIPTS =
-      Path.of("../../jms-config/target/cli").toAbsolutePath().normalize();
+  private static final Duration LIMIT = StockServer.LIMIT;
 
   @TempDir Path directory;
 
-  private final Map<String, String> environment = new HashMap<>();
-  private Path home;
+  private StockServer server;
+  private Map<String, String> environment;
   private String original;
 
   @BeforeEach
-  void unpack() throws IOException {
-    home = directory.resolve("wildfly");
-    Directories.copy(Distribution.current().wildFly(), home);
-    Directories.delete(home.resolve("modules/org"));
-    Directories.delete(home.resolve("modules/io"));
-    original = configuration();
-    environment.put("JBOSS_HOME", home.toString());
-    environment.put("JAVA_HOME", System.getProperty("java.home"));
-    environment.put("JDK_JAVA_OPTIONS", String.join(" ", WildFlyHome.SHORT_LIVED));
+  void unpack() {
+    server = new StockServer(directory);
+    environment = server.environment;
+    original = server.configuration();
   }
 
   @AfterEach
   void stop() {
-    OrphanProcesses.stop(homeArgument());
+    server.kill();
   }
 
   /**
@@ -71,27 +61,35 @@ class StockServerIT {
     SSLContext trust = certificate();
     environment.put("RESTANTE_DEFAULT_JMS", "true");
     environment.put("RESTANTE_LOCAL_JMS", "true");
-    configure("apply");
+    server.configure("apply");
     environment.remove("RESTANTE_DEFAULT_JMS");
     environment.remove("RESTANTE_LOCAL_JMS");
-    assertThat(configuration()).contains("java:/artemis/ConnectionFactory");
-    ServerPorts ports = ServerPorts.free();
-    start(ports);
-    assertThat(Waiting.until(LIMIT, () -> log().contains("WFLYSRV0025"))).as("started").isTrue();
-    assertThat(log()).contains("Bound Jakarta Connectors ConnectionFactory [java:/restante/");
+    assertThat(server.configuration()).contains("java:/artemis/ConnectionFactory");
+    ServerPorts ports = server.ports;
+    assertThatThrownBy(() -> server.configure("apply", "--shared"))
+        .hasMessageContaining("applied without --shared");
+    Neighbour neighbour = new Neighbour(server);
+    server.startWithoutErrors();
+    assertThat(neighbour.get("local"))
+        .as("a remote view, and a factory on Artemis")
+        .isEqualTo("hello");
+    assertThat(neighbour.callRemotely()).containsExactly("ejb refused", "jms refused");
+    neighbour.undeploy();
+    assertThat(server.log())
+        .contains("Bound Jakarta Connectors ConnectionFactory [java:/restante/");
     URI secure = URI.create("https://localhost:" + (8443 + ports.offset()) + "/restante/v1/");
     assertThat(statusAt(secure, trust)).as("without the EAR").isEqualTo(503);
     assertThat(answerTo("GET / HTTP/1.1\r\nHost: a\r\r\r", ports)).startsWith("HTTP/1.1 400");
     assertRunningServerIsNotChanged();
 
-    String controller = "--controller=127.0.0.1:" + ports.management();
-    configure("undo", "--connect", controller);
-    assertThat(configuration()).as("undone while it runs").isEqualTo(original);
-    assertThat(home.resolve("modules/io/undertow/core/main")).doesNotExist();
+    String controller = server.controller();
+    server.configure("undo", "--connect", controller);
+    assertThat(server.configuration()).as("undone while it runs").isEqualTo(original);
+    assertThat(server.home.resolve("modules/io/undertow/core/main")).doesNotExist();
 
     environment.remove("RESTANTE_TLS_KEYSTORE");
-    configure("apply", "--connect", controller);
-    assertThat(configuration())
+    server.configure("apply", "--connect", controller);
+    assertThat(server.configuration())
         .as("applied while it runs: the same configuration as in all other tests")
         .isEqualTo(
             Files.readString(
@@ -100,19 +98,19 @@ class StockServerIT {
                     .resolve(WildFlyHome.CONFIG)));
 
     environment.put("RESTANTE_DEFAULT_JMS", "true");
-    configure("apply", "--connect", controller);
-    assertThat(configuration()).as("as the default for JMS").contains("java:/artemis/JmsXA");
+    server.configure("apply", "--connect", controller);
+    assertThat(server.configuration()).as("as the default for JMS").contains("java:/artemis/JmsXA");
   }
 
   /** A running server would overwrite the changes, so the script must refuse. */
-  private void assertRunningServerIsNotChanged() throws IOException {
-    String before = configuration();
+  private void assertRunningServerIsNotChanged() {
+    String before = server.configuration();
     for (String action : List.of("apply", "undo")) {
-      assertThatThrownBy(() -> configure(action))
+      assertThatThrownBy(() -> server.configure(action))
           .hasMessageContaining("ended with code 1")
           .hasMessageContaining("Run \"configure.sh " + action + " --connect\"");
     }
-    assertThat(configuration()).isEqualTo(before);
+    assertThat(server.configuration()).isEqualTo(before);
   }
 
   /**
@@ -122,35 +120,25 @@ class StockServerIT {
   @Test
   void serverStartsAndIsConfiguredWithoutTheVariablesOfItsCertificate() throws Exception {
     certificate();
-    configure("apply");
-    Path ear = home.resolve("standalone/deployments/restante.ear");
+    server.configure("apply");
+    Path ear = server.home.resolve("standalone/deployments/restante.ear");
     Files.copy(Path.of(System.getProperty("restante.ear")), ear);
     environment.put("RESTANTE_DB_URL", "jdbc:mariadb://127.0.0.1:1/none");
     environment.put("RESTANTE_KEYS_FILE", directory.resolve("keys.json").toString());
     environment.put("RESTANTE_KEYS_CREATE", "true");
     environment.keySet().removeIf(name -> name.startsWith("RESTANTE_TLS_"));
-    ServerPorts ports = ServerPorts.free();
-    start(ports);
+    ServerPorts ports = server.ports;
+    server.start();
 
     URI live = URI.create("http://localhost:" + ports.http() + "/restante/health/live");
     assertThat(Waiting.until(LIMIT, () -> Http.answers(live))).isTrue();
     assertThat(Ports.isFree(8443 + ports.offset())).as("port 8443 is not served").isTrue();
-    assertThat(log()).contains("RESTANTE_TLS_KEYSTORE-is-not-set' does not exist");
+    assertThat(server.log()).contains("RESTANTE_TLS_KEYSTORE-is-not-set' does not exist");
 
-    List<ProcessHandle> server = OrphanProcesses.find(homeArgument());
-    server.forEach(ProcessHandle::destroyForcibly);
-    assertThat(Waiting.until(LIMIT, () -> OrphanProcesses.find(homeArgument()).isEmpty())).isTrue();
+    server.kill();
     Files.delete(ear);
-    configure("undo");
-    assertThat(configuration()).isEqualTo(original);
-  }
-
-  private String log() {
-    try {
-      return Files.readString(directory.resolve("server.log"), StandardCharsets.ISO_8859_1);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    server.configure("undo");
+    assertThat(server.configuration()).isEqualTo(original);
   }
 
   private static int statusAt(URI uri, SSLContext trust) throws Exception {
@@ -200,38 +188,11 @@ class StockServerIT {
     return context;
   }
 
-  private void start(ServerPorts ports) {
-    List<String> command =
-        List.of(
-            "sh",
-            home.resolve("bin/standalone.sh").toString(),
-            "--server-config=" + WildFlyHome.CONFIG,
-            "-Djboss.socket.binding.port-offset=" + ports.offset());
-    ServerProcess.start(
-        "stock WildFly", directory.resolve("server.log"), command, directory, environment);
-  }
-
-  private void configure(String... arguments) {
-    List<String> command = new ArrayList<>(List.of("sh", SCRIPTS + "/configure.sh"));
-    command.addAll(List.of(arguments));
-    ServerProcess.start(
-            "configure.sh", directory.resolve("cli.log"), command, directory, environment)
-        .awaitSuccess(LIMIT);
-  }
-
   private static String answerTo(String head, ServerPorts ports) throws IOException {
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), ports.http())) {
       socket.setSoTimeout((int) LIMIT.toMillis());
       socket.getOutputStream().write(head.getBytes(StandardCharsets.US_ASCII));
       return new String(socket.getInputStream().readNBytes(12), StandardCharsets.US_ASCII);
     }
-  }
-
-  private String homeArgument() {
-    return "-Djboss.home.dir=" + home;
-  }
-
-  private String configuration() throws IOException {
-    return Files.readString(home.resolve("standalone/configuration").resolve(WildFlyHome.CONFIG));
   }
 }

@@ -36,6 +36,10 @@ final class LargeRequests implements HttpHandler {
 
   @Override
   public void handleRequest(HttpServerExchange exchange) throws Exception {
+    // The limit of the listener is for other applications. This is the first handler of Restante.
+    if (exchange.getMaxEntitySize() > 0 && exchange.isRequestChannelAvailable()) {
+      exchange.setMaxEntitySize(0);
+    }
     if (isLargeSend(exchange)) {
       exchange.dispatch(SameThreadExecutor.INSTANCE, () -> awaitTurn(exchange));
     } else {

@@ -1,5 +1,6 @@
 package io.restante.web.stream;
 
+import io.restante.config.Own;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.notification.StreamLimits;
@@ -7,7 +8,6 @@ import io.restante.web.connection.SlowClients;
 import io.restante.web.request.Authentication;
 import io.restante.web.request.RequestFacts;
 import jakarta.annotation.PreDestroy;
-import jakarta.annotation.Resource;
 import jakarta.enterprise.concurrent.ManagedExecutorService;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -42,7 +42,7 @@ public class EventStreams {
   @Inject private Authentication authentication;
   @Inject private StreamLimits limits;
 
-  @Resource private ManagedExecutorService executor;
+  @Inject @Own private ManagedExecutorService executor;
 
   private final Set<Stream> open = ConcurrentHashMap.newKeySet();
 

@@ -16,6 +16,8 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import javax.naming.InitialContext;
+import javax.naming.NamingException;
 
 /** Sends to a queue and a topic that it defines itself, and shows what the beans have received. */
 @JMSDestinationDefinition(
@@ -52,10 +54,15 @@ public class Greetings extends HttpServlet {
     RECEIVED.forEach(response.getWriter()::println);
   }
 
+  @SuppressWarnings("BanJNDI") // The names are those of the definitions.
   static void note(String source, Message message) {
     try {
-      RECEIVED.add(source + " " + ((TextMessage) message).getText());
-    } catch (JMSException e) {
+      Object bound = InitialContext.doLookup("java:/" + source + "/greetings");
+      RECEIVED.add(
+          (bound.equals(message.getJMSDestination()) ? source : "another destination")
+              + " "
+              + ((TextMessage) message).getText());
+    } catch (JMSException | NamingException e) {
       throw new IllegalStateException(e);
     }
   }

@@ -32,7 +32,9 @@ public class ControlServlet extends HttpServlet {
       case "/waiting" -> lines.addAll(Gates.waiting());
       case "/open" -> Gates.open(name);
       case "/send" -> lines.add(send(factory, name, request.getParameter("text")));
-      case "/artemis" -> lines.add(send(artemis(), name, request.getParameter("text")));
+      case "/artemis" ->
+          lines.add(send(find("java:/artemis/JmsXA"), name, request.getParameter("text")));
+      case "/local" -> lines.add(passOn(name));
       default -> response.setStatus(404);
     }
     response.setContentType("text/plain;charset=UTF-8");
@@ -48,11 +50,24 @@ public class ControlServlet extends HttpServlet {
     }
   }
 
-  /** Only a server whose default is Restante has this name. */
-  @SuppressWarnings("BanJNDI") // The name is a constant.
-  private static ConnectionFactory artemis() {
+  /** Passes a message to the replies in a local transaction. Waits at a gate before the commit. */
+  private static String passOn(String queue) {
+    try (JMSContext jms =
+        find("java:/restante/LocalConnectionFactory")
+            .createContext(JMSContext.SESSION_TRANSACTED)) {
+      String text = jms.createConsumer(jms.createQueue(queue)).receiveBody(String.class, 20_000);
+      jms.createProducer().send(jms.createQueue(queue + "-replies"), text);
+      Gates.pass(text);
+      jms.commit();
+      return text;
+    }
+  }
+
+  /** Not each server has these names. */
+  @SuppressWarnings("BanJNDI") // The names are constants.
+  private static ConnectionFactory find(String name) {
     try {
-      return InitialContext.doLookup("java:/artemis/JmsXA");
+      return InitialContext.doLookup(name);
     } catch (NamingException e) {
       throw new IllegalStateException(e);
     }

@@ -6,6 +6,7 @@ import io.restante.body.ProtectedContent;
 import io.restante.body.WideInput;
 import io.restante.error.NotFoundException;
 import io.restante.error.ValidationFailedException;
+import io.restante.selector.Publisher;
 import io.restante.selector.Selector;
 import io.restante.topic.EventFilter;
 import io.restante.topic.TopicAddress;
@@ -32,6 +33,9 @@ class GroupSelectors {
       throw malformed.in("filter");
     }
     wide.requireSelectors("Selectors");
+    if (Publisher.isNamedIn(filter.selector())) {
+      wide.requireAllOfJms("Subscriptions with noLocal");
+    }
     requireVisible(caller, topic, filter);
   }
 

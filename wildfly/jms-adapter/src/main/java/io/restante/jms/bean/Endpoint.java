@@ -1,6 +1,7 @@
 package io.restante.jms.bean;
 
 import io.restante.jms.connection.Decoder;
+import io.restante.jms.connection.GivenDestinations;
 import io.restante.jms.server.Transactions;
 import io.restante.jms.spi.Delivery;
 import jakarta.jms.JMSException;
@@ -27,14 +28,16 @@ final class Endpoint {
   private static final Logger LOG = Logger.getLogger(Endpoint.class);
 
   private final MessageEndpointFactory endpoints;
+  private final Lookup lookup;
   private final int transactionSeconds;
   private final boolean keepsOrder;
   private final Method onMessage;
   private final TransactionManager transactions;
 
-  Endpoint(MessageEndpointFactory endpoints, Activation activation)
+  Endpoint(MessageEndpointFactory endpoints, Activation activation, Lookup lookup)
       throws NamingException, NoSuchMethodException {
     this.endpoints = endpoints;
+    this.lookup = lookup;
     this.transactionSeconds = activation.transactionSeconds();
     this.keepsOrder = activation.slots() == 1;
     this.onMessage = MessageListener.class.getMethod("onMessage", Message.class);
@@ -54,7 +57,7 @@ final class Endpoint {
       return delivery.finish(malformed, null);
     }
     trace(message, "is leased");
-    Optional<Delivery.Failure> failure = call(delivery, message, onTimeout);
+    Optional<Delivery.Failure> failure = delivery.traced(() -> call(delivery, message, onTimeout));
     if (LOG.isDebugEnabled()) {
       trace(
           message,
@@ -83,7 +86,11 @@ final class Endpoint {
       return released(delivery, refused);
     }
     trace(message, "is passed to onMessage");
-    Throwable ofBean = invoke(endpoint, () -> delivery.join(onTimeout), message);
+    Throwable ofBean =
+        invoke(
+            endpoint,
+            () -> delivery.join(onTimeout),
+            GivenDestinations.around(message, lookup.object()));
     trace(message, ofBean == null ? "has returned from onMessage" : "has failed in onMessage");
     Throwable ofCommit = end(endpoint);
     if (ofBean != null && ofBean.getClass().getSimpleName().equals(REFUSED)) {

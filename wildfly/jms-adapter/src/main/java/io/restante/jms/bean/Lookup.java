@@ -33,6 +33,8 @@ final class Lookup {
   private final Context names;
   private final String name;
 
+  private volatile Destination object;
+
   Lookup(Activation activation) throws NamingException {
     this.activation = activation;
     Matcher scoped = OF_APPLICATION.matcher(activation.destination());
@@ -67,7 +69,9 @@ final class Lookup {
       if (found == null || found instanceof Context) {
         throw new NameNotFoundException(name);
       }
-      return bound(found, type);
+      Place place = bound(found, type);
+      object = (Destination) found;
+      return place;
     } catch (NamingException unbound) {
       // With a destinationType, Artemis also takes a plain name in destinationLookup.
       if ((!activation.isLookup() || type != null)
@@ -92,6 +96,11 @@ final class Lookup {
         ? Optional.empty()
         : Optional.of(
             new Place(last, Objects.requireNonNullElse(activation.type(), Place.Kind.QUEUE)));
+  }
+
+  /** Returns the object that {@link #find} has found in JNDI, or null. */
+  Destination object() {
+    return object;
   }
 
   private Place bound(Object found, Place.Kind type) {

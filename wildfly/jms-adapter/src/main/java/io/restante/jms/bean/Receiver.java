@@ -76,7 +76,7 @@ public final class Receiver implements Registry.Bean {
     this.error = new LastError(bean + " of " + application);
     try {
       this.lookup = new Lookup(activation);
-      this.endpoint = new Endpoint(endpoints, activation);
+      this.endpoint = new Endpoint(endpoints, activation, lookup);
     } catch (NamingException | NoSuchMethodException failure) {
       throw new ResourceException("The bean " + bean + " cannot be activated.", failure);
     }

@@ -5,7 +5,6 @@ import io.netty.buffer.ByteBufUtil;
 import io.restante.jms.server.Transactions;
 import io.restante.jms.spi.Place;
 import io.restante.jms.spi.Refusal;
-import io.restante.jms.spi.Registry;
 import jakarta.jms.JMSException;
 import jakarta.jms.MessageConsumer;
 import java.net.URI;
@@ -88,10 +87,7 @@ final class LocalProvider extends AmqpProvider {
             ServerSession session = session(envelope.getProducerId().getParentId());
             Place target = Destinations.placeOf(envelope.getDestination());
             byte[] message = ByteBufUtil.getBytes((ByteBuf) envelope.getPayload());
-            session.runSend(
-                () ->
-                    Errors.translated(
-                        () -> Registry.engine().send(session.user(), target, message)));
+            session.store(target, message);
           } finally {
             envelope.getMessage().onSendComplete();
           }

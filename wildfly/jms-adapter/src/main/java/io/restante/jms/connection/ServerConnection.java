@@ -24,20 +24,15 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.UUID;
 import org.apache.qpid.jms.JmsConnectionMetaData;
 import org.apache.qpid.jms.JmsDestination;
-import org.jboss.logging.Logger;
 
 /** A connection. It holds only its sessions and its temporary destinations, so it needs no pool. */
 public final class ServerConnection implements QueueConnection, TopicConnection {
 
-  private static final Logger LOG = Logger.getLogger(ServerConnection.class);
   private static final int MOST_TEMPORARY = 100;
   private static final int MOST_SESSIONS = 1_000;
-  private static final int PRE_ACKNOWLEDGE = 100;
-  private static final int INDIVIDUAL_ACKNOWLEDGE = 101;
-  private static final AtomicBoolean HAS_WARNED = new AtomicBoolean();
 
   private final String user;
   private final Demarcation demarcation;
@@ -50,6 +45,11 @@ public final class ServerConnection implements QueueConnection, TopicConnection 
 
   /** It is never called, because the connection cannot break. */
   private volatile ExceptionListener listener;
+
+  /**
+   * Identifies the events of this connection. Null until it has a consumer with {@code noLocal}.
+   */
+  private volatile String mark;
 
   private volatile boolean started;
   private volatile boolean closed;
@@ -77,6 +77,18 @@ public final class ServerConnection implements QueueConnection, TopicConnection 
     return started;
   }
 
+  String mark() {
+    return mark;
+  }
+
+  /** Returns the mark that the events of this connection have from now on. */
+  synchronized String markEvents() {
+    if (mark == null) {
+      mark = UUID.randomUUID().toString();
+    }
+    return mark;
+  }
+
   boolean hasClientId() {
     return clientId != null;
   }
@@ -93,36 +105,10 @@ public final class ServerConnection implements QueueConnection, TopicConnection 
           "A connection may have at most " + MOST_SESSIONS + " open sessions.",
           "RESOURCE_EXHAUSTED");
     }
-    ServerSession session = new ServerSession(this, type, granted(mode));
+    ServerSession session =
+        new ServerSession(this, type, SessionModes.granted(mode, demarcation, isInTransaction()));
     sessions.add(session);
     return session;
-  }
-
-  /** As on Artemis, {@code createSession(false, 0)} is not transacted. */
-  private static int modeOf(boolean isTransacted, int mode) {
-    if (isTransacted) {
-      return Session.SESSION_TRANSACTED;
-    }
-    return mode == Session.SESSION_TRANSACTED ? Session.AUTO_ACKNOWLEDGE : mode;
-  }
-
-  /** The specification lets the container ignore the mode. Without a transaction, that shows. */
-  private int granted(int mode) throws JMSException {
-    boolean isLocal = demarcation == Demarcation.LOCAL;
-    if (mode == Session.AUTO_ACKNOWLEDGE || mode == PRE_ACKNOWLEDGE || isInTransaction()) {
-      return Session.AUTO_ACKNOWLEDGE;
-    }
-    if (mode == Session.DUPS_OK_ACKNOWLEDGE || (isLocal && ServerSession.isManual(mode))) {
-      return mode;
-    }
-    if (isLocal || !(ServerSession.isManual(mode) || mode == INDIVIDUAL_ACKNOWLEDGE)) {
-      throw new JMSException(mode + " is no session mode of JMS.", "VALIDATION_FAILED");
-    }
-    if (HAS_WARNED.compareAndSet(false, true)) {
-      LOG.warn(
-          "An application asks for a transacted session or for CLIENT_ACKNOWLEDGE, outside a transaction of the container. The session uses AUTO_ACKNOWLEDGE, so each send and receive takes effect at once. java:/restante/LocalConnectionFactory has these modes.");
-    }
-    return Session.AUTO_ACKNOWLEDGE;
   }
 
   private void requireLocal(String method) throws JMSException {
@@ -185,17 +171,17 @@ public final class ServerConnection implements QueueConnection, TopicConnection 
 
   @Override
   public Session createSession(boolean isTransacted, int mode) throws JMSException {
-    return open(ServerSession.Type.ANY, modeOf(isTransacted, mode));
+    return open(ServerSession.Type.ANY, SessionModes.of(isTransacted, mode));
   }
 
   @Override
   public QueueSession createQueueSession(boolean isTransacted, int mode) throws JMSException {
-    return open(ServerSession.Type.QUEUE, modeOf(isTransacted, mode));
+    return open(ServerSession.Type.QUEUE, SessionModes.of(isTransacted, mode));
   }
 
   @Override
   public TopicSession createTopicSession(boolean isTransacted, int mode) throws JMSException {
-    return open(ServerSession.Type.TOPIC, modeOf(isTransacted, mode));
+    return open(ServerSession.Type.TOPIC, SessionModes.of(isTransacted, mode));
   }
 
   @Override

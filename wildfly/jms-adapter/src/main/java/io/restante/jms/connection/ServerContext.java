@@ -1,36 +1,42 @@
 package io.restante.jms.connection;
 
 import io.restante.jms.server.Transactions;
+import jakarta.jms.Destination;
 import jakarta.jms.ExceptionListener;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
 import jakarta.jms.JMSProducer;
-import jakarta.jms.Session;
+import jakarta.jms.Message;
 import org.apache.qpid.jms.JmsContext;
+import org.apache.qpid.jms.JmsProducer;
 
 /** A context of Qpid JMS on a {@link ServerConnection}. */
 final class ServerContext extends JmsContext {
 
   private final ServerConnection connection;
+  private final ServerSession session;
+  private final ServerProducer producer;
   private boolean isStartedByHand;
 
-  private ServerContext(ServerConnection connection, int mode) {
-    super(SharedConnection.get(), mode);
+  private ServerContext(ServerConnection connection, ServerSession session) throws JMSException {
+    super(SharedConnection.get(), session.getAcknowledgeMode());
+    this.session = session;
+    this.producer = session.createProducer(null);
     this.connection = connection;
   }
 
   static JMSContext on(ServerConnection connection, int mode) throws JMSException {
     connection.start();
-    Session session = connection.createSession(mode);
-    ServerContext context = new ServerContext(connection, session.getAcknowledgeMode());
-    SharedConnection.get().lend(session, context::createProducer);
+    ServerSession session = (ServerSession) connection.createSession(mode);
+    ServerContext context = new ServerContext(connection, session);
+    SharedConnection.get().lend(session, context::createMessage);
     return context;
   }
 
   @Override
   public JMSProducer createProducer() {
     unchecked(connection::requireOpen);
-    return super.createProducer();
+    return new ContextProducer(session, producer);
   }
 
   @Override
@@ -94,6 +100,37 @@ final class ServerContext extends JmsContext {
       call.run();
     } catch (JMSException failure) {
       throw Errors.unchecked(failure);
+    }
+  }
+
+  /** Returns the address for replies as it was given. See {@link GivenDestinations}. */
+  private static final class ContextProducer extends JmsProducer {
+
+    private Destination given;
+
+    ContextProducer(ServerSession session, ServerProducer producer) {
+      super(session, producer);
+    }
+
+    @Override
+    public JMSProducer setJMSReplyTo(Destination replyTo) {
+      super.setJMSReplyTo(replyTo);
+      given = replyTo;
+      return this;
+    }
+
+    @Override
+    public Destination getJMSReplyTo() {
+      return given;
+    }
+
+    @Override
+    public JMSProducer send(Destination destination, Message message) {
+      super.send(destination, message);
+      if (given != null) {
+        unchecked(() -> message.setJMSReplyTo(given));
+      }
+      return this;
     }
   }
 }

@@ -5,11 +5,8 @@ import io.restante.jms.server.Transactions;
 import io.restante.jms.spi.Place;
 import io.restante.jms.spi.Registry;
 import io.restante.jms.spi.SourceRequest;
-import jakarta.jms.CompletionListener;
-import jakarta.jms.Destination;
 import jakarta.jms.InvalidDestinationException;
 import jakarta.jms.JMSException;
-import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
 import jakarta.jms.Queue;
 import jakarta.jms.QueueBrowser;
@@ -22,15 +19,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.qpid.jms.JmsDestination;
 import org.apache.qpid.jms.JmsMessageProducer;
-import org.apache.qpid.jms.JmsSession;
-import org.apache.qpid.jms.message.JmsMessage;
 import org.apache.qpid.jms.meta.JmsConsumerInfo;
 
 /**
  * A session of Qpid JMS with the rules of the container. Its sends and acknowledgements take effect
  * at once, with the transaction of the thread, or with a {@link LocalTransaction}.
  */
-final class ServerSession extends JmsSession {
+final class ServerSession extends SendingSession {
 
   /** The interface by which the application has made the session. */
   enum Type {
@@ -52,10 +47,7 @@ final class ServerSession extends JmsSession {
    * Qpid's own transactions need a peer. So for Qpid, a transacted session acknowledges by hand.
    */
   ServerSession(ServerConnection owner, Type type, int mode) throws JMSException {
-    super(
-        SharedConnection.get(),
-        SharedConnection.get().newSessionId(),
-        isManual(mode) ? CLIENT_ACKNOWLEDGE : AUTO_ACKNOWLEDGE);
+    super(isManual(mode) ? CLIENT_ACKNOWLEDGE : AUTO_ACKNOWLEDGE);
     this.mode = mode;
     this.owner = owner;
     this.type = type;
@@ -82,7 +74,7 @@ final class ServerSession extends JmsSession {
     }
   }
 
-  void runSend(Transactions.Call send) throws JMSException {
+  private void runSend(Transactions.Call send) throws JMSException {
     if (mode == SESSION_TRANSACTED) {
       local.add(send);
     } else {
@@ -139,11 +131,30 @@ final class ServerSession extends JmsSession {
     Reader reader =
         new Reader(
             SourceRequest.ofConsumer(
-                user(), Destinations.placeOf(info.getDestination()), named, info.getSelector()));
+                user(), Destinations.placeOf(info.getDestination()), named, selectorOf(info)));
     var unused = ServerState.afterStart(reader::open);
     ServerConsumer consumer = new ServerConsumer(info, reader, owner::isStarted);
     consumers.add(consumer);
     return consumer;
+  }
+
+  private String selectorOf(JmsConsumerInfo info) throws JMSException {
+    if (!info.isNoLocal() || !info.getDestination().isTopic()) {
+      return info.getSelector();
+    }
+    String own = info.isDurable() ? owner.getClientID() : owner.markEvents();
+    return ServerState.afterStart(
+        () -> Registry.engine().withoutLocal(info.getSelector(), info.isDurable(), own));
+  }
+
+  /** Stores a message. An event gets the marks that {@code noLocal} needs. */
+  void store(Place target, byte[] message) throws JMSException {
+    String clientId = owner.getClientID();
+    String mark = owner.mark();
+    runSend(
+        () ->
+            Errors.translated(
+                () -> Registry.engine().send(user(), target, message, clientId, mark)));
   }
 
   void unsubscribe(ServerConsumer consumer) {
@@ -155,10 +166,6 @@ final class ServerSession extends JmsSession {
     if (info.isDurable() || info.isShared()) {
       requireNot(Type.QUEUE);
       requireName(info.getSubscriptionName());
-    }
-    if (info.isNoLocal() && info.getDestination().isTopic()) {
-      throw Errors.unsupported(
-          "Restante does not support noLocal. Mark your own messages, and exclude them by a selector.");
     }
     requireOwnIfTemporary(info.getDestination());
   }
@@ -174,41 +181,6 @@ final class ServerSession extends JmsSession {
       throw new InvalidDestinationException(
           "The temporary destination is deleted, or another connection has created it.");
     }
-  }
-
-  @Override
-  protected void send(
-      JmsMessageProducer producer,
-      Destination destination,
-      Message message,
-      int deliveryMode,
-      int priority,
-      long timeToLive,
-      boolean withoutId,
-      boolean withoutTime,
-      long delay,
-      CompletionListener listener)
-      throws JMSException {
-    if (listener != null) {
-      throw Errors.forbidden("send with a CompletionListener");
-    }
-    if (message instanceof JmsMessage
-        && message.getJMSReplyTo() instanceof JmsDestination replyTo
-        && !replyTo.isTemporary()) {
-      // Clients of AMQP and REST must find the resource, so it loses the prefix of Artemis.
-      message.setJMSReplyTo(Destinations.of(Destinations.placeOf(replyTo)));
-    }
-    super.send(
-        producer,
-        destination,
-        message,
-        deliveryMode,
-        priority,
-        timeToLive,
-        withoutId,
-        withoutTime,
-        delay,
-        null);
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.restante.jms.spi;
 
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * A leased message. The first call of {@code acknowledge}, {@code finish} or {@code release}
@@ -56,6 +57,11 @@ public interface Delivery {
   /** Does {@link #finish} for a bean that needs no order. So the message may be postponed. */
   default Optional<Failure> finishInAnyOrder(Throwable ofBean, Throwable ofCommit) {
     return finish(ofBean, ofCommit);
+  }
+
+  /** Runs the whole delivery to a bean in a span, if the server has traces. */
+  default Optional<Failure> traced(Supplier<Optional<Failure>> call) {
+    return call.get();
   }
 
   /** Returns the path that the commit has taken, after {@link #finish}. */

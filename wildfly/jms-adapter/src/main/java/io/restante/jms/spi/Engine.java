@@ -9,6 +9,25 @@ public interface Engine {
   /** Stores a message with the commit of the thread's transaction, or at once if it has none. */
   void send(String user, Place target, byte[] message);
 
+  /**
+   * Stores a message of a connection, whose consumers may skip it: see {@link #withoutLocal}. Each
+   * of the two ids may be null.
+   */
+  default void send(
+      String user, Place target, byte[] message, String clientId, String connectionId) {
+    send(user, target, message);
+  }
+
+  /**
+   * Returns a selector that also skips the consumer's own events.
+   *
+   * @param selector may be null
+   * @param id the client id if the subscription is durable, and otherwise that of the connection
+   */
+  default String withoutLocal(String selector, boolean isDurable, String id) {
+    throw new Refusal("VALIDATION_FAILED", "noLocal needs a newer restante.ear.", false);
+  }
+
   /** Opens a source for one consumer. Creates the resources that are missing. */
   Source open(SourceRequest request);
 

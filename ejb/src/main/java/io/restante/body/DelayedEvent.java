@@ -1,0 +1,72 @@
+package io.restante.body;
+
+import io.restante.access.Caller;
+import io.restante.content.AmqpForm;
+import io.restante.identifier.Identifiers;
+import io.restante.identifier.JmsNames;
+import io.restante.queue.QueueAddress;
+import io.restante.topic.TopicAddress;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.qpid.proton.amqp.Symbol;
+import org.apache.qpid.proton.amqp.UnsignedInteger;
+
+/**
+ * What the message of a delayed event has in its annotations, while it waits in its queue.
+ *
+ * @param sender the principal in whose name the event is published
+ */
+public record DelayedEvent(TopicAddress topic, String eventId, Caller sender) {
+
+  private static final Symbol ANNOTATION = Symbol.valueOf(AmqpMessage.OWN_ANNOTATIONS + "event");
+
+  /** Returns the queue in which the events of a domain wait. */
+  public static QueueAddress queueOf(String domain) {
+    return new QueueAddress(domain, JmsNames.DELAYED_EVENTS);
+  }
+
+  /**
+   * Returns the event that a message of a queue holds, if it has one.
+   *
+   * @param form may be null
+   */
+  public static Optional<DelayedEvent> in(QueueAddress queue, AmqpForm form) {
+    if (form == null || !queue.queue().equals(JmsNames.DELAYED_EVENTS)) {
+      return Optional.empty();
+    }
+    String[] parts =
+        String.valueOf(AmqpMessage.readHead(form).annotation(ANNOTATION)).split(" ", 3);
+    return parts.length == 3 && Identifiers.isValid(parts[0]) && Identifiers.isValid(parts[1])
+        ? Optional.of(
+            new DelayedEvent(
+                new TopicAddress(queue.domain(), parts[0]), parts[2], new Caller(parts[1])))
+        : Optional.empty();
+  }
+
+  /** Returns the message for the queue. */
+  public AmqpMessage wrap(AmqpMessage event) {
+    return event.annotated(
+        header -> {},
+        Map.of(ANNOTATION, topic.topic() + " " + sender.principalId() + " " + eventId));
+  }
+
+  /**
+   * Returns the message for the topic.
+   *
+   * @param left the rest of its time to live, or null. A topic counts it from the publication
+   */
+  public static AmqpMessage unwrap(AmqpForm stored, Duration left) {
+    return AmqpMessage.read(stored.bytes())
+        .annotated(
+            header -> {
+              if (left != null && header.getTtl() != null) {
+                header.setTtl(
+                    UnsignedInteger.valueOf(
+                        Math.max(1, Math.min(left.toMillis(), header.getTtl().longValue()))));
+              }
+            },
+            Collections.singletonMap(ANNOTATION, null));
+  }
+}

@@ -1,0 +1,149 @@
+package io.restante.delay;
+
+import io.restante.body.AmqpBodies;
+import io.restante.body.DelayedEvent;
+import io.restante.command.Command;
+import io.restante.command.UnitOfWork;
+import io.restante.content.AmqpForm;
+import io.restante.database.Row;
+import io.restante.database.Sql;
+import io.restante.database.TransactionRetry;
+import io.restante.error.RestanteException;
+import io.restante.identifier.JmsNames;
+import io.restante.job.MaintenanceTask;
+import io.restante.move.MoveTransactions;
+import io.restante.pipeline.Decision;
+import io.restante.queue.ReceiveRequest;
+import io.restante.queue.message.Leased;
+import io.restante.queue.service.LockedQueue;
+import io.restante.queue.service.LockedQueues;
+import io.restante.queue.service.ReceiveCommand;
+import io.restante.queue.store.QueueEntry;
+import io.restante.queue.store.QueueStore;
+import io.restante.resource.ResourceId;
+import io.restante.topic.OutgoingEvent;
+import io.restante.topic.service.TopicCommands;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Produces;
+import jakarta.inject.Inject;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.PersistenceContext;
+import java.nio.charset.StandardCharsets;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.jboss.logging.Logger;
+
+/**
+ * The task that publishes delayed events, every second on every node. One transaction leases a
+ * batch, and locks only the queue. {@link PublishDueCommand} ends it. After a crash between them,
+ * the leases expire, and any node continues.
+ */
+@ApplicationScoped
+class DueEvents {
+
+  private static final Sql QUEUES =
+      new Sql(
+          """
+          SELECT q.id FROM domain d STRAIGHT_JOIN queue q ON q.domain_id = d.id AND q.name = ?
+          STRAIGHT_JOIN queue_counter c ON c.queue_id = q.id WHERE c.stored_messages > c.dead_letter_messages
+          """);
+
+  private static final Logger LOG = Logger.getLogger(DueEvents.class);
+  private static final ReceiveRequest BATCH =
+      new ReceiveRequest(null, 100, 4 << 20, null).allowingLarger();
+  private static final String HOLDER =
+      UUID.nameUUIDFromBytes("delayed events".getBytes(StandardCharsets.UTF_8)).toString();
+
+  /** After this many batches, the other domains have their turn. */
+  private static final int BATCHES = 50;
+
+  @PersistenceContext private EntityManager entities;
+  @Inject private QueueStore queues;
+  @Inject private TopicCommands topics;
+  @Inject private MoveTransactions transactions;
+  @Inject private TransactionRetry retry;
+  @Inject private Clock clock;
+
+  @Produces
+  MaintenanceTask task() {
+    return MaintenanceTask.at("*", "publish delayed events", this::run);
+  }
+
+  private void run() {
+    for (QueueEntry queue : transactions.read(this::withWork)) {
+      try {
+        int batches = 0;
+        while (batches < BATCHES && publishBatch(queue)) {
+          batches++;
+        }
+      } catch (RestanteException failure) {
+        LOG.debugf(
+            "The next run publishes the delayed events of %s: %s",
+            queue.address().domain(), failure.code());
+      }
+    }
+  }
+
+  private List<QueueEntry> withWork() {
+    List<Long> ids = QUEUES.list(entities, Row::number, JmsNames.DELAYED_EVENTS);
+    return ids.isEmpty() ? List.of() : queues.entries(ids);
+  }
+
+  private boolean publishBatch(QueueEntry queue) {
+    List<PublishDueCommand.Item> items =
+        commit(new Lease(ReceiveCommand.ofNode(queue, HOLDER, BATCH))).stream()
+            .map(leased -> item(queue, leased))
+            .toList();
+    if (!items.isEmpty()) {
+      commit(new PublishDueCommand(queue, items));
+    }
+    return !items.isEmpty();
+  }
+
+  /** Checks the grants that the sender has now, and encrypts the event for its topic. */
+  private PublishDueCommand.Item item(QueueEntry queue, Leased leased) {
+    AmqpForm form = leased.body().amqp();
+    Instant expiresAt = leased.message().expiresAt();
+    Duration left = expiresAt == null ? null : Duration.between(clock.instant(), expiresAt);
+    DelayedEvent delayed = DelayedEvent.in(queue.address(), form).orElseThrow();
+    Decision<OutgoingEvent> event =
+        Decision.from(
+            () ->
+                AmqpBodies.event(
+                    delayed.topic(), delayed.eventId(), DelayedEvent.unwrap(form, left)));
+    return new PublishDueCommand.Item(
+        leased.message(),
+        delayed.topic(),
+        topics.publish(delayed.sender(), List.of(event), Optional.empty()));
+  }
+
+  private <T> T commit(Command<T> command) {
+    return retry.call(() -> transactions.move(command, Optional.empty()));
+  }
+
+  /** Leases nothing while another node has a batch, so that the events keep their order. */
+  private record Lease(ReceiveCommand command) implements Command<List<Leased>> {
+
+    @Override
+    public Collection<ResourceId> resources() {
+      return command.resources();
+    }
+
+    @Override
+    public void announce(UnitOfWork work) {
+      command.announce(work);
+    }
+
+    @Override
+    public List<Leased> execute(UnitOfWork work) {
+      LockedQueue queue = LockedQueues.of(work).queue(command.queue());
+      queue.sweep(LockedQueue.SWEEP);
+      return queue.hasLeases() ? List.of() : command.execute(work).leased();
+    }
+  }
+}

@@ -1,0 +1,46 @@
+package io.restante.jms.connection;
+
+import jakarta.jms.JMSException;
+import jakarta.jms.Session;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jboss.logging.Logger;
+
+/** Decides which mode a new session has. */
+final class SessionModes {
+
+  // The category is released, so it differs from the name of the class.
+  private static final Logger LOG = Logger.getLogger(ServerConnection.class);
+  private static final int PRE_ACKNOWLEDGE = 100;
+  private static final int INDIVIDUAL_ACKNOWLEDGE = 101;
+  private static final AtomicBoolean HAS_WARNED = new AtomicBoolean();
+
+  private SessionModes() {}
+
+  /** As on Artemis, {@code createSession(false, 0)} is not transacted. */
+  static int of(boolean isTransacted, int mode) {
+    if (isTransacted) {
+      return Session.SESSION_TRANSACTED;
+    }
+    return mode == Session.SESSION_TRANSACTED ? Session.AUTO_ACKNOWLEDGE : mode;
+  }
+
+  /** The specification lets the container ignore the mode. Without a transaction, that shows. */
+  static int granted(int mode, Demarcation demarcation, boolean isInTransaction)
+      throws JMSException {
+    boolean isLocal = demarcation == Demarcation.LOCAL;
+    if (mode == Session.AUTO_ACKNOWLEDGE || mode == PRE_ACKNOWLEDGE || isInTransaction) {
+      return Session.AUTO_ACKNOWLEDGE;
+    }
+    if (mode == Session.DUPS_OK_ACKNOWLEDGE || (isLocal && ServerSession.isManual(mode))) {
+      return mode;
+    }
+    if (isLocal || !(ServerSession.isManual(mode) || mode == INDIVIDUAL_ACKNOWLEDGE)) {
+      throw new JMSException(mode + " is no session mode of JMS.", "VALIDATION_FAILED");
+    }
+    if (HAS_WARNED.compareAndSet(false, true)) {
+      LOG.warn(
+          "An application asks for a transacted session or for CLIENT_ACKNOWLEDGE, outside a transaction of the container. The session uses AUTO_ACKNOWLEDGE, so each send and receive takes effect at once. java:/restante/LocalConnectionFactory has these modes.");
+    }
+    return Session.AUTO_ACKNOWLEDGE;
+  }
+}
