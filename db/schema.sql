@@ -47,6 +47,7 @@ CREATE TABLE `audit_record` (
   `request_id` varchar(36) CHARACTER SET ascii COLLATE ascii_nopad_bin DEFAULT NULL,
   `detail` varchar(512) CHARACTER SET ascii COLLATE ascii_nopad_bin DEFAULT NULL,
   `message_id` varchar(128) CHARACTER SET ascii COLLATE ascii_nopad_bin DEFAULT NULL,
+  `changes` mediumtext DEFAULT NULL,
   PRIMARY KEY (`id`),
   KEY `audit_record_at` (`at`),
   KEY `audit_record_principal` (`principal`),
@@ -295,6 +296,7 @@ CREATE TABLE `node` (
   `status` varchar(16) CHARACTER SET ascii COLLATE ascii_nopad_bin DEFAULT NULL,
   `checks` text DEFAULT NULL,
   `checked_at` datetime(3) DEFAULT NULL,
+  `consumers` mediumtext DEFAULT NULL,
   PRIMARY KEY (`name`)
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
 
@@ -379,6 +381,8 @@ CREATE TABLE `push` (
   `last_error` varchar(128) CHARACTER SET ascii COLLATE ascii_nopad_bin DEFAULT NULL,
   `next_at` datetime(3) DEFAULT NULL,
   `headers` blob DEFAULT NULL,
+  `failed_at` datetime(3) DEFAULT NULL,
+  `failed_with` varchar(64) CHARACTER SET ascii COLLATE ascii_nopad_bin DEFAULT NULL,
   PRIMARY KEY (`id`),
   UNIQUE KEY `push_of_queue` (`queue_id`),
   UNIQUE KEY `push_of_group` (`group_id`),

@@ -8,6 +8,11 @@ const DECIMAL = /^(\d+[.,]?|\d*[.,]\d+)(e[+-]?\d+)?$/i;
 const SIZE = /^(.*?)\s*(?:([KMGT])(i?)B?|B|bytes?)$/i;
 const PREFIXES = "KMGT";
 
+const PART = /(\d+) ?(ms|min|[smhdw]) ?/g;
+
+/** @type {Record<string, number>} */
+const MILLIS = { ms: 1, s: 1000, m: 60_000, min: 60_000, h: 3_600_000, d: 86_400_000, w: 604_800_000 };
+
 /**
  * @param {Field} field
  * @param {string} text without outer spaces
@@ -16,7 +21,7 @@ export function readNumber(field, text) {
   const plain = text.normalize("NFKC").replace(/^\+/, "");
   if (field.type === "decimal") return decimalOf(plain);
   const size = field.type === "size" && SIZE.exec(plain);
-  const value = size ? sizeOf(size) : wholeOf(plain);
+  const value = size ? sizeOf(size) : (lengthOf(field.name, plain) ?? wholeOf(plain));
   return Number.isSafeInteger(value) ? value : NaN;
 }
 
@@ -47,4 +52,16 @@ function wholeOf(text) {
 function decimalOf(text) {
   const value = DECIMAL.test(text) && !GROUPED.test(text) ? Number(text.replace(",", ".")) : NaN;
   return Number.isFinite(value) ? value : NaN;
+}
+
+/**
+ * Reads a length of time such as 1h30m, in the unit that the name of its field has.
+ *
+ * @param {string} name
+ * @param {string} text
+ */
+function lengthOf(name, text) {
+  if (!/(Seconds|Millis)$/.test(name) || !text || text.replace(PART, "")) return undefined;
+  const millis = [...text.matchAll(PART)].reduce((sum, [, number, unit]) => sum + Number(number) * MILLIS[unit], 0);
+  return name.endsWith("Seconds") ? millis / 1000 : millis;
 }

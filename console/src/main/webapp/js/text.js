@@ -549,6 +549,7 @@ export const T = {
   leasedBy: "{holder} has leased it until {time}.",
   nothingBlocks: "Nothing in the queue blocks it. It waits to be received.",
   overLimit: "The queue has leased as much as its setting {limit} allows.",
+  lastAttemptFailed: "The last attempt has failed with {reason}.",
   retriedAt: "Its next attempt is at {time}.",
   waitsForRepair: "The queue waits for a repair.",
   waitsToPark: "It has no attempts left. The setting {limit} leaves no room for another dead letter.",
@@ -572,9 +573,18 @@ export const T = {
   needsProtected:
     "{resource} has protected parts, so you need {grants} on it. The capability admin does not include this. An administrator grants it under Access.",
 
+  // components/consumers.js
+  beanKind: "Message-driven bean",
+  consumers: "Consumers",
+  lastReceive: "Last receive",
+  linkKind: "AMQP link",
+  waitingReceives: "Waiting receives",
+
   // components/push-notice.js
   damagedUrl: "a URL that is damaged",
   lastAcceptedCall: "Last accepted call",
+  lastFailedCall: "Last failed call",
+  pushIsFailing: "Push fails",
   pushedTo: "Pushed to {host}",
 
   // components/reason-table.js

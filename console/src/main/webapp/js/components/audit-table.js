@@ -28,7 +28,7 @@ export function AuditTable({ query, limit, hide = [], empty }) {
     textColumn(T.domain, "domain"),
     { label: T.resource, cell: resourceOf },
     { label: T.outcome, cell: outcomeOf },
-    { ...textColumn(T.detail, "detail"), style: "wide" },
+    { label: T.detail, style: "wide", cell: detailOf },
   ];
   return html`
     <${PagedTable}
@@ -63,6 +63,11 @@ export function ResourceAudit({ resource, messageId }) {
       <//>
     `
   );
+}
+
+/** @param {Item} record */
+function detailOf({ detail, changes = [] }) {
+  return html`<${UserText} text=${[detail, ...changes].filter(Boolean).join("; ") || undefined} />`;
 }
 
 /** @param {Item} record */

@@ -22,6 +22,7 @@ export function Obstacle(props) {
   const senders = FOR_A_SENDER.includes(why) ? (props.failing ?? []) : [];
   return html`
     ${(why || senders.length === 0) && html`<${InTheQueue} ...${props} />`}
+    ${why === "NOT_BEFORE" && props.message.reason && html`<p>${rich(T.lastAttemptFailed, { reason: props.message.reason })}</p>`}
     ${senders.map(
       (sender) => html`<p>${sender.kind === "push" ? T.pushFails : T.itsForwardFails}: <${Refusal} of=${sender} /></p>`,
     )}

@@ -119,7 +119,7 @@ function senderOf(resource) {
 
 /** @param {Item} entry */
 function linkOf({ reason, resource }) {
-  if (reason === "NODE") return pageLink("health");
+  if (resource.startsWith("nodes/")) return pageLink("health");
   if (reason === "TIMED_OUT") return pageLink("sagas", { state: reason });
   if (reason === "FAILING" && resource.startsWith("queues/") && !may(SEE_QUEUE, resource))
     return pageLink("forwards", { prefix: resource.split("/")[1] });

@@ -8,6 +8,7 @@ import { ResourceAccess } from "../components/access.js";
 import { ResourceAudit } from "../components/audit-table.js";
 import { State, stateOf } from "../components/badge.js";
 import { Charts } from "../components/charts.js";
+import { Consumers } from "../components/consumers.js";
 import { Facts } from "../components/facts.js";
 import { idleText } from "../components/idle.js";
 import { Inconsistent } from "../components/inconsistent.js";
@@ -86,7 +87,8 @@ export function GroupPage({ name, part }) {
                 />
                 <${Charts} path=${inDomain(`${resource}/samples`)} charts=${CHARTS} />
                 ${deadLetters}
-                <${ResourceAccess} resource=${resource} />
+                <${Consumers} resource=${resource} />
+    <${ResourceAccess} resource=${resource} />
                 <${Settings} of=${group} fields=${GROUP_FIELDS} more=${filterRows(group.filter)} />
                 <${ResourceAudit} resource=${resource} />
               `}

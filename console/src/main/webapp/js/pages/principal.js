@@ -13,6 +13,7 @@ import { AuditTable } from "../components/audit-table.js";
 import { State, stateText } from "../components/badge.js";
 import { Facts } from "../components/facts.js";
 import { Loaded } from "../components/loaded.js";
+import { Notice } from "../components/notice.js";
 import { Page } from "../components/page.js";
 import { Panel } from "../components/panel.js";
 import { actionColumn, Table, textColumn, timeColumn } from "../components/table.js";
@@ -78,6 +79,7 @@ function Grants({ principal, path }) {
       title=${T.grants}
       tools=${html`<${Actions} of=${[state.data && !principal.disabledAt && editGrants(principal, state.data)]} />`}
     >
+      ${state.data?.warnings?.map((/** @type {string} */ warning) => html`<${Notice} tone="warn" title=${warning} />`)}
       <${Loaded} state=${state}>
         ${(/** @type {Item} */ { grants }) =>
           html`<${Table}

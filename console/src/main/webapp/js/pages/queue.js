@@ -10,6 +10,7 @@ import { ResourceAccess } from "../components/access.js";
 import { ResourceAudit } from "../components/audit-table.js";
 import { State, stateOf } from "../components/badge.js";
 import { Charts } from "../components/charts.js";
+import { Consumers } from "../components/consumers.js";
 import { Facts } from "../components/facts.js";
 import { Fullness } from "../components/fullness.js";
 import { Inconsistent } from "../components/inconsistent.js";
@@ -117,6 +118,7 @@ function QueueBody({ queue, push }) {
     <${Charts} path=${inDomain(`${resource}/samples`)} charts=${queue.expiredMessages ? WITH_EXPIRED : QUEUE_CHARTS} />
     ${may("queue:inspect", resource) && html`<${Subqueues} queue=${queue} />`}
     <${QueueMessages} queue=${queue} />
+    <${Consumers} resource=${resource} />
     <${ResourceAccess} resource=${resource} />
     <${Settings} of=${queue} fields=${QUEUE_FIELDS} />
     <${ResourceAudit} resource=${resource} />

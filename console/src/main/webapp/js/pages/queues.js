@@ -1,6 +1,7 @@
 import { QUEUE_FIELDS } from "../actions/kinds.js";
 import { createResource } from "../actions/resources.js";
 import { Badge, State, stateOf } from "../components/badge.js";
+import { usePushBadge } from "../components/push-notice.js";
 import { ResourceList } from "../components/resource-list.js";
 import { numberColumn } from "../components/table.js";
 import { durationText } from "../format.js";
@@ -9,16 +10,17 @@ import { maySome } from "../session.js";
 import { T } from "../text.js";
 import { STILL_SECONDS } from "./queue.js";
 /** @import { Column } from "../components/table.js" */
-/** @import { Item } from "../types.js" */
+/** @import { Item, View } from "../types.js" */
 
-/** @type {Column[]} */
-const COLUMNS = [
+/** @type {(pushBadge: (resource: string) => View) => Column[]} */
+const columnsWith = (pushBadge) => [
   {
     label: T.state,
     cell: (queue) => html`
       <span class="row">
         <${QueueState} queue=${queue} />
         ${queue.forward && html`<${Badge} tone=${queue.forward === "OK" ? "info" : "bad"}>${queue.forward === "OK" ? T.forwarded : T.forwardFails}<//>`}
+        ${pushBadge(`queues/${queue.queue}`)}
       </span>
     `,
   },
@@ -31,6 +33,7 @@ const COLUMNS = [
 ];
 
 export function QueuesPage() {
+  const pushBadge = usePushBadge(maySome("queue:manage", "queues/") && "queues/");
   return html`
     <${ResourceList}
       title=${T.queues}
@@ -38,7 +41,7 @@ export function QueuesPage() {
       nameOf=${(/** @type {Item} */ queue) => queue.queue}
       noun=${T.queueNoun}
       states=${["RUNNING", "PAUSED", "INCONSISTENT"]}
-      columns=${COLUMNS}
+      columns=${columnsWith(pushBadge)}
       create=${maySome("queue:manage", "queues/") && createResource(T.createQueue, "queues", QUEUE_FIELDS)}
       empty=${T.noQueues}
       note=${T.sampledNote}

@@ -18,6 +18,7 @@ import { Loaded } from "../components/loaded.js";
 import { Page } from "../components/page.js";
 import { PagedTable } from "../components/paged-table.js";
 import { Panel } from "../components/panel.js";
+import { usePushBadge } from "../components/push-notice.js";
 import { Settings } from "../components/settings.js";
 import { actionColumn, numberColumn } from "../components/table.js";
 import { useData } from "../data.js";
@@ -102,6 +103,7 @@ function actionsOf(resource, topic) {
 
 /** @param {{resource: string}} props */
 function Groups({ resource }) {
+  const pushBadge = usePushBadge(`${resource}/groups/`);
   /** @type {Column[]} */
   const columns = [
     { label: T.group, cell: ({ group }) => html`<${Link} to=${`${resource}/groups/${group}`} text=${group} />` },
@@ -111,7 +113,9 @@ function Groups({ resource }) {
     {
       label: T.whyItReceivesNothing,
       style: "wide",
-      cell: ({ idle }) => (idle ? idleText(idle) : html`<${Badge} tone="good">${T.delivers}<//>`),
+      cell: ({ idle, group }) =>
+        pushBadge(`${resource}/groups/${group}`) ||
+        (idle ? idleText(idle) : html`<${Badge} tone="good">${T.delivers}<//>`),
     },
     actionColumn(groupActions),
   ];

@@ -5,6 +5,7 @@ import io.restante.ctl.terminal.ExitCode;
 import io.restante.ctl.terminal.Failure;
 import io.restante.ctl.terminal.Terminal;
 import io.restante.error.ValidationFailedException;
+import java.io.Console;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.nio.file.Path;
@@ -25,12 +26,26 @@ public final class Restantectl {
             new FileOutputStream(FileDescriptor.err),
             System.getenv(),
             Path.of(""));
+    if (isInteractive()) {
+      terminal.withPerson();
+    }
     int exitCode = exitCode(terminal, () -> Commands.run(terminal, Utf8Arguments.of(arguments)));
     // An exit waits 300 ms for threads in native code, and Java 17 cannot close an HTTP client.
     Thread.getAllStackTraces().keySet().stream()
         .filter(thread -> thread.getName().endsWith("-SelectorManager"))
         .forEach(Thread::interrupt);
     System.exit(exitCode);
+  }
+
+  /** Java 22 to 24 always have a console, and tell by a new method whether it is a terminal. */
+  @SuppressWarnings("SystemConsoleNull")
+  private static boolean isInteractive() {
+    try {
+      return System.console() != null
+          && (Boolean) Console.class.getMethod("isTerminal").invoke(System.console());
+    } catch (ReflectiveOperationException earlierJava) {
+      return true;
+    }
   }
 
   /** Runs one command in this process, and returns its exit code. */

@@ -1,6 +1,8 @@
 package io.restante.audit;
 
 import io.restante.identifier.Address;
+import java.util.List;
+import java.util.stream.Stream;
 import org.jboss.logging.MDC;
 
 /**
@@ -9,6 +11,7 @@ import org.jboss.logging.MDC;
  *
  * @param detail more about the outcome, such as numbers, or null; at most 512 ASCII characters
  * @param messageId the message of a queue that the action concerns, or null
+ * @param changes one line for each setting or grant that the action has changed
  */
 public record AuditEntry(
     String principalId,
@@ -18,7 +21,8 @@ public record AuditEntry(
     String outcome,
     String requestId,
     String detail,
-    String messageId) {
+    String messageId,
+    List<String> changes) {
   public static final String DONE = "DONE";
 
   private static final int MAX_RESOURCE = 256;
@@ -35,12 +39,12 @@ public record AuditEntry(
    */
   public static AuditEntry of(String principalId, String action) {
     return new AuditEntry(
-        principalId, action, null, null, DONE, (String) MDC.get(REQUEST_ID), null, null);
+        principalId, action, null, null, DONE, (String) MDC.get(REQUEST_ID), null, null, List.of());
   }
 
   public AuditEntry in(String aDomain) {
     return new AuditEntry(
-        principalId, action, aDomain, resource, outcome, requestId, detail, messageId);
+        principalId, action, aDomain, resource, outcome, requestId, detail, messageId, changes);
   }
 
   /**
@@ -56,26 +60,50 @@ public record AuditEntry(
         aResource != null && aResource.length() > MAX_RESOURCE
             ? aResource.substring(0, MAX_RESOURCE)
             : aResource;
-    return new AuditEntry(principalId, action, domain, kept, outcome, requestId, detail, messageId);
+    return new AuditEntry(
+        principalId, action, domain, kept, outcome, requestId, detail, messageId, changes);
   }
 
   public AuditEntry during(String aRequestId) {
     return new AuditEntry(
-        principalId, action, domain, resource, outcome, aRequestId, detail, messageId);
+        principalId, action, domain, resource, outcome, aRequestId, detail, messageId, changes);
   }
 
   public AuditEntry withOutcome(String anOutcome) {
     return new AuditEntry(
-        principalId, action, domain, resource, anOutcome, requestId, detail, messageId);
+        principalId, action, domain, resource, anOutcome, requestId, detail, messageId, changes);
   }
 
   public AuditEntry withDetail(String aDetail) {
     return new AuditEntry(
-        principalId, action, domain, resource, outcome, requestId, aDetail, messageId);
+        principalId, action, domain, resource, outcome, requestId, aDetail, messageId, changes);
   }
 
   public AuditEntry about(String aMessageId) {
     return new AuditEntry(
-        principalId, action, domain, resource, outcome, requestId, detail, aMessageId);
+        principalId, action, domain, resource, outcome, requestId, detail, aMessageId, changes);
+  }
+
+  public AuditEntry withChanges(List<String> more) {
+    return new AuditEntry(
+        principalId,
+        action,
+        domain,
+        resource,
+        outcome,
+        requestId,
+        detail,
+        messageId,
+        Stream.concat(changes.stream(), more.stream()).toList());
+  }
+
+  /** Adds the settings that differ. The two records have one type, and no secret. */
+  public <T extends Record> AuditEntry withChanges(T before, T after) {
+    return withChange("", before, after);
+  }
+
+  /** Adds one setting if it differs. Each value may be null or a record. */
+  public AuditEntry withChange(String setting, Object before, Object after) {
+    return withChanges(Differences.between(setting, before, after));
   }
 }

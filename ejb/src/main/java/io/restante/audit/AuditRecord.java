@@ -7,6 +7,7 @@ import jakarta.persistence.GenerationType;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import java.time.Instant;
+import java.util.List;
 import org.hibernate.annotations.Immutable;
 
 /** A stored {@link AuditEntry} and its time. */
@@ -33,6 +34,10 @@ class AuditRecord {
   @Column(name = "message_id")
   private String messageId;
 
+  /** One in each line, or null. */
+  @Column(columnDefinition = "mediumtext")
+  private String changes;
+
   protected AuditRecord() {}
 
   AuditRecord(Instant at, AuditEntry entry) {
@@ -45,6 +50,7 @@ class AuditRecord {
     this.requestId = entry.requestId();
     this.detail = entry.detail();
     this.messageId = entry.messageId();
+    this.changes = entry.changes().isEmpty() ? null : String.join("\n", entry.changes());
   }
 
   long id() {
@@ -54,6 +60,15 @@ class AuditRecord {
   RecordedEntry view() {
     return new RecordedEntry(
         at,
-        new AuditEntry(principal, action, domain, resource, outcome, requestId, detail, messageId));
+        new AuditEntry(
+            principal,
+            action,
+            domain,
+            resource,
+            outcome,
+            requestId,
+            detail,
+            messageId,
+            changes == null ? List.of() : changes.lines().toList()));
   }
 }

@@ -7,8 +7,9 @@ import jakarta.inject.Inject;
 import java.util.stream.Stream;
 
 /**
- * The input that builds before migration 018, 022, 023, 026, 028 or 033 cannot read. While such a
- * build runs, each method throws UNAVAILABLE for this input. Otherwise the methods look at nothing.
+ * The input that builds before migration 018, 022, 023, 026, 028, 033 or 034 cannot read. While
+ * such a build runs, each method throws UNAVAILABLE for this input. Otherwise the methods look at
+ * nothing.
  */
 @ApplicationScoped
 public class WideInput {
@@ -19,6 +20,7 @@ public class WideInput {
   private static final int JMS_MIGRATION = 26;
   private static final int SELECTORS_MIGRATION = 28;
   private static final int REPLACEMENT_MIGRATION = 33;
+  private static final int ALL_OF_JMS_MIGRATION = 34;
 
   @Inject private MixedVersions versions;
 
@@ -98,7 +100,7 @@ public class WideInput {
    * @param feature the subject of a sentence
    */
   public void requireAllOfJms(String feature) {
-    versions.require(REPLACEMENT_MIGRATION, feature);
+    versions.require(ALL_OF_JMS_MIGRATION, feature);
   }
 
   /** Requires that all nodes can read the size limit of a queue or a topic. */

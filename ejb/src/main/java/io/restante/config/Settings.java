@@ -1,5 +1,6 @@
 package io.restante.config;
 
+import io.restante.identifier.Quantities;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
@@ -71,7 +72,16 @@ public class Settings {
   private Optional<Long> number(String key, long min, long max) {
     String range = min + " to " + max;
     return text(key)
-        .map(value -> parse(key, value, "a whole number of " + range, Long::valueOf))
+        .map(
+            value ->
+                parse(
+                    key,
+                    value,
+                    "a whole number of " + range,
+                    typed ->
+                        Quantities.bytes(typed)
+                            .filter(any -> key.endsWith("bytes"))
+                            .orElseGet(() -> Long.valueOf(typed))))
         .map(
             number -> {
               if (number < min || number > max) {
@@ -81,11 +91,19 @@ public class Settings {
             });
   }
 
-  /** Returns a duration, which the setting has in the format of ISO 8601, such as {@code PT24H}. */
+  /** Returns a duration, such as {@code 24h} or, in the format of ISO 8601, {@code PT24H}. */
   public Duration duration(String key, Duration otherwise, Duration min, Duration max) {
     String range = "a duration of " + min + " to " + max;
     Duration duration =
-        text(key).map(value -> parse(key, value, range, Duration::parse)).orElse(otherwise);
+        text(key)
+            .map(
+                value ->
+                    parse(
+                        key,
+                        value,
+                        range,
+                        typed -> Quantities.duration(typed).orElseGet(() -> Duration.parse(typed))))
+            .orElse(otherwise);
     if (duration.compareTo(min) < 0 || duration.compareTo(max) > 0) {
       throw new ConfigurationException(key, text(key).orElseGet(duration::toString), range);
     }

@@ -8,6 +8,7 @@ import io.restante.metrics.Metric;
 import io.restante.node.ThisNode;
 import io.restante.overview.Attention;
 import io.restante.overview.AttentionReason;
+import io.restante.overview.OverviewFinding;
 import io.restante.overview.OverviewPart;
 import io.restante.overview.Survey;
 import io.restante.prepared.PreparedCommit;
@@ -17,7 +18,9 @@ import jakarta.inject.Inject;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -89,6 +92,7 @@ public class CommitFindings implements OverviewPart {
                         (long) own.size(),
                         own.get(0).id().time(),
                         "COMMITS_IN_DOUBT")));
+    addCauses(survey);
     if (lastTwoPhases.plus(TWO_PHASES_SHOWN).isAfter(clock.instant())) {
       survey.add(
           new Attention(
@@ -98,6 +102,30 @@ public class CommitFindings implements OverviewPart {
               null,
               CommitPath.TWO_PHASES.name()));
     }
+  }
+
+  /** The cause is known as soon as the recovery has failed, and so before the minute is over. */
+  private void addCauses(Survey survey) {
+    Recovery recovery = commits.recovery();
+    Map<List<String>, List<PreparedCommit>> byCause = new HashMap<>();
+    for (PreparedCommit commit : recovery.commits()) {
+      String cause = recovery.obstacleOf(commit.id());
+      if (cause != null && commit.id().time().isBefore(clock.instant())) {
+        byCause
+            .computeIfAbsent(List.of(commit.node(), cause), same -> new ArrayList<>())
+            .add(commit);
+      }
+    }
+    byCause.forEach(
+        (key, same) ->
+            survey.add(
+                new OverviewFinding(
+                    "COMMIT_IN_DOUBT",
+                    "nodes/" + key.get(0),
+                    (long) same.size(),
+                    same.get(0).id().time(),
+                    null,
+                    key.get(1))));
   }
 
   private Stream<PreparedCommit> inDoubt(List<PreparedCommit> prepared) {

@@ -3,6 +3,7 @@ package io.restante.decision;
 import io.restante.command.prepared.EndCommand;
 import io.restante.command.prepared.Ending;
 import io.restante.command.prepared.PreparedParts;
+import io.restante.config.LimitedLog;
 import io.restante.decision.table.Decisions;
 import io.restante.error.RestanteException;
 import io.restante.prepared.CommitId;
@@ -33,6 +34,7 @@ import org.jboss.logging.Logger;
  */
 final class Recovery {
   private static final Logger LOG = Logger.getLogger(Recovery.class);
+  private static final LimitedLog DOUBTS = new LimitedLog(Recovery.class);
 
   /** A commit is probed when this many runs have seen it. That needs no common clock. */
   private static final int PROBED_AFTER = 3;
@@ -61,6 +63,15 @@ final class Recovery {
     private CompletableFuture<Boolean> decision;
     private CommitId waitsFor;
     private List<ResourceId> resources = List.of();
+
+    void note(String why) {
+      if (why != null && !why.equals(obstacle)) {
+        DOUBTS.warn(
+            commit.datasource(),
+            () -> "The commit %s is in doubt. %s".formatted(commit.id().text(), why));
+      }
+      obstacle = why;
+    }
   }
 
   /**
@@ -94,7 +105,7 @@ final class Recovery {
                 : named
                     .computeIfAbsent(each.commit.datasource(), databases)
                     .probe(each.commit)
-                    .whenComplete((decided, failure) -> each.obstacle = textOf(failure));
+                    .whenComplete((decided, failure) -> each.note(textOf(failure)));
       }
     }
     endDecided();

@@ -12,6 +12,10 @@ import java.util.List;
 class StayingDeadLetters implements OverviewPart {
   private static final String GROUP = "CONCAT(r.name, '/groups/', g.name)";
 
+  /** A mistyped name shows before the first dead letter. */
+  private static final String NO_TARGET =
+      "NOT EXISTS (SELECT 1 FROM queue t WHERE t.domain_id = r.domain_id AND t.name = x.target)";
+
   @Override
   public void addTo(Survey survey) {
     Survey.Rows queues =
@@ -29,9 +33,10 @@ class StayingDeadLetters implements OverviewPart {
             .granted(List.of(Capability.TOPIC_READ), "r.name")
             .granted(List.of(Capability.GROUP_MANAGE), GROUP);
     for (Survey.Rows rows : List.of(queues, groups)) {
-      rows.where("x.failing_since IS NOT NULL")
+      rows.where("(x.failing_since IS NOT NULL OR " + NO_TARGET + ")")
           .first(
-              "x.failing_since, x.last_error, x.error_detail",
+              "x.failing_since, COALESCE(x.last_error, 'NOT_FOUND'), COALESCE(x.error_detail,"
+                  + " CONCAT('Dead letters cannot be moved, because there is no queue ', x.target, '.'))",
               row ->
                   new OverviewFinding(
                       "NOT_MOVED", row.text(), null, row.instant(), row.text(), row.text()))

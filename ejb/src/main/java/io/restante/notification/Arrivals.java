@@ -104,6 +104,11 @@ public class Arrivals {
         .anyMatch(waiter -> waiter.seen != Long.MAX_VALUE);
   }
 
+  /** Returns how many requests wait for a resource on this node. */
+  public int waiters(ResourceId resource) {
+    return waiting(resource.kind()).getOrDefault(resource, Set.of()).size();
+  }
+
   private void compareIn(Duration delay) {
     CompletableFuture.delayedExecutor(delay.toMillis(), TimeUnit.MILLISECONDS, thread)
         .execute(this::compare);

@@ -4,6 +4,7 @@ import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonReader;
+import jakarta.json.JsonReaderFactory;
 import jakarta.json.JsonString;
 import java.io.StringReader;
 import java.time.Instant;
@@ -38,6 +39,8 @@ public record DeadLetterReference(
     String reason,
     int attempts,
     Instant firstSeen) {
+
+  private static final JsonReaderFactory READERS = Json.createReaderFactory(Map.of());
 
   private static final String KIND = "kind";
   private static final String DOMAIN = "domain";
@@ -99,8 +102,19 @@ public record DeadLetterReference(
 
   /** Returns the reference that an event publishes. */
   static DeadLetterReference of(DueEvent event) {
+    return ofJson(event.detail());
+  }
+
+  /** Returns the line for the log. An id of the inbox may have any characters. */
+  String sentence() {
+    return "A new dead letter in %s/%s has the id %s, the reason %s and %d failed attempts."
+        .formatted(domain, resource, messageId == null ? id : messageId, reason, attempts)
+        .replaceAll("[^ -~]", "?");
+  }
+
+  static DeadLetterReference ofJson(String json) {
     Map<String, String> properties = new TreeMap<>();
-    try (JsonReader reader = Json.createReader(new StringReader(event.detail()))) {
+    try (JsonReader reader = READERS.createReader(new StringReader(json))) {
       JsonObject detail = reader.readObject();
       detail.forEach((name, value) -> properties.put(name, ((JsonString) value).getString()));
     }

@@ -1,5 +1,6 @@
 package io.restante.outbox;
 
+import io.restante.config.LimitedLog;
 import io.restante.database.AfterCommit;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -7,6 +8,7 @@ import jakarta.inject.Inject;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.stream.Collectors;
@@ -17,6 +19,8 @@ import java.util.stream.Collectors;
  */
 @ApplicationScoped
 public class Outbox {
+  private static final LimitedLog DEAD_LETTERS = new LimitedLog(DeadLetterReference.class);
+
   @Inject private OutboxStore store;
   @Inject private OutboxDispatch dispatch;
 
@@ -35,6 +39,17 @@ public class Outbox {
     Set<String> waiting = store.lockWaiting(intents);
     store.insert(intents.stream().filter(intent -> !intent.isAmong(waiting)).toList());
     publishAfterCommit();
+    List<OutboxIntent> dead =
+        intents.stream().filter(intent -> intent.type() == EventType.DEAD_LETTER).toList();
+    if (!dead.isEmpty()) {
+      transaction.registerInterposedSynchronization(
+          new AfterCommit(() -> dead.forEach(Outbox::log)));
+    }
+  }
+
+  private static void log(OutboxIntent intent) {
+    DeadLetterReference letter = DeadLetterReference.ofJson(intent.detail());
+    DEAD_LETTERS.warn(letter.domain() + "/" + letter.resource(), letter::sentence);
   }
 
   /** Publishes the events that this transaction makes due, after the commit. */

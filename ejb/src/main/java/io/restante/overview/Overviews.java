@@ -39,7 +39,7 @@ public class Overviews {
     // The refusal must not depend on whether the domain exists.
     access.patterns(caller, List.of(Capability.QUEUE_INSPECT), domain, "overview");
     Survey survey =
-        new Survey(entities, caller, domains.requireId(domain), clock.instant(), grants);
+        new Survey(entities, caller, domain, domains.requireId(domain), clock.instant(), grants);
     parts.forEach(part -> part.addTo(survey));
     return survey.result();
   }

@@ -24,6 +24,7 @@ public final class Survey {
 
   private final EntityManager entities;
   private final Caller caller;
+  private final String domain;
   private final long domainId;
   private final Instant now;
   private final Function<List<Capability>, List<String>> grants;
@@ -40,15 +41,21 @@ public final class Survey {
   Survey(
       EntityManager entities,
       Caller caller,
+      String domain,
       long domainId,
       Instant now,
       Function<List<Capability>, List<String>> grants) {
     this.entities = entities;
     this.caller = caller;
+    this.domain = domain;
     this.domainId = domainId;
     this.now = now;
     this.grants = grants;
     Stream.of(Total.values()).forEach(total -> totals.put(total, 0L));
+  }
+
+  public String domain() {
+    return domain;
   }
 
   public Caller caller() {

@@ -17,6 +17,7 @@ import jakarta.persistence.GeneratedValue;
 import jakarta.persistence.GenerationType;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -61,6 +62,12 @@ public class Push {
 
   @Embedded private BackOff backOff = BackOff.NEW;
 
+  @Column(name = "failed_at")
+  private Instant failedAt;
+
+  @Column(name = "failed_with")
+  private String failedWith;
+
   protected Push() {}
 
   Push(ResourceId source, Instant now) {
@@ -79,6 +86,23 @@ public class Push {
 
   void changeBackOff(BackOff next) {
     backOff = next;
+  }
+
+  /** Returns true if a call has failed, and the endpoint has accepted no message since then. */
+  boolean hasLastCallFailed() {
+    return failedAt != null
+        && (backOff.acceptedAt() == null || backOff.acceptedAt().isBefore(failedAt));
+  }
+
+  /** Returns false if the row has a failure that is recent enough. So few calls write it. */
+  boolean lacksFailure(Instant now) {
+    return failedAt == null
+        || Duration.between(failedAt, now).abs().toSeconds() >= (hasLastCallFailed() ? 10 : 1);
+  }
+
+  void noteFailure(String code, Instant now) {
+    failedAt = now;
+    failedWith = code;
   }
 
   long id() {
@@ -183,8 +207,21 @@ public class Push {
         runsAs,
         createdAt,
         backOff.acceptedAt(),
+        failedAt == null ? null : new PushState.FailedCall(failedWith, failedAt),
+        hasLastCallFailed() ? true : null,
         backOff.failing(),
         secret);
+  }
+
+  /** The settings without secrets. The path of the URL may be one. */
+  public record Audited(String host, PushBody body, int timeoutSeconds, int concurrency) {}
+
+  Audited audited(Keys keys) {
+    return new Audited(
+        target(keys).map(present -> present.url().hostAndPort()).orElse(null),
+        body,
+        timeoutSeconds,
+        concurrency);
   }
 
   private void store(PushTarget wanted, Keys keys) {

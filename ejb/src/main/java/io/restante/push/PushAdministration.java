@@ -80,6 +80,7 @@ public class PushAdministration {
     ResourceId source = sources.of(address).lock();
     Optional<Push> present = store.lockOf(source);
     Push push = present.orElseGet(() -> new Push(source, clock.instant()));
+    Optional<Push.Audited> before = present.map(earlier -> earlier.audited(keys));
     Optional<PushSecret> secret = push.replace(wanted, caller, keys, clock.instant());
     if (present.isEmpty()) {
       store.add(push);
@@ -87,6 +88,7 @@ public class PushAdministration {
     audit.record(
         AuditEntry.of(caller.principalId(), "push.set")
             .on(address)
+            .withChanges(before.orElse(push.audited(keys)), push.audited(keys))
             .withDetail(
                 "to "
                     + WebhookUrl.parse(wanted.url())

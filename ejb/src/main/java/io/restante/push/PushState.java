@@ -11,6 +11,8 @@ import java.util.List;
  * @param url null if the stored one is damaged
  * @param headerNames null if the push has no headers
  * @param lastAcceptedAt when the endpoint last accepted a message, exact to 10 seconds; or null
+ * @param lastFailure the last call that was not accepted, exact to 10 seconds; or null
+ * @param lastCallFailed true if no message was accepted since then, and otherwise null
  * @param failing null unless the push backs off
  * @param secret null, except in the answer that creates it
  */
@@ -24,8 +26,13 @@ public record PushState(
     String runsAs,
     Instant createdAt,
     Instant lastAcceptedAt,
+    FailedCall lastFailure,
+    Boolean lastCallFailed,
     Failing failing,
     String secret) {
+  /** A call that the endpoint has not accepted. */
+  public record FailedCall(String code, Instant at) {}
+
   @Override
   public String toString() {
     return "the push of " + resource;

@@ -2,9 +2,11 @@ package io.restante.push;
 
 import io.restante.backoff.BackOff;
 import io.restante.backoff.SendReport;
+import io.restante.config.LimitedLog;
 import io.restante.database.Entities;
 import io.restante.database.Row;
 import io.restante.database.Sql;
+import io.restante.identifier.Address;
 import io.restante.push.outcome.Cause;
 import io.restante.resource.ResourceId;
 import io.restante.resource.ResourceKind;
@@ -28,6 +30,7 @@ import org.jboss.logging.Logger;
 @Stateless
 public class PushStore {
   private static final Logger LOG = Logger.getLogger(PushStore.class);
+  private static final LimitedLog CALLS = new LimitedLog(PushStore.class);
   private static final String WITH_SOURCE =
       """
       select new io.restante.push.StoredPush(
@@ -139,6 +142,25 @@ public class PushStore {
           BackOff judged = report.passed() && Cause.isDoubtful(before) ? before : begun.backOff();
           push.changeBackOff(before.after(report, judged.revision(), clock.instant()));
           push.backOff().logChange(before, LOG, subject);
+        });
+    return present.map(begun::with);
+  }
+
+  /** Stores a failed call. Returns the push after that, or nothing if it was deleted. */
+  public Optional<StoredPush> noteFailure(StoredPush begun, String code) {
+    Address source = begun.source();
+    Optional<Push> present = lockAgain(begun);
+    present.ifPresent(
+        push -> {
+          // A back-off has its own line.
+          if (!push.hasLastCallFailed() && !push.backOff().isFailing()) {
+            CALLS.warn(
+                source,
+                () ->
+                    "A call for the push of %s/%s has failed: %s."
+                        .formatted(source.domain(), source.resource(), code));
+          }
+          push.noteFailure(code, clock.instant());
         });
     return present.map(begun::with);
   }

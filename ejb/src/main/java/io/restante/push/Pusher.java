@@ -246,6 +246,9 @@ final class Pusher {
     node.client().count(verdict.result());
     try {
       report(confirmed, verdict.report());
+      if (answer.code() != null && latest().row().lacksFailure(node.clock().instant())) {
+        follow(node.store().noteFailure(confirmed, answer.code()));
+      }
     } catch (RuntimeException failure) {
       // The answer still counts for the message.
       Settling.logUnlessRefused(WORK, failure);
@@ -258,7 +261,8 @@ final class Pusher {
       return;
     }
     boolean endsDoubt = report.passed() && Cause.isDoubtful(latest().backOff());
-    if (endsDoubt || confirmed.backOff().isChangedBy(report, node.clock().instant())) {
+    boolean recovers = report.accepted() && latest().row().hasLastCallFailed();
+    if (endsDoubt || recovers || confirmed.backOff().isChangedBy(report, node.clock().instant())) {
       follow(node.store().apply(confirmed, report));
     }
   }

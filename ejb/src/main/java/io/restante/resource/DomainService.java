@@ -4,7 +4,11 @@ import io.restante.access.Caller;
 import io.restante.access.service.AccessControl;
 import io.restante.audit.AuditEntry;
 import io.restante.audit.AuditTrail;
+import io.restante.database.Row;
+import io.restante.database.Sql;
+import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
+import io.restante.error.RestanteException;
 import io.restante.identifier.Identifiers;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
@@ -17,13 +21,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Creates and finds domains.
+ * Creates, finds and deletes domains.
  *
  * <p>Table {@code domain} is unique by name. If two requests create the same domain at the same
  * time, the second transaction fails with a duplicate key. It is repeated, and finds the domain.
  */
 @Stateless
 public class DomainService {
+  private static final List<String> KINDS =
+      List.of("queue", "topic", "mailbox", "collection", "schedule", "saga");
+  private static final Sql INBOX = new Sql("SELECT 1 FROM inbox WHERE domain = ? LIMIT 1");
+
   @PersistenceContext private EntityManager entities;
   @Inject private AccessControl access;
   @Inject private AuditTrail audit;
@@ -42,6 +50,40 @@ public class DomainService {
     entities.persist(made);
     audit.record(AuditEntry.of(caller.principalId(), "domain.create").in(name));
     return Change.created(made.state());
+  }
+
+  /**
+   * Deletes an empty domain, and locks only its row. The foreign key of a new resource waits for
+   * this lock, and its request then finds no domain.
+   *
+   * @throws RestanteException CONFLICT for {@code main}, and if the domain has a resource
+   */
+  public void delete(Caller caller, String name) {
+    Identifiers.require("domain", name);
+    access.requireAdministrator(caller, "domain.delete");
+    if (name.equals(Identifiers.MAIN_DOMAIN)) {
+      throw new RestanteException(ErrorCode.CONFLICT, "Each installation needs the domain main.");
+    }
+    long id =
+        new Sql("SELECT id FROM domain WHERE name = ? FOR UPDATE")
+            .list(entities, Row::number, name).stream()
+                .findAny()
+                .orElseThrow(NotFoundException::new);
+    KINDS.forEach(
+        kind ->
+            requireNone(
+                kind, new Sql("SELECT 1 FROM " + kind + " WHERE domain_id = ? LIMIT 1"), id));
+    requireNone("record of the inbox", INBOX, name);
+    new Sql("DELETE FROM domain WHERE id = ?").execute(entities, id);
+    audit.record(AuditEntry.of(caller.principalId(), "domain.delete").in(name));
+  }
+
+  private void requireNone(String kind, Sql search, Object domain) {
+    if (!search.list(entities, Row::number, domain).isEmpty()) {
+      throw new RestanteException(
+          ErrorCode.CONFLICT,
+          "The domain has a " + kind + ". Only an empty domain can be deleted.");
+    }
   }
 
   @TransactionAttribute(TransactionAttributeType.SUPPORTS)

@@ -9,6 +9,9 @@ import java.util.Map;
  * position is a character or {@code _}.
  */
 final class LikePattern {
+  /** The memory of a pattern grows with the square of its length. */
+  private static final int LONGEST = 1_024;
+
   /** The positions that take each character. */
   private final Map<Integer, long[]> ofCharacters = new HashMap<>();
 
@@ -26,6 +29,9 @@ final class LikePattern {
    * @param escape the character that makes the next one an ordinary one, or -1
    */
   LikePattern(Token pattern, int escape) {
+    if (pattern.text().length() > LONGEST) {
+      throw pattern.malformed("a pattern must have at most 1,024 characters");
+    }
     int words = pattern.text().length() / Long.SIZE + 1;
     ofAny = new long[words];
     lasting = new long[words];

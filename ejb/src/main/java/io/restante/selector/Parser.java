@@ -2,6 +2,7 @@ package io.restante.selector;
 
 import io.restante.error.ValidationFailedException;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
@@ -46,21 +47,11 @@ final class Parser {
   }
 
   private Term or() {
-    Token first = next();
-    Term left = and();
-    while (takes("OR")) {
-      left = require(Term.Type.CONDITION, left, first).or(typed(Term.Type.CONDITION, this::and));
-    }
-    return left;
+    return chain(Term.Type.CONDITION, this::and, "OR");
   }
 
   private Term and() {
-    Token first = next();
-    Term left = not();
-    while (takes("AND")) {
-      left = require(Term.Type.CONDITION, left, first).and(typed(Term.Type.CONDITION, this::not));
-    }
-    return left;
+    return chain(Term.Type.CONDITION, this::not, "AND");
   }
 
   private Term not() {
@@ -145,26 +136,22 @@ final class Parser {
   }
 
   private Term sum() {
-    return arithmetic(this::product, "+", "-");
+    return chain(Term.Type.NUMBER, this::product, "+", "-");
   }
 
   private Term product() {
-    return arithmetic(this::signed, "*", "/", "%");
+    return chain(Term.Type.NUMBER, this::signed, "*", "/", "%");
   }
 
-  private Term arithmetic(Supplier<Term> operand, String... operators) {
+  private Term chain(Term.Type type, Supplier<Term> operand, String... operators) {
     Token first = next();
     Term left = operand.get();
+    List<Term.Step> steps = new ArrayList<>();
     while (Stream.of(operators).anyMatch(next()::is)) {
-      char operator = tokens.remove().text().charAt(0);
-      left =
-          require(Term.Type.NUMBER, left, first)
-              .with(
-                  typed(Term.Type.NUMBER, operand),
-                  Term.Type.NUMBER,
-                  (one, other) -> Values.calculate(operator, one, other));
+      require(type, left, first);
+      steps.add(new Term.Step(tokens.remove().text(), typed(type, operand)));
     }
-    return left;
+    return steps.isEmpty() ? left : left.followedBy(type, steps);
   }
 
   private Term signed() {

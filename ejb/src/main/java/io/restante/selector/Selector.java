@@ -11,7 +11,10 @@ import java.util.function.Function;
 /** A condition on the headers and properties of a message. It is immutable. */
 public final class Selector {
   /** The most characters of a selector. */
-  public static final int LONGEST = 1_024;
+  public static final int LONGEST = 16_384;
+
+  /** Builds before migration 034 read no longer one. */
+  public static final int FORMER_LONGEST = 1_024;
 
   /** A receive searches for this long, even if its wait is shorter. So it misses no message. */
   public static final Duration LONGEST_SEARCH = Duration.ofSeconds(20);
@@ -52,7 +55,7 @@ public final class Selector {
     }
     String stripped = text.strip();
     if (stripped.length() > LONGEST) {
-      throw new ValidationFailedException(FIELD, "must have at most 1,024 characters");
+      throw new ValidationFailedException(FIELD, "must have at most 16,384 characters");
     }
     UnicodeText.require(FIELD, stripped);
     Parser parser = new Parser(stripped);

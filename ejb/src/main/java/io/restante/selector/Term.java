@@ -1,6 +1,7 @@
 package io.restante.selector;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
@@ -49,14 +50,37 @@ record Term(
     return map(Type.CONDITION, Values::not);
   }
 
-  Term or(Term right) {
-    return with(right, Type.CONDITION, Values::or);
+  /** An operator, and the term to its right. */
+  record Step(String operator, Term right) {
+
+    Object after(Object left, Function<String, Object> fields) {
+      Object other = right.valueFor(fields);
+      return switch (operator) {
+        case "OR" -> Values.or(left, other);
+        case "AND" -> Values.and(left, other);
+        default -> Values.calculate(operator.charAt(0), left, other);
+      };
+    }
   }
 
-  Term and(Term right) {
-    Map<String, String> both = new HashMap<>(requiredTexts);
-    both.putAll(right.requiredTexts);
-    return with(right, Type.CONDITION, Values::and).requiring(both);
+  /** Applies operators of one precedence in a loop, so that a long chain needs no deep stack. */
+  Term followedBy(Type result, List<Step> steps) {
+    Map<String, String> required = new HashMap<>();
+    if (steps.get(0).operator().equals("AND")) {
+      required.putAll(requiredTexts);
+      steps.forEach(step -> required.putAll(step.right().requiredTexts()));
+    }
+    return new Term(
+        result,
+        fields -> {
+          Object left = valueFor(fields);
+          for (Step step : steps) {
+            left = step.after(left, fields);
+          }
+          return left;
+        },
+        null,
+        required);
   }
 
   /** Returns a comparison, such as {@code <=}. */

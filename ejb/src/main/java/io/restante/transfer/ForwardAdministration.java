@@ -8,6 +8,7 @@ import io.restante.audit.AuditTrail;
 import io.restante.body.ProtectedContent;
 import io.restante.error.NotFoundException;
 import io.restante.error.ValidationFailedException;
+import io.restante.identifier.Identifiers;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.QueueOrdering;
 import io.restante.queue.store.QueueEntry;
@@ -43,7 +44,9 @@ public class ForwardAdministration {
       requireLocalTarget(caller, address, target.address());
     } else if (!peers.config().peers().containsKey(target.peer())) {
       throw new ValidationFailedException(
-          "peer", "must be a name in the server's setting restante.peers");
+          "peer",
+          "must be a name in the server's setting restante.peers. It is "
+              + Identifiers.quote(target.peer()));
     }
     long nextFence = queues.lockNextFence(source.id()).orElseThrow(NotFoundException::new);
     if (target.peer() == null && !isOrdered(address) && isOrdered(target.address())) {
@@ -53,13 +56,15 @@ public class ForwardAdministration {
     }
     Optional<Forward> present = store.lock(source.id());
     Forward forward = present.orElseGet(() -> new Forward(source.id(), clock.instant()));
+    ForwardTarget before = present.map(Forward::target).orElse(target);
     forward.replace(target, caller, nextFence);
     if (present.isEmpty()) {
       store.add(forward);
     }
     audit.record(
         entry(caller, present.isEmpty() ? "forward.create" : "forward.change", address)
-            .withDetail(describe(target)));
+            .withDetail(describe(target))
+            .withChanges(before, target));
     return new Change<>(forward.state(), present.isEmpty());
   }
 

@@ -3,6 +3,7 @@ package io.restante.webhook;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
 import io.restante.access.service.AccessControl;
+import io.restante.config.LimitedLog;
 import io.restante.keys.Keys;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.service.MailboxWebhooks;
@@ -27,6 +28,8 @@ import java.util.TreeSet;
 @Stateless
 @TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
 public class WebhookDelivery {
+  private static final LimitedLog LOG = new LimitedLog(WebhookDelivery.class);
+
   @Inject private WebhookStore store;
   @Inject private MailboxWebhooks mailboxes;
   @Inject private AccessControl access;
@@ -64,6 +67,15 @@ public class WebhookDelivery {
   /** Records a failed call, so that receivers can see it. */
   public void recordFailure(long mailboxId, String code) {
     store.lock(mailboxId).ifPresent(webhook -> webhook.failed(code, clock.instant()));
+    mailboxes
+        .address(mailboxId)
+        .ifPresent(
+            mailbox ->
+                LOG.warn(
+                    mailbox,
+                    () ->
+                        "The webhook of %s/%s has failed: %s."
+                            .formatted(mailbox.domain(), mailbox.resource(), code)));
   }
 
   private DueWebhook due(MailboxWebhook webhook, MailboxAddress address) {

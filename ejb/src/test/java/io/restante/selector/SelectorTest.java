@@ -121,13 +121,13 @@ class SelectorTest {
 
   @Test
   void lengthHasALimit() {
-    String longest = "color <> '" + "x".repeat(1_013) + "'";
+    String longest = "color <> '" + "x".repeat(16_373) + "'";
 
     assertThat(matches(longest)).isTrue();
     assertThatThrownBy(() -> Selector.parse(longest.replace("'x", "'xx")))
-        .hasMessageContaining("at most 1,024 characters");
+        .hasMessageContaining("at most 16,384 characters");
     assertThatThrownBy(() -> Selector.parse("(".repeat(5_000_000)))
-        .hasMessageContaining("at most 1,024 characters");
+        .hasMessageContaining("at most 16,384 characters");
   }
 
   @Test
@@ -141,7 +141,9 @@ class SelectorTest {
 
   @Test
   void longChainIsNoNesting() {
-    assertThat(matches("a=1 OR ".repeat(140) + "used")).isTrue();
+    assertThat(matches("a=1 OR ".repeat(2_300) + "used")).isTrue();
+    assertThat(matches("1+".repeat(8_000) + "1 = 8001")).isTrue();
+    assertThat(matches("color <> '" + "''".repeat(8_000) + "'")).isTrue();
   }
 
   /** A search that backtracks would not end. */

@@ -3,6 +3,7 @@ package io.restante.adapter;
 import io.restante.access.Caller;
 import io.restante.access.service.AccessControl;
 import io.restante.body.LargeMessages;
+import io.restante.consumer.LocalConsumers;
 import io.restante.decision.CommitFindings;
 import io.restante.node.LeaseHolders;
 import io.restante.protocol.resource.Addresses;
@@ -17,12 +18,17 @@ import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 
 /** The engine of this node, if the server has the module of the adapter. */
 @ApplicationScoped
 public class AdapterNode {
 
+  /** After this time, the error of a bean that has its source needs no more attention. */
+  private static final Duration RECENT = Duration.ofMinutes(5);
+
+  @Inject private LocalConsumers consumers;
   @Inject private DeadLetterDefaults defaults;
   @Inject private Clock clock;
   @Inject private AccessControl access;
@@ -67,6 +73,8 @@ public class AdapterNode {
                   ticker,
                   traces),
               threads);
+      consumers.register(
+          LocalConsumers.Kind.BEAN, () -> running.beans().stream().map(this::attached));
     }
   }
 
@@ -84,6 +92,18 @@ public class AdapterNode {
   public List<BeanReport> beans(Caller caller) {
     access.requireAdministrator(caller, "bean.list");
     return running == null ? List.of() : running.beans().stream().map(this::explained).toList();
+  }
+
+  private LocalConsumers.Attached attached(BeanReport bean) {
+    boolean isCurrent =
+        bean.lastError() != null
+            && (bean.source() == null
+                || bean.stuckDeliveries() > 0
+                || bean.lastErrorAt().plus(RECENT).isAfter(clock.instant()));
+    return new LocalConsumers.Attached(
+        bean.source(),
+        bean.bean() + " of " + bean.application(),
+        isCurrent ? bean.lastError() : null);
   }
 
   /** A bean on a queue for dead letters would look healthy although nothing is moved there. */

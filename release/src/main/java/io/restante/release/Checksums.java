@@ -18,18 +18,32 @@ final class Checksums {
 
   /** Writes the checksums of all files below the folder. */
   static void write(Path folder) throws IOException {
+    writeForMaven(folder.resolve("maven"));
     StringBuilder lines = new StringBuilder();
     try (Stream<Path> paths = Files.walk(folder)) {
       for (Path file : paths.filter(Files::isRegularFile).sorted().toList()) {
-        lines.append(sha256(file)).append("  ").append(folder.relativize(file)).append('\n');
+        lines
+            .append(hash("SHA-256", file))
+            .append("  ")
+            .append(folder.relativize(file))
+            .append('\n');
       }
     }
     Files.writeString(folder.resolve("SHA256SUMS"), lines);
   }
 
-  private static String sha256(Path file) throws IOException {
+  /** Maven compares each file of a repository with the checksum beside it. */
+  private static void writeForMaven(Path repository) throws IOException {
+    try (Stream<Path> paths = Files.walk(repository)) {
+      for (Path file : paths.filter(Files::isRegularFile).toList()) {
+        Files.writeString(Path.of(file + ".sha1"), hash("SHA-1", file));
+      }
+    }
+  }
+
+  private static String hash(String algorithm, Path file) throws IOException {
     try (InputStream content = Files.newInputStream(file)) {
-      MessageDigest digest = MessageDigest.getInstance("SHA-256");
+      MessageDigest digest = MessageDigest.getInstance(algorithm);
       new DigestInputStream(content, digest).transferTo(OutputStream.nullOutputStream());
       return HexFormat.of().formatHex(digest.digest());
     } catch (NoSuchAlgorithmException e) {

@@ -52,6 +52,19 @@ class ReleaseFolderIT {
   }
 
   @Test
+  void eachFileOfTheRepositoryHasTheChecksumThatMavenReads() throws Exception {
+    String check =
+        "find \"$0\" -type f ! -name '*.sha1' | while read -r f; do echo \"$(cat \"$f.sha1\")  $f\"; done | sha1sum --check --strict";
+
+    assertThat(
+            Command.start(
+                    List.of("sh", "-c", check, Release.FOLDER + "/maven"),
+                    Release.FOLDER.getParent())
+                .awaitExit(0))
+        .contains(".pom: OK", ".jar: OK");
+  }
+
+  @Test
   void sbomHasEachJarOfWildFlyWithALicence() throws IOException {
     List<Path> jars = files(server.resolve("wildfly/modules/system"), ".jar");
 

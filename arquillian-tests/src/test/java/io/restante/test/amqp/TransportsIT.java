@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.restante.amqp.peer.Frames;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.TestServer;
 import io.restante.test.proxy.TestCertificate;
@@ -12,6 +13,9 @@ import io.restante.test.queue.RestQueue;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -21,6 +25,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.security.KeyStore;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -110,5 +115,17 @@ class TransportsIT {
         JmsConnectionExtensions.HTTP_HEADERS_OVERRIDE.toString(),
         (connection, uri) -> Map.of("Authorization", "Bearer " + token));
     return factory;
+  }
+
+  @Test
+  void refusedLoginEndsWithItsOutcome() throws IOException {
+    try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), TestServer.amqpPort())) {
+      socket.setSoTimeout(20_000);
+      socket.getOutputStream().write(Frames.opening("wrong"));
+
+      // The descriptor of sasl-outcome, and a list with the code auth.
+      assertThat(HexFormat.of().formatHex(socket.getInputStream().readAllBytes()))
+          .endsWith("005344c003015001");
+    }
   }
 }

@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** Runs restantectl in this process, with its own environment and captured streams. */
-record Ctl(Map<String, String> environment, Path directory, byte[] input) {
+public record Ctl(Map<String, String> environment, Path directory, byte[] input) {
   private static final ObjectMapper JSON = new ObjectMapper();
 
   static Ctl at(URI server, String token, Path directory) {
@@ -29,7 +29,7 @@ record Ctl(Map<String, String> environment, Path directory, byte[] input) {
   }
 
   /** Returns the command line of the shared server's administrator, in one domain. */
-  static Ctl of(TestDomain domain, Path directory) {
+  public static Ctl of(TestDomain domain, Path directory) {
     return at(TestServer.baseUri(), TestServer.adminToken(), directory)
         .with("RESTANTE_DOMAIN", domain.domain());
   }
@@ -65,7 +65,7 @@ record Ctl(Map<String, String> environment, Path directory, byte[] input) {
   }
 
   /** Runs a command that must succeed, and returns its output. */
-  String ok(String command, String... more) {
+  public String ok(String command, String... more) {
     return run(command, more).expect(0).out();
   }
 

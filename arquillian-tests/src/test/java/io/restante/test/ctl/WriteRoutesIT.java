@@ -248,6 +248,7 @@ class WriteRoutesIT {
   }
 
   private void principals() {
+    ctl.ok("delete domain " + TestDomain.newDomain().domain() + " --yes");
     String name = TestDomain.unique("shop");
     ctl.ok("create principal " + name + " --set kind=APPLICATION --grant topic:read=topics/*");
     prints("grant add " + name + " queue:enqueue=queues/orders", "topic:read");

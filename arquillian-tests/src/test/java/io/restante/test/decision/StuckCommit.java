@@ -4,6 +4,7 @@ import io.restante.test.harness.TestServer;
 import io.restante.test.jms.Application;
 import io.restante.test.queue.RestQueue;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -20,6 +21,11 @@ public final class StuckCommit {
   /** Replaces the last such commit, and returns the id of the new one. */
   public static String store() {
     delete();
+    return storeAt(Instant.ofEpochMilli(MILLIS));
+  }
+
+  /** Stores such a commit with another time. The caller must end it. */
+  public static String storeAt(Instant time) {
     long nonce = NONCES.incrementAndGet();
     ShopDatabase.column(
         TestServer::openDatabase,
@@ -27,8 +33,8 @@ public final class StuckCommit {
         INSERT INTO prepared_part (millis, nonce, part, origin, kind, resource_id, pinned, body_bytes, facts)
         VALUES (%d, %d, 0, '["java:/<b>Gone</b>", "x", "node1"]', 'QUEUE', 0, 1, 0, '["1"]')
         """
-            .formatted(MILLIS, nonce));
-    return "%014d%016x".formatted(MILLIS, nonce);
+            .formatted(time.toEpochMilli(), nonce));
+    return "%014d%016x".formatted(time.toEpochMilli(), nonce);
   }
 
   public static void delete() {

@@ -26,6 +26,8 @@ import java.util.Enumeration;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -169,14 +171,22 @@ abstract class JmsFeaturesContract extends JmsRulesContract {
   }
 
   @Test
-  void malformedSelectorIsRefused() {
+  void selectorIsRefusedIfItIsMalformedOrAbove16KiB() {
     try (JMSContext jms = connect(null)) {
       for (Destination destination : List.of(queue(jms), topic(jms))) {
         assertThatThrownBy(() -> jms.createConsumer(destination, "color = "))
             .isInstanceOf(InvalidSelectorRuntimeException.class);
         assertThatThrownBy(
-                () -> jms.createConsumer(destination, "color = '" + "x".repeat(1_024) + "'"))
-            .hasMessageContaining("1,024 characters");
+                () -> jms.createConsumer(destination, "color = '" + "x".repeat(16_384) + "'"))
+            .hasMessageContaining("16,384 characters");
+        String ids =
+            Stream.generate(() -> "'" + UUID.randomUUID() + "',")
+                .limit(400)
+                .collect(Collectors.joining());
+        try (JMSConsumer consumer = jms.createConsumer(destination, "id IN (" + ids + "'last')")) {
+          jms.createProducer().setProperty("id", "last").send(destination, "selected");
+          assertThat(consumer.receiveBody(String.class, WAIT)).isEqualTo("selected");
+        }
       }
     }
   }

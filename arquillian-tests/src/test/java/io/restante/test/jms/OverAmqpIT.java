@@ -146,4 +146,26 @@ class OverAmqpIT extends JmsFeaturesContract {
           .isEqualTo("event");
     }
   }
+
+  @Test
+  void senderReachesATemporaryTopicWithoutKnowingItsKind() throws JMSException {
+    try (JMSContext jms = connect(null)) {
+      Topic topic = jms.createTemporaryTopic();
+      JMSConsumer consumer = jms.createConsumer(topic);
+
+      jms.createProducer().send(jms.createQueue(topic.getTopicName()), "reply");
+
+      assertThat(next(consumer)).isEqualTo("reply");
+    }
+  }
+
+  @Test
+  void queueListsItsLinks() {
+    try (JMSContext jms = connect("shop")) {
+      jms.createConsumer(queue(jms));
+
+      assertThat(admin().get(queuePath() + "/consumers").json().findValuesAsText("name"))
+          .containsExactly("shop");
+    }
+  }
 }

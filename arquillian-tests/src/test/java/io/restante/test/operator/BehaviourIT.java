@@ -2,6 +2,7 @@ package io.restante.test.operator;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Route;
@@ -10,8 +11,11 @@ import io.restante.test.access.SignInProvider;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.Dispatch;
+import io.restante.test.harness.TestServer;
 import io.restante.test.queue.RestQueue;
+import io.restante.test.topic.RestTopic;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -211,5 +215,25 @@ class BehaviourIT extends BrowserCase {
       tab.shows("unauthorized_client");
       assertThat(provider.prompts()).containsExactly("", "", "", "login");
     }
+  }
+
+  @Test
+  void exampleOfTheManualReadsAStreamInTheBrowser() throws IOException {
+    String example =
+        Files.readString(Path.of("../docs/api/topics.md"))
+            .replaceFirst("(?s).*```js\n(.*?)```.*", "$1");
+    RestTopic topic = RestTopic.in(domain, Map.of());
+    topic.publishAll(List.of("first", "second"));
+
+    Object id =
+        open("")
+            .page()
+            .evaluate(
+                "async ([url, token]) => {"
+                    + example
+                    + "return (await events(url, token, 1).next()).value.eventId; }",
+                List.of(TestServer.baseUri() + topic.path(), TestServer.adminToken()));
+
+    assertEquals("second", id);
   }
 }

@@ -23,6 +23,7 @@ public final class AdministrationCalls {
 
   private static final String CONNECTIONS = "/restante/v1/admin/amqp/connections";
   private static final Route CLOSE = new Route("DELETE", CONNECTIONS + "/{connection}");
+  private static final Route DELETE_DOMAIN = new Route("DELETE", "/restante/v1/domains/{domain}");
   private static final String COMMITS = "/restante/v1/admin/commits";
   private static final String PRINCIPAL = "/restante/v1/principals/{principal}";
   private static final String CHANGES = "/restante/v1/admin/retention-changes";
@@ -70,6 +71,7 @@ public final class AdministrationCalls {
           new Sample("POST", "/restante/v1/admin/outbox/{event}/retry", ADMINISTRATOR, null),
           new Sample("GET", "/restante/v1/domains", ADMINISTRATOR, null),
           new Sample("PUT", "/restante/v1/domains/{domain}", ADMINISTRATOR, "{}"),
+          new Sample("DELETE", DELETE_DOMAIN.template(), ADMINISTRATOR, null),
           new Sample("GET", "/restante/v1/principals", ADMINISTRATOR, null),
           new Sample(
               "POST",
@@ -98,6 +100,9 @@ public final class AdministrationCalls {
   public static Map<String, String> endedBy(Route route) {
     if (route.template().startsWith(COMMITS + "/")) {
       return Map.of("commit", StuckCommit.store());
+    }
+    if (route.equals(DELETE_DOMAIN)) {
+      return Map.of("domain", TestDomain.newDomain().domain());
     }
     return route.equals(CLOSE)
         ? Map.of("connection", new AmqpClient(TestServer.adminToken()).id())

@@ -49,6 +49,7 @@ public final class QueueCalls {
           new Sample("POST", QUEUE + "/deliveries/renew", CONSUME, TOKENS),
           new Sample("POST", QUEUE + "/deliveries/release", CONSUME, TOKENS),
           new Sample("GET", QUEUE + "/subqueues", INSPECT, null),
+          new Sample("GET", QUEUE + "/consumers", QUEUES, null),
           new Sample("GET", QUEUE + "/messages", INSPECT, null),
           new Sample("GET", QUEUE + "/messages/{message}", INSPECT, null),
           new Sample("GET", QUEUE + "/messages/{message}/payload", "queue:read", null),

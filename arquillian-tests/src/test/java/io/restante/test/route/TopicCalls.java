@@ -50,6 +50,7 @@ public final class TopicCalls {
           new Sample("GET", TOPIC + "/groups", GROUPS, null),
           new Sample("PUT", GROUP, GROUPS, "{\"maxWindow\":3}"),
           new Sample("GET", GROUP, GROUPS, null),
+          new Sample("GET", GROUP + "/consumers", GROUPS, null),
           new Sample("DELETE", GROUP, GROUPS, null),
           new Sample("POST", GROUP + "/pause", GROUPS, null),
           new Sample("POST", GROUP + "/resume", GROUPS, null),

@@ -18,6 +18,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
@@ -108,20 +110,47 @@ public final class Api implements AutoCloseable {
   /** Returns the items of all pages, up to a limit. */
   public List<JsonObject> pages(Supplier<Request> list, String field, int limit) {
     List<JsonObject> items = new ArrayList<>();
-    String cursor = null;
-    do {
-      JsonObject page = call(list.get().query("limit", PAGE).query("cursor", cursor));
-      items.addAll(page.objects(field));
-      cursor = page.flag("hasMore") ? page.text("nextCursor") : null;
-      if (cursor != null) {
-        terminal.progress("Read " + items.size() + " " + field + ".");
-      }
-    } while (cursor != null && items.size() < limit);
+    whilePages(
+        list,
+        page -> {
+          items.addAll(page.objects(field));
+          if (page.flag("hasMore")) {
+            terminal.progress("Read " + items.size() + " " + field + ".");
+          }
+          return items.size() < limit;
+        });
     return items.subList(0, Math.min(limit, items.size()));
   }
 
   public List<JsonObject> pages(Supplier<Request> list, String field) {
     return pages(list, field, Integer.MAX_VALUE);
+  }
+
+  /** Passes on the items of all pages, and holds only one page. */
+  public void each(Supplier<Request> list, String field, Consumer<JsonObject> action) {
+    whilePages(
+        list,
+        page -> {
+          page.objects(field).forEach(action);
+          return true;
+        });
+  }
+
+  private void whilePages(Supplier<Request> list, Predicate<JsonObject> wantsMore) {
+    String cursor = null;
+    do {
+      JsonObject page = call(list.get().query("limit", PAGE).query("cursor", cursor));
+      cursor = wantsMore.test(page) && page.flag("hasMore") ? page.text("nextCursor") : null;
+    } while (cursor != null);
+  }
+
+  /** Sends a request, and shows the warnings of its answer. */
+  public JsonObject callAndWarn(Request request) {
+    JsonObject answer = call(request);
+    if (answer.has("warnings")) {
+      answer.texts("warnings").forEach(warning -> terminal.note("Warning: " + warning));
+    }
+    return answer;
   }
 
   public JsonObject whoami() {

@@ -26,6 +26,7 @@ import io.restante.ctl.terminal.Terminal;
 import io.restante.ctl.terminal.Texts;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -95,7 +96,8 @@ public final class Commands {
     ParseResult parsed;
     StringWriter help = new StringWriter();
     try {
-      parsed = parser(root, help).parseArgs(helpAsOption(arguments));
+      CommandLine parser = parser(root, help);
+      parsed = parser.parseArgs(helpAsOption(parser.getCommandSpec(), arguments));
       if (CommandLine.executeHelpRequest(parsed) != null) {
         help.toString().lines().forEach(terminal::print);
         return ExitCode.OK;
@@ -113,11 +115,19 @@ public final class Commands {
     }
   }
 
-  /** Turns {@code help send} into {@code send --help}. */
-  private static String[] helpAsOption(String[] arguments) {
-    return arguments.length > 0 && arguments[0].equals("help")
-        ? Stream.concat(Stream.of(arguments).skip(1), Stream.of("--help")).toArray(String[]::new)
-        : arguments;
+  /** Turns {@code help send} into {@code send --help}, also after the options of all commands. */
+  private static String[] helpAsOption(CommandSpec root, String[] arguments) {
+    int command = 0;
+    while (command < arguments.length && arguments[command].startsWith("-")) {
+      var option = root.optionsMap().get(arguments[command]);
+      command += 1 + (option == null ? 0 : option.arity().min());
+    }
+    List<String> all = new ArrayList<>(List.of(arguments));
+    if (command < all.size() && all.get(command).equals("help")) {
+      all.remove(command);
+      all.add("--help");
+    }
+    return all.toArray(String[]::new);
   }
 
   private static CommandLine parser(Root root, StringWriter help) {

@@ -28,7 +28,7 @@ final class DeleteCommand implements Action {
   private static final List<Kind> WITH_CONTENT =
       List.of(Kind.QUEUE, Kind.MAILBOX, Kind.TOPIC, Kind.COLLECTION);
   private static final List<Kind> KINDS =
-      Stream.of(Kind.values()).filter(kind -> kind != Kind.DOMAIN && kind != Kind.SAGA).toList();
+      Stream.of(Kind.values()).filter(kind -> kind != Kind.SAGA).toList();
 
   @Parameters(
       index = "0",

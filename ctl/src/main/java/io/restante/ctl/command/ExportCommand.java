@@ -1,5 +1,6 @@
 package io.restante.ctl.command;
 
+import io.restante.ctl.api.Omitted;
 import io.restante.ctl.definition.DefinitionReader;
 import io.restante.ctl.definition.Export;
 import io.restante.ctl.definition.Visibility;
@@ -12,6 +13,7 @@ import io.restante.ctl.terminal.Terminal;
 import io.restante.ctl.yaml.YamlWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
@@ -21,7 +23,7 @@ import picocli.CommandLine.Option;
     name = "export",
     description = "Write the definitions of all domains and principals, or of --domain, as YAML.",
     footer = {
-      "  restantectl export --output restante.yaml",
+      "  restantectl export --without mailboxes,devices --output restante.yaml",
       "  restantectl export --domain shop > shop.yaml"
     })
 final class ExportCommand implements Action {
@@ -40,6 +42,13 @@ final class ExportCommand implements Action {
       names = "--visible",
       description = "Write only the part of --domain that your grants show.")
   boolean visible;
+
+  @Option(
+      names = "--without",
+      split = ",",
+      paramLabel = "KIND",
+      description = "Leave out kinds: " + Omitted.WORDS + ".")
+  List<String> without = new ArrayList<>();
 
   @Option(names = "--without-items", description = "Leave out the content that schedules send.")
   boolean withoutItems;
@@ -89,7 +98,7 @@ final class ExportCommand implements Action {
       throw Failure.invalid(VERSION + " must be 1 or 2.");
     }
     boolean isFirst = firstVersion || version.equals("1");
-    return new Export.Parts(!isFirst && !withoutItems, !isFirst);
+    return new Export.Parts(!isFirst && !withoutItems, !isFirst, Omitted.parse(without));
   }
 
   private static void requireAllVisible(Session session, String domain) {

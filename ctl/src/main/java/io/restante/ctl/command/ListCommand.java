@@ -10,13 +10,18 @@ import io.restante.ctl.session.Session;
 import io.restante.ctl.terminal.ExitCode;
 import io.restante.ctl.terminal.Failure;
 import io.restante.ctl.terminal.Json;
+import io.restante.ctl.terminal.Table;
 import io.restante.ctl.terminal.Texts;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -28,6 +33,7 @@ import picocli.CommandLine.Parameters;
     footer = {
       "  restantectl list queues --prefix orders.",
       "  restantectl list groups prices",
+      "  restantectl list consumers orders",
       "  restantectl list senders bob",
       "  restantectl list sagas --state TIMED_OUT --json",
       "  restantectl list tokens shop"
@@ -37,27 +43,18 @@ final class ListCommand implements Action {
 
   /** The kind of the thing whose name each of these lists needs. */
   private static final Map<String, Kind> OWNERS =
-      Map.of(
-          "messages",
-          Kind.QUEUE,
-          "subqueues",
-          Kind.QUEUE,
-          "redrives",
-          Kind.QUEUE,
-          "envelopes",
-          Kind.MAILBOX,
-          "quarantine",
-          Kind.MAILBOX,
-          "senders",
-          Kind.MAILBOX,
-          "records",
-          Kind.COLLECTION,
-          "occurrences",
-          Kind.SCHEDULE,
-          "grants",
-          Kind.PRINCIPAL,
-          "tokens",
-          Kind.PRINCIPAL);
+      Map.ofEntries(
+          Map.entry("messages", Kind.QUEUE),
+          Map.entry("subqueues", Kind.QUEUE),
+          Map.entry("redrives", Kind.QUEUE),
+          Map.entry("consumers", Kind.QUEUE),
+          Map.entry("envelopes", Kind.MAILBOX),
+          Map.entry("quarantine", Kind.MAILBOX),
+          Map.entry("senders", Kind.MAILBOX),
+          Map.entry("records", Kind.COLLECTION),
+          Map.entry("occurrences", Kind.SCHEDULE),
+          Map.entry("grants", Kind.PRINCIPAL),
+          Map.entry("tokens", Kind.PRINCIPAL));
 
   @Parameters(
       index = "0",
@@ -116,9 +113,68 @@ final class ListCommand implements Action {
     if (bySize && !list.equals("senders")) {
       throw Failure.invalid("Only list senders takes --by-size.");
     }
+    if (list.equals("consumers")) {
+      return consumers(session);
+    }
     List<JsonObject> items = items(list, session.api(), session.domain());
     session.table(list, COLUMNS.get(list), items.stream().limit(limit).toList());
+    if (List.of("queues", "groups").contains(list) && !session.json()) {
+      noteFailingPushes(session, items);
+    }
     return ExitCode.OK;
+  }
+
+  private ExitCode consumers(Session session) {
+    requireNoFilter();
+    JsonObject use =
+        session.api().call(session.address(owner, Kind.QUEUE, Kind.GROUP).get("/consumers"));
+    List<String> lines =
+        new ArrayList<>(
+            Table.of(
+                JsonObject.of(
+                        "Last receive",
+                        Objects.toString(
+                            use.text("lastReceiveAt"), "none since the nodes have started"))
+                    .with("Waiting receives", use.number("waitingReceives"))));
+    if (!use.objects("consumers").isEmpty()) {
+      lines.add("");
+      lines.addAll(
+          Table.of(
+              COLUMNS.get("consumers"), use.objects("consumers").stream().limit(limit).toList()));
+    }
+    session.result(use, lines);
+    return ExitCode.OK;
+  }
+
+  private static void noteFailingPushes(Session session, List<JsonObject> sources) {
+    Set<String> listed =
+        sources.stream()
+            .map(
+                each ->
+                    each.has("queue")
+                        ? "queues/" + each.text("queue")
+                        : "topics/" + each.text("topic") + "/groups/" + each.text("group"))
+            .collect(Collectors.toSet());
+    for (JsonObject push :
+        session
+            .api()
+            .find(Request.get("/domains/{}/pushes", session.domain()))
+            .orElse(JsonObject.EMPTY)
+            .objects("pushes")) {
+      if (listed.contains(push.text("resource")) && failureOf(push) != null) {
+        session
+            .terminal()
+            .note(
+                "Warning: The push of %s fails with %s."
+                    .formatted(push.text("resource"), failureOf(push)));
+      }
+    }
+  }
+
+  /** Returns null unless a push backs off, or its last call has failed. */
+  private static String failureOf(JsonObject push) {
+    JsonObject failure = push.object(push.flag("lastCallFailed") ? "lastFailure" : "failing");
+    return failure == null ? null : failure.text("code");
   }
 
   private String listName() {
@@ -198,10 +254,14 @@ final class ListCommand implements Action {
   }
 
   private List<JsonObject> unfiltered(String field, Api api, Request request) {
+    requireNoFilter();
+    return api.callAndWarn(request).objects(field);
+  }
+
+  private void requireNoFilter() {
     if (prefix != null || state != null) {
       throw Failure.invalid("list " + listName() + " takes neither --prefix nor --state.");
     }
-    return api.call(request).objects(field);
   }
 
   private List<JsonObject> pages(String list, Api api, Supplier<Request> request) {
@@ -218,10 +278,14 @@ final class ListCommand implements Action {
         "queue STORED=storedMessages READY=readyMessages LEASED=inFlightMessages"
             + " DEAD=deadLetterMessages paused forward");
     all.put("messages", "ID=messageId state attempts bytes SENT=enqueuedAt KEY=orderingKey reason");
+    all.put("consumers", "kind name node error");
     all.put("subqueues", "priority KEY=fairnessKey ready LEASED=inFlight");
     all.put(
         "forwards", "source peer domain queue prefix WAITING=waitingMessages FAILING=failing.code");
-    all.put("pushes", "resource url concurrency ACCEPTED=lastAcceptedAt FAILING=failing.code");
+    all.put(
+        "pushes",
+        "resource url concurrency ACCEPTED=lastAcceptedAt FAILING=failing.code"
+            + " LAST-FAILURE=lastFailure.code FAILED=lastFailure.at");
     all.put(
         "mailboxes",
         "mailbox PENDING=pendingCount BYTES=pendingBytes FULL%=fullPercent retention webhook"

@@ -25,6 +25,9 @@ final class MessageReport {
         why.add(
             "The queue moves dead letters to another one. If this one stays, see: restantectl status");
       }
+      if (message.has("reason") && List.of("READY", "SCHEDULED").contains(message.text("state"))) {
+        why.add("Its last attempt has failed with " + message.text("reason") + ".");
+      }
       state.objects("failingSenders").forEach(each -> why.add(failing(each, queue)));
     }
     JsonObject report =
@@ -65,7 +68,7 @@ final class MessageReport {
       case "OVER_LIMIT" -> "The queue has leased as much as its setting " + limit + " allows.";
       case "PAUSED" -> "The queue is paused. See: restantectl resume queue " + queue.name();
       case "INCONSISTENT" -> "The queue needs a repair. See: restantectl check --repair";
-      case "OVERDUE" -> "It has expired, and is removed soon.";
+      case "OVERDUE" -> "It has expired, and is removed or parked soon.";
       case "PARKED" ->
           limit == null
               ? "It is a dead letter (%s), until you redrive or discard it."

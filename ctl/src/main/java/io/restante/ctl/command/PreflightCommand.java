@@ -3,6 +3,7 @@ package io.restante.ctl.command;
 import io.restante.ctl.preflight.DatabaseCheck;
 import io.restante.ctl.preflight.Findings;
 import io.restante.ctl.preflight.MachineCheck;
+import io.restante.ctl.preflight.NameCheck;
 import io.restante.ctl.preflight.PortCheck;
 import io.restante.ctl.preflight.Variables;
 import io.restante.ctl.session.Action;
@@ -44,6 +45,7 @@ final class PreflightCommand implements Action {
       all.putAll(variablesOf(terminal.read(file, EnvironmentFile.LARGEST), findings));
     }
     Variables variables = new Variables(resolved(all, terminal));
+    NameCheck.run(variables, findings);
     new DatabaseCheck(variables, findings, session.timeout()).run();
     new MachineCheck(variables, findings, terminal).run();
     if (!noPorts) {
@@ -56,7 +58,7 @@ final class PreflightCommand implements Action {
   private static Map<String, String> variablesOf(Input file, Findings findings) {
     try {
       return EnvironmentFile.parse(
-          file.name(), file.text(), line -> findings.warn("environment", line));
+          file.name(), file.bytes(), line -> findings.warn("environment", line));
     } catch (IllegalArgumentException malformed) {
       throw Failure.invalid(malformed.getMessage());
     }
@@ -64,6 +66,7 @@ final class PreflightCommand implements Action {
 
   private static Map<String, String> resolved(Map<String, String> variables, Terminal terminal) {
     try {
+      NodeVariables.requireKnownWords(variables);
       return NodeVariables.resolve(variables, terminal.path(""));
     } catch (IllegalArgumentException unusable) {
       throw Failure.invalid(unusable.getMessage() + '.');

@@ -13,6 +13,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -33,6 +35,8 @@ import picocli.CommandLine.Parameters;
     })
 final class PushCommand {
   private static final String PUSH = "/push";
+  private static final List<String> SETTINGS =
+      List.of("url", "body", "timeoutSeconds", "concurrency");
   private static final int LARGEST_HEADERS = 64 << 10;
 
   /** A command for the push of one queue or group. */
@@ -95,10 +99,31 @@ final class PushCommand {
               .with("concurrency", concurrency)
               .with("newSecret", newSecret)
               .with("headers", headers == null ? null : read(session.terminal()));
+      Optional<JsonObject> before = session.api().find(address.get(PUSH));
       JsonObject push = session.api().call(address.put(PUSH, settings));
       session.terminal().note("Set the push of the " + address + ".");
+      before.ifPresent(earlier -> noteChanges(earlier, push, settings, session.terminal()));
       session.result(push, Stream.ofNullable(push.text("secret")).toList());
       return ExitCode.OK;
+    }
+
+    private static void noteChanges(
+        JsonObject before, JsonObject after, JsonObject given, Terminal terminal) {
+      for (String field : SETTINGS) {
+        if (!Objects.equals(before.json(field), after.json(field))) {
+          // The path of a URL may be a secret.
+          String values =
+              field.equals("url") ? "changed" : before.json(field) + " -> " + after.json(field);
+          terminal.note(
+              "  "
+                  + field
+                  + ": "
+                  + values
+                  + (given.has(field)
+                      ? ""
+                      : ", the default. To keep other settings, use: restantectl set push"));
+        }
+      }
     }
 
     /** The values are secrets, so they are no arguments, and no error has them. */
@@ -148,7 +173,7 @@ final class PushCommand {
       Address address = source(session);
       JsonObject present = session.api().call(address.get(PUSH));
       JsonObject settings = JsonObject.of("newSecret", newSecret);
-      for (String field : List.of("url", "body", "timeoutSeconds", "concurrency")) {
+      for (String field : SETTINGS) {
         settings = present.has(field) ? settings.withJson(field, present.json(field)) : settings;
       }
       JsonObject push = session.api().call(address.put(PUSH, settings));

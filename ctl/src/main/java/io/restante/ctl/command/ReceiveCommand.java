@@ -3,10 +3,12 @@ package io.restante.ctl.command;
 import io.restante.client.json.JsonObject;
 import io.restante.ctl.api.Address;
 import io.restante.ctl.api.Kind;
+import io.restante.ctl.content.Content;
 import io.restante.ctl.session.Action;
 import io.restante.ctl.session.Moments;
 import io.restante.ctl.session.Session;
 import io.restante.ctl.terminal.ExitCode;
+import io.restante.ctl.terminal.Failure;
 import io.restante.ctl.terminal.Json;
 import io.restante.ctl.terminal.Texts;
 import java.time.Duration;
@@ -23,6 +25,7 @@ import picocli.CommandLine.Parameters;
       "  restantectl receive hello",
       "  restantectl receive orders --max 1000 --wait 20 --json > orders.jsonl",
       "  restantectl receive topics/prices/groups/billing --no-ack",
+      "  restantectl receive photos --raw > photo.jpg",
       "  restantectl receive mailboxes/bob"
     })
 final class ReceiveCommand implements Action {
@@ -50,10 +53,16 @@ final class ReceiveCommand implements Action {
   @Option(names = "--no-ack", description = "Leave up to 100 messages where they are.")
   boolean keep;
 
+  @Option(names = "--raw", description = "Print only the bytes of one payload.")
+  boolean raw;
+
   @Override
   public ExitCode run(Session session) {
     Session.requireRange("--max", max, 1, keep ? BATCH : Integer.MAX_VALUE);
     Session.requireRange("--wait", waitSeconds, 0, Duration.ofDays(1).toSeconds());
+    if (raw && (max > 1 || session.json())) {
+      throw Failure.invalid("--raw prints one payload. It takes neither --max nor --json.");
+    }
     Address address = Address.parse(session.domain(), name, Kind.QUEUE, Kind.GROUP, Kind.MAILBOX);
     Source source = Source.of(session.api(), address);
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(waitSeconds);
@@ -71,14 +80,19 @@ final class ReceiveCommand implements Action {
     if (received == 0) {
       session.terminal().note("The " + address + " has nothing to receive.");
     }
-    return ExitCode.OK;
+    // An empty output could be taken for an empty payload.
+    return raw && received == 0 ? ExitCode.PARTLY : ExitCode.OK;
   }
 
   private void deliver(List<JsonObject> items, Source source, Session session) {
     int printed = 0;
     try {
       for (JsonObject item : items) {
-        session.result(Json.without(item, "token"), source.body(item));
+        if (raw) {
+          session.terminal().printRaw(Content.bytes(item));
+        } else {
+          session.result(Json.without(item, "token"), source.body(item));
+        }
         printed++;
       }
     } finally {

@@ -8,6 +8,7 @@ import io.restante.client.json.JsonObject;
 import io.restante.content.Payloads;
 import io.restante.ctl.api.Address;
 import io.restante.ctl.api.Kind;
+import io.restante.ctl.content.LineSender;
 import io.restante.ctl.session.Action;
 import io.restante.ctl.session.Moments;
 import io.restante.ctl.session.Session;
@@ -33,6 +34,7 @@ import picocli.CommandLine.Parameters;
       "  restantectl send hello '{\"item\":\"lamp\"}'",
       "  restantectl send orders --file order.json --id order-17 --header region=eu",
       "  restantectl send orders --file order.xml --content-type text/xml",
+      "  restantectl send orders --lines --file orders.jsonl",
       "  date | restantectl send hello --text -",
       "  restantectl send topics/prices --type price.changed --key lamp 12.50",
       "  restantectl send mailboxes/bob --file photo.jpg --type image/jpeg"
@@ -59,6 +61,18 @@ final class SendCommand implements Action {
       paramLabel = "FILE",
       description = "Read the body from a file.")
   String file;
+
+  @Option(
+      names = "--lines",
+      description = "Send each line of the input. A line is JSON, as from receive --json.")
+  boolean lines;
+
+  @Option(
+      names = "--id-prefix",
+      paramLabel = "TEXT",
+      description =
+          "With --lines: put this before each id, so that the target takes a known one again.")
+  String idPrefix;
 
   @Option(names = "--text", description = "Send the body as a JSON string.")
   boolean text;
@@ -123,6 +137,12 @@ final class SendCommand implements Action {
     if (body != null && file != null) {
       throw Failure.invalid("Give the body as an argument or with --file, but not both.");
     }
+    if (lines) {
+      return sendLines(session, to);
+    }
+    if (idPrefix != null) {
+      throw Failure.invalid("--id-prefix needs --lines. For one message, use --id.");
+    }
     if (to.kind() != Kind.QUEUE) {
       refuse("--priority or --fairness-key", "a topic or a mailbox", priority, fairnessKey);
       refuse("--replace-key", "a topic or a mailbox", replaceKey);
@@ -148,6 +168,27 @@ final class SendCommand implements Action {
                 ? " It replaces " + String.join(", ", receipt.texts("replaced")) + "."
                 : ""));
     return ExitCode.OK;
+  }
+
+  private ExitCode sendLines(Session session, Address to) {
+    if (text
+        || (body != null && !body.equals("-"))
+        || Stream.<Object>of(
+                contentType,
+                headers,
+                key,
+                type,
+                priority,
+                fairnessKey,
+                replaceKey,
+                notBefore,
+                expiresAt)
+            .anyMatch(Objects::nonNull)) {
+      throw Failure.invalid(
+          "--lines takes only --file, --id and --id-prefix. Each line has its own fields.");
+    }
+    return new LineSender(session, to, id, Objects.requireNonNullElse(idPrefix, ""))
+        .send(Objects.requireNonNullElse(file, "-"));
   }
 
   private JsonObject message(Terminal terminal) {
@@ -205,18 +246,18 @@ final class SendCommand implements Action {
               .formatted(
                   input.name(),
                   fault.get(),
-                  body == null || body.equals("-") ? "Use" : "Put JSON in single quotes, and use"));
+                  body == null || body.equals("-")
+                      ? "For a message in each line, use --lines. Use"
+                      : "Put JSON in single quotes, and use"));
     }
     return input.text();
   }
 
-  // Java 22 to 24 always have a console. The note is then needless, but does no harm.
-  @SuppressWarnings("SystemConsoleNull")
   private Input input(Terminal terminal) {
     if (body != null && !body.equals("-")) {
       return new Input("The body", body.getBytes(UTF_8));
     }
-    if (body == null && file == null && System.console() != null) {
+    if (body == null && file == null && terminal.hasPerson()) {
       terminal.note("Type the body, and end it with Ctrl-D.");
     }
     return terminal.read(Objects.requireNonNullElse(file, "-"), LARGEST_BODY);

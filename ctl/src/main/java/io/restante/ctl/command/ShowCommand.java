@@ -1,9 +1,11 @@
 package io.restante.ctl.command;
 
+import io.restante.client.http.Request;
 import io.restante.client.json.JsonObject;
 import io.restante.ctl.api.Address;
 import io.restante.ctl.api.Api;
 import io.restante.ctl.api.Kind;
+import io.restante.ctl.content.Content;
 import io.restante.ctl.session.Action;
 import io.restante.ctl.session.Session;
 import io.restante.ctl.terminal.ExitCode;
@@ -55,6 +57,9 @@ final class ShowCommand implements Action {
       description = "Also show the content of a message, event, record or schedule.")
   boolean payload;
 
+  @Option(names = "--raw", description = "Print only the bytes of a message or an event.")
+  boolean raw;
+
   static final class Kinds extends Words {
     Kinds() {
       super(KINDS, "message", "event", "record");
@@ -69,6 +74,10 @@ final class ShowCommand implements Action {
           "Write: restantectl show " + word + (id == null ? " NAME ID" : " NAME"));
     }
     Api api = session.api();
+    if (raw) {
+      session.terminal().printRaw(Content.bytes(api.call(contentOf(word, session))));
+      return ExitCode.OK;
+    }
     return session.show(
         switch (word) {
           case "message" -> MessageReport.of(api, session.address(name, Kind.QUEUE), id, payload);
@@ -77,6 +86,14 @@ final class ShowCommand implements Action {
               shown(api.call(session.address(name, Kind.COLLECTION).get("/records/{}", id)));
           default -> thing(api, Address.named(Kind.among(KINDS, word), session.domain(), name));
         });
+  }
+
+  private Request contentOf(String word, Session session) {
+    return switch (session.json() ? "" : word) {
+      case "message" -> session.address(name, Kind.QUEUE).get("/messages/{}/payload", id);
+      case "event" -> session.address(name, Kind.TOPIC).get("/events/{}", id);
+      default -> throw Failure.invalid("--raw needs a message or an event, and no --json.");
+    };
   }
 
   private JsonObject thing(Api api, Address address) {

@@ -3,6 +3,7 @@ package io.restante.ctl.definition;
 import io.restante.ctl.api.Address;
 import io.restante.ctl.api.Api;
 import io.restante.ctl.api.Kind;
+import io.restante.ctl.api.Omitted;
 import io.restante.ctl.terminal.Terminal;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -38,17 +39,19 @@ public final class Export {
 
   private final Map<Section, List<Present>> sections;
 
+  private final Omitted omitted;
   private final Set<String> variables = new TreeSet<>();
 
-  private Export(Collection<Present> things) {
+  private Export(Collection<Present> things, Omitted omitted) {
+    this.omitted = omitted;
     sections =
         things.stream()
-            .filter(thing -> !thing.isUnmanaged())
+            .filter(thing -> !thing.isUnmanaged() && !omitted.has(thing.address(), thing.state()))
             .collect(Collectors.groupingBy(Export::section));
   }
 
-  /** The parts that an export may lack: the items of schedules, and the pushes. */
-  public record Parts(boolean items, boolean pushes) {}
+  /** The parts that an export may lack: the items of schedules, the pushes, and whole kinds. */
+  public record Parts(boolean items, boolean pushes, Omitted omitted) {}
 
   /**
    * Returns the document as plain values.
@@ -60,7 +63,10 @@ public final class Export {
     Installation server = new Installation(api, terminal);
     Collection<Present> things = server.whole(domain);
     for (Present thing : List.copyOf(things)) {
-      if (parts.items() && thing.address().kind() == Kind.SCHEDULE && !thing.isUnmanaged()) {
+      if (parts.items()
+          && !parts.omitted().kinds().contains(Kind.SCHEDULE)
+          && thing.address().kind() == Kind.SCHEDULE
+          && !thing.isUnmanaged()) {
         server
             .addItem(thing)
             .ifPresent(
@@ -73,7 +79,8 @@ public final class Export {
         new Export(
             things.stream()
                 .filter(thing -> parts.pushes() || thing.address().kind() != Kind.PUSH)
-                .toList());
+                .toList(),
+            parts.omitted());
     boolean seesPushes = domain == null || Visibility.showsPushes(api, domain);
     if (parts.pushes() && !seesPushes) {
       terminal.note("Pushes may be left out, because you lack queue:manage on queues/*.");
@@ -86,13 +93,16 @@ public final class Export {
             ? DefinitionReader.WITH_PUSHES
             : DefinitionReader.VERSION);
     document.put("domains", export.members(new Section(Kind.DOMAIN, List.of())));
-    if (domain == null) {
+    if (domain == null && !parts.omitted().kinds().contains(Kind.PRINCIPAL)) {
       document.put("principals", export.members(Section.PRINCIPALS));
     }
     if (!export.variables.isEmpty()) {
       terminal.note(
           "To create its pushes, apply needs these variables: "
               + String.join(", ", export.variables));
+    }
+    if (parts.omitted().devices() && document.containsKey("principals")) {
+      terminal.note("The file has no devices. With apply --prune, add: --keep devices");
     }
     return document;
   }
@@ -134,6 +144,8 @@ public final class Export {
       case SCHEDULE -> Items.of(thing).ifPresent(item -> fields.put("send", item));
       default -> {}
     }
+    // An empty section would let a prune delete all of its kind.
+    omitted.kinds().forEach(kind -> fields.remove(kind.plural()));
     return fields;
   }
 }

@@ -4,6 +4,7 @@ import io.restante.client.json.JsonObject;
 import io.restante.ctl.api.Address;
 import io.restante.ctl.api.Api;
 import io.restante.ctl.api.Kind;
+import io.restante.ctl.api.Omitted;
 import io.restante.ctl.terminal.Terminal;
 import io.restante.ctl.terminal.Texts;
 import java.util.ArrayList;
@@ -20,16 +21,21 @@ public final class Plan {
    * The options of a plan.
    *
    * @param writesSecrets whether the secrets of pushes count as changed
+   * @param skipsIncomplete whether a schedule without its item is an obstacle, and no error
    */
-  public record Mode(boolean prune, boolean writesSecrets) {
+  public record Mode(boolean prune, boolean writesSecrets, boolean skipsIncomplete, Omitted kept) {
     public static final Mode USUAL = new Mode(false, false);
+
+    public Mode(boolean prune, boolean writesSecrets) {
+      this(prune, writesSecrets, false, Omitted.NOTHING);
+    }
   }
 
   Plan(Definitions file, Snapshot server, Mode mode) {
     this.file = file;
     file.all().forEach(wanted -> compare(wanted, server, mode));
-    Validation.check(file, server, changes);
-    Pruning pruning = new Pruning(file, server);
+    Validation.check(file, server, changes, mode.skipsIncomplete());
+    Pruning pruning = new Pruning(file, server, mode.kept());
     if (mode.prune()) {
       changes.addAll(pruning.deletions());
       pruning
@@ -67,6 +73,14 @@ public final class Plan {
   /** Returns true if the plan only creates things. */
   public boolean onlyCreates() {
     return changes.stream().allMatch(change -> change.present() == null);
+  }
+
+  /** Returns a line for each step that cannot be undone. */
+  public List<String> deletions() {
+    return changes.stream()
+        .filter(change -> change.wanted() == null && change.obstacle() == null)
+        .flatMap(change -> change.lines().stream())
+        .toList();
   }
 
   /** Returns what the plan leaves as it is, although the file lacks it. */
@@ -117,7 +131,14 @@ public final class Plan {
     }
     if (present == null || !differences.isEmpty() || present.isDisabled()) {
       Change change = new Change(wanted, present, differences, null);
-      changes.add(new Change(wanted, present, differences, Obstacles.ofChange(change)));
+      changes.add(
+          new Change(
+              wanted,
+              present,
+              differences,
+              Validation.lacksItem(wanted, present)
+                  ? "The file lacks the content of its item. Add it to the field send."
+                  : Obstacles.ofChange(change)));
     }
   }
 

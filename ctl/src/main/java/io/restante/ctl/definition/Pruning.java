@@ -2,6 +2,7 @@ package io.restante.ctl.definition;
 
 import io.restante.ctl.api.Address;
 import io.restante.ctl.api.Kind;
+import io.restante.ctl.api.Omitted;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -13,9 +14,11 @@ import java.util.stream.Collectors;
 final class Pruning {
   private final Definitions file;
   private final Snapshot server;
+  private final Omitted kept;
   private final Map<Address, String> obstacles = new HashMap<>();
 
-  Pruning(Definitions file, Snapshot server) {
+  Pruning(Definitions file, Snapshot server, Omitted kept) {
+    this.kept = kept;
     this.file = file;
     this.server = server;
   }
@@ -24,6 +27,7 @@ final class Pruning {
   List<Present> extras() {
     return server.things().values().stream()
         .filter(thing -> !thing.isUnmanaged() && !server.isCaller(thing))
+        .filter(thing -> !kept.has(thing.address(), thing.state()))
         .filter(thing -> file.covers(thing.address()) && !file.has(thing.address()))
         .sorted(Comparator.comparing(Present::address).reversed())
         .toList();

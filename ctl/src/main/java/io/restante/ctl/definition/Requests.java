@@ -65,7 +65,7 @@ final class Requests {
       return;
     }
     if (change.touches("grants")) {
-      api.call(
+      api.callAndWarn(
           Request.put("/principals/{}/grants", id)
               .body(JsonObject.of("grants", grants(change)))
               .ifRevision(state.number("policyEpoch")));

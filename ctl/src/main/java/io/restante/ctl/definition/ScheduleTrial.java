@@ -22,7 +22,9 @@ final class ScheduleTrial {
     FileErrors errors = new FileErrors(plan.file().source());
     Set<Address> changed = plan.changes().stream().map(Change::address).collect(Collectors.toSet());
     for (Change change : plan.changes()) {
-      if (change.address().kind() != Kind.SCHEDULE || change.wanted() == null) {
+      if (change.address().kind() != Kind.SCHEDULE
+          || change.wanted() == null
+          || Validation.lacksItem(change.wanted(), change.present())) {
         continue;
       }
       terminal.progress("Checking " + change.address() + ".");

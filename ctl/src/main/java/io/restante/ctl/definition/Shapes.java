@@ -6,13 +6,16 @@ import io.restante.ctl.yaml.Node;
 import io.restante.ctl.yaml.YamlException;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Identifiers;
+import io.restante.identifier.Quantities;
 import io.restante.identifier.Times;
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -160,7 +163,10 @@ final class Shapes {
 
   private static Shape whole(long largest) {
     return (field, node) -> {
-      BigDecimal number = number(field, node, "a whole number");
+      BigDecimal number =
+          withUnit(field, node)
+              .map(BigDecimal::valueOf)
+              .orElseGet(() -> number(field, node, "a whole number"));
       // 1.000 is a thousand for some writers, and one for others.
       if (number.stripTrailingZeros().scale() > 0 || number.scale() == 3) {
         throw wrong(field, node, "a whole number, without a point");
@@ -172,10 +178,30 @@ final class Shapes {
     };
   }
 
+  /** The name of a field tells its unit. */
+  private static Optional<Long> withUnit(String field, Node node) {
+    String text = scalar(field, node, "a whole number").strip();
+    if (field.endsWith("Seconds")) {
+      return Quantities.duration(text)
+          .filter(time -> time.toMillisPart() == 0)
+          .map(Duration::toSeconds);
+    }
+    return field.endsWith("Millis")
+        ? Quantities.duration(text).map(Duration::toMillis)
+        : Quantities.bytes(text).filter(any -> field.contains("Bytes"));
+  }
+
+  private static String unitsOf(String field) {
+    if (field.endsWith("Seconds") || field.endsWith("Millis")) {
+      return ", or a length such as 90s, 1h30m or 7d";
+    }
+    return field.contains("Bytes") ? ", or a size such as 10MiB" : ", without a unit or a comma";
+  }
+
   private static BigDecimal number(String field, Node node, String expected) {
     String text = scalar(field, node, expected).strip();
     if (!text.matches("[+-]?(\\d[\\d_]{0,40}(\\.\\d{0,40})?|\\.\\d{1,40})([eE][+-]?\\d{1,2})?")) {
-      throw wrong(field, node, expected + ", without a unit or a comma");
+      throw wrong(field, node, expected + unitsOf(field));
     }
     return new BigDecimal(text.replace("_", ""));
   }

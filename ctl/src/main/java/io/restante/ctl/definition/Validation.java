@@ -13,8 +13,10 @@ final class Validation {
   private final Definitions file;
   private final Snapshot server;
   private final FileErrors errors;
+  private final boolean skipsIncomplete;
 
-  private Validation(Definitions file, Snapshot server) {
+  private Validation(Definitions file, Snapshot server, boolean skipsIncomplete) {
+    this.skipsIncomplete = skipsIncomplete;
     this.file = file;
     this.server = server;
     this.errors = new FileErrors(file.source());
@@ -23,8 +25,9 @@ final class Validation {
   /**
    * @throws Failure with the line of each error
    */
-  static void check(Definitions file, Snapshot server, List<Change> changes) {
-    Validation validation = new Validation(file, server);
+  static void check(
+      Definitions file, Snapshot server, List<Change> changes, boolean skipsIncomplete) {
+    Validation validation = new Validation(file, server, skipsIncomplete);
     file.all().stream()
         .filter(wanted -> wanted.address().kind() != Kind.PUSH)
         .forEach(validation::check);
@@ -70,7 +73,15 @@ final class Validation {
     }
   }
 
-  private static void schedule(Definition wanted, Present present) {
+  /** Returns true for a new schedule or target without an item, as an export may have it. */
+  static boolean lacksItem(Definition wanted, Present present) {
+    return wanted.address().kind() == Kind.SCHEDULE
+        && wanted.settings().containsKey("send")
+        && !wanted.hasItem()
+        && (present == null || !present.targets().equals(wanted.targets()));
+  }
+
+  private void schedule(Definition wanted, Present present) {
     long plans = Comparison.PLANS.stream().filter(wanted.settings()::containsKey).count();
     require(plans <= 1, "cron, every and at", "exclude each other");
     require(plans == 1 || present != null, "cron, every or at", "is required");
@@ -80,15 +91,17 @@ final class Validation {
     require(wanted.targets().size() == 1, "send", "must name one queue, mailbox or topic");
     Kind target = wanted.targets().get(0).kind();
     Map<?, ?> send = (Map<?, ?>) wanted.settings().get("send");
-    if (!wanted.hasItem() && present != null && present.targets().equals(wanted.targets())) {
+    if (!wanted.hasItem() && (skipsIncomplete || !lacksItem(wanted, present))) {
       return;
     }
     String content = target == Kind.MAILBOX ? "body" : "payload";
     require(
         send.containsKey(content),
         "send",
-        "needs the field %s. A new schedule, target or item needs the whole item"
-            .formatted(content));
+        "needs the field %s. A new schedule, target or item needs the whole item".formatted(content)
+            + (wanted.hasItem() || file.source() == null
+                ? ""
+                : ". To apply the rest, add --skip-incomplete"));
     require(target != Kind.TOPIC || send.containsKey("type"), "send", "needs the field type");
     Json.fault(Json.write(send))
         .ifPresent(fault -> require(false, "send.payload", "is no valid JSON: " + fault));

@@ -90,8 +90,19 @@ public final class AuditCommand implements Action {
             limit);
     session.table(
         "records",
-        "at principal action domain resource outcome detail",
+        "at principal action domain resource outcome detail changes",
         session.json() ? records : withNames(records, api));
+    if (session.chosenDomain().isEmpty()) {
+      session
+          .namedDomain()
+          .ifPresent(
+              domain ->
+                  session
+                      .terminal()
+                      .note(
+                          "These are the records of all domains. For one, add: --domain "
+                              + domain));
+    }
     return ExitCode.OK;
   }
 
@@ -111,7 +122,11 @@ public final class AuditCommand implements Action {
             each -> {
               String id = each.text("principalId");
               String path = each.text("resource");
-              JsonObject named = each.with("principal", id == null ? null : nameOf.apply(id));
+              JsonObject named =
+                  each.with("principal", id == null ? null : nameOf.apply(id))
+                      .with(
+                          "changes",
+                          each.has("changes") ? String.join("; ", each.texts("changes")) : null);
               return path != null && path.matches(PRINCIPALS + "[^/]+")
                   ? named.with(
                       "resource", PRINCIPALS + nameOf.apply(path.substring(PRINCIPALS.length())))

@@ -3,6 +3,7 @@ package io.restante.ctl.operation;
 import io.restante.client.json.JsonObject;
 import io.restante.ctl.api.Address;
 import io.restante.ctl.api.Kind;
+import io.restante.ctl.content.SaveCommand;
 import io.restante.ctl.session.Action;
 import io.restante.ctl.session.Session;
 import io.restante.ctl.terminal.ExitCode;
@@ -14,9 +15,10 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     name = "dead-letters",
-    description = "List, redrive and discard dead letters.",
+    description = "List, save, redrive and discard dead letters.",
     subcommands = {
       DeadLettersCommand.Listing.class,
+      SaveCommand.class,
       RedriveCommand.class,
       DeadLettersCommand.Stop.class,
       DiscardCommand.class

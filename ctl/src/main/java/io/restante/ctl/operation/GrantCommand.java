@@ -63,7 +63,7 @@ public final class GrantCommand {
       named.forEach(grant -> change(grants, grant));
       if (grants.size() != before) {
         policy =
-            api.call(
+            api.callAndWarn(
                 Request.put("/principals/{}/grants", id)
                     .body(Json.object(Map.of("grants", grants)))
                     .ifRevision(policy.number("policyEpoch")));

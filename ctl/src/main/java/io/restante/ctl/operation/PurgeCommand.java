@@ -1,7 +1,9 @@
 package io.restante.ctl.operation;
 
+import io.restante.client.error.RestanteClientException;
 import io.restante.client.json.JsonObject;
 import io.restante.ctl.api.Address;
+import io.restante.ctl.api.Api;
 import io.restante.ctl.api.Kind;
 import io.restante.ctl.session.Action;
 import io.restante.ctl.session.Moments;
@@ -12,6 +14,7 @@ import io.restante.ctl.terminal.Texts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -48,6 +51,9 @@ public final class PurgeCommand implements Action {
       description = "For a topic: also events that groups need. These groups stop until a seek.")
   boolean force;
 
+  @Option(names = "--dry-run", description = "Only count.")
+  boolean dryRun;
+
   @Option(names = "--yes", description = "Confirm the purge.")
   boolean yes;
 
@@ -60,8 +66,56 @@ public final class PurgeCommand implements Action {
           "--before is only for queues. --through and --force are only for topics.");
     }
     Instant until = Moments.past("--before", before);
+    if (dryRun) {
+      long count = count(address, until, session.api());
+      session.result(
+          JsonObject.of(isQueue ? "purged" : "events", count).with("dryRun", true),
+          effect(address, count));
+      return ExitCode.OK;
+    }
+    if (!yes) {
+      noteCount(address, until, session);
+    }
     Session.requireYes(yes, "The purge of " + address + " cannot be undone.");
     return isQueue ? queue(address, until, session) : topic(address, session);
+  }
+
+  /** A missing confirmation has the same exit code with and without a server. */
+  private void noteCount(Address address, Instant until, Session session) {
+    try {
+      session.terminal().note(effect(address, count(address, until, session.api())));
+    } catch (RestanteClientException | Failure unknown) {
+      session.terminal().note("The number is unknown. For the cause, use --dry-run.");
+    }
+  }
+
+  private String effect(Address address, long count) {
+    return address.kind() == Kind.QUEUE
+        ? "The purge would remove " + Texts.count(count, "message") + "."
+        : "The purge would remove "
+            + Texts.count(count, "event")
+            + (force ? "." : ", unless a group needs them.");
+  }
+
+  private long count(Address address, Instant until, Api api) {
+    JsonObject state = api.call(address.get(""));
+    if (address.kind() == Kind.TOPIC) {
+      long later = through == null ? 0 : Math.max(0, state.number("lastPosition") - through);
+      return Math.max(0, state.number("storedEvents") - later);
+    }
+    if (until == null && state.has("readyMessages")) {
+      return state.number("readyMessages") + state.number("scheduledMessages");
+    }
+    AtomicLong count = new AtomicLong();
+    for (String waiting : List.of("READY", "SCHEDULED")) {
+      api.each(
+          () -> address.get("/messages").query("state", waiting),
+          "messages",
+          message ->
+              count.addAndGet(
+                  until != null && message.instant("enqueuedAt").isAfter(until) ? 0 : 1));
+    }
+    return count.get();
   }
 
   /** Each request has the time of the first one, so that the purge ends although producers send. */

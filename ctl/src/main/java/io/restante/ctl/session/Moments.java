@@ -2,21 +2,16 @@ package io.restante.ctl.session;
 
 import io.restante.ctl.terminal.Failure;
 import io.restante.error.ValidationFailedException;
+import io.restante.identifier.Quantities;
 import io.restante.identifier.Times;
+import java.time.Duration;
 import java.time.Instant;
-import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /** Reads times and lengths of time as people type them. */
 public final class Moments {
-  private static final Pattern LENGTH = Pattern.compile("(?:\\d{1,9} ?[smhdw] ?){1,5}");
-  private static final Pattern PART = Pattern.compile("(\\d+) ?([smhdw])");
-  private static final Map<String, Long> SECONDS =
-      Map.of("s", 1L, "m", 60L, "h", 3_600L, "d", 86_400L, "w", 604_800L);
-
   private Moments() {}
 
   /** Reads an option in seconds, such as {@code 90} or {@code 1m30s}. */
@@ -55,13 +50,8 @@ public final class Moments {
   }
 
   private static Optional<Long> seconds(String text) {
-    return Optional.of(text)
-        .filter(LENGTH.asMatchPredicate())
-        .map(
-            length ->
-                PART.matcher(length)
-                    .results()
-                    .mapToLong(part -> Long.parseLong(part.group(1)) * SECONDS.get(part.group(2)))
-                    .sum());
+    return Quantities.duration(text)
+        .filter(length -> length.toMillisPart() == 0)
+        .map(Duration::toSeconds);
   }
 }

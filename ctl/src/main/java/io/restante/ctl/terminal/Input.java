@@ -23,8 +23,16 @@ public record Input(String name, byte[] bytes) {
   private static final int MIB = 1 << 20;
 
   static Input of(String name, Path file, int limit) {
-    try (InputStream stream = Files.newInputStream(file)) {
+    try (InputStream stream = open(name, file)) {
       return of(name, stream, limit);
+    } catch (IOException e) {
+      throw unreadable(name, e);
+    }
+  }
+
+  static InputStream open(String name, Path file) {
+    try {
+      return Files.newInputStream(file);
     } catch (NoSuchFileException e) {
       throw Failure.invalid("The file " + name + " does not exist.");
     } catch (AccessDeniedException e) {
@@ -50,7 +58,7 @@ public record Input(String name, byte[] bytes) {
 
   /** Returns the text, which is UTF-8 or UTF-16, without a byte order mark. */
   public String text() {
-    Charset charset = charset();
+    Charset charset = charsetOf(bytes);
     CharBuffer text = CharBuffer.allocate(bytes.length);
     CoderResult result = charset.newDecoder().decode(ByteBuffer.wrap(bytes), text, true);
     String read = text.flip().toString();
@@ -63,7 +71,7 @@ public record Input(String name, byte[] bytes) {
   }
 
   /** Without a mark, UTF-16 shows in the zero byte of the first character, which is ASCII. */
-  private Charset charset() {
+  static Charset charsetOf(byte[] bytes) {
     if (bytes.length < 2) {
       return UTF_8;
     }
@@ -75,7 +83,7 @@ public record Input(String name, byte[] bytes) {
     return (first == 0xFF && second == 0xFE) || second == 0 ? StandardCharsets.UTF_16LE : UTF_8;
   }
 
-  private static Failure unreadable(String name, IOException cause) {
+  static Failure unreadable(String name, IOException cause) {
     return Failure.invalid(name + " cannot be read: " + cause.getMessage() + ".");
   }
 }

@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -14,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
  * The surroundings of a command. All output is UTF-8, in any locale, and no control character of a
@@ -22,12 +25,15 @@ import java.util.concurrent.TimeUnit;
 public final class Terminal {
   private static final long PROGRESS_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+  private static final int LONGEST_ANSWER = 1 << 20;
+
   private final InputStream in;
   private final OutputStream out;
   private final OutputStream err;
   private final Map<String, String> environment;
   private final Path directory;
   private Long lastProgress;
+  private boolean hasPerson;
 
   /**
    * @param out must report failed writes, which a {@code PrintStream} does not
@@ -44,6 +50,24 @@ public final class Terminal {
     this.err = err;
     this.environment = environment;
     this.directory = directory;
+  }
+
+  /** Notes that a person reads the output, and can answer on the standard input. */
+  public Terminal withPerson() {
+    hasPerson = true;
+    return this;
+  }
+
+  public boolean hasPerson() {
+    return hasPerson;
+  }
+
+  /** Returns true if the answer to a question is yes. */
+  public boolean confirms(String question) {
+    note(question + " [y/N]");
+    try (Lines answers = lines("-", LONGEST_ANSWER)) {
+      return answers.next().filter(answer -> answer.strip().matches("(?i)y|yes")).isPresent();
+    }
   }
 
   public Map<String, String> environment() {
@@ -71,10 +95,34 @@ public final class Terminal {
         : Input.of(name, path(name), limitBytes);
   }
 
+  /** Opens a file of any size, or the standard input if the name is {@code -}. */
+  public Lines lines(String name, int longestLine) {
+    return name.equals("-")
+        ? new Lines("standard input", in, longestLine)
+        : new Lines(name, Input.open(name, path(name)), longestLine);
+  }
+
+  /** Writes bytes as they are. Refuses control characters if a person reads them. */
+  public void printRaw(byte[] bytes) {
+    if (hasPerson
+        && new String(bytes, UTF_8)
+            .replace('\t', ' ')
+            .lines()
+            .anyMatch(line -> !Texts.visible(line).equals(line))) {
+      throw Failure.invalid("The payload has control characters. Redirect the output to a file.");
+    }
+    send(bytes);
+  }
+
   /** Writes a line of the result. If this method returns, the line has left the process. */
   public void print(String line) {
+    send(bytesOf(line));
+  }
+
+  private void send(byte[] bytes) {
     try {
-      write(out, line);
+      out.write(bytes);
+      out.flush();
     } catch (IOException e) {
       throw new Failure(ExitCode.OUTPUT, "The output cannot be written: " + e.getMessage() + ".");
     }
@@ -85,16 +133,23 @@ public final class Terminal {
    * prune the rest.
    */
   public void writeFile(String name, List<String> lines) {
+    writeFile(name, lines::forEach);
+  }
+
+  /** Writes a file of any size in the same way. The source passes each line to its argument. */
+  public void writeFile(String name, Consumer<Consumer<String>> source) {
     Path file = path(name);
     Path draft = file.resolveSibling("." + UUID.randomUUID() + ".new");
     try {
       try {
-        Files.write(draft, lines);
+        try (Writer text = Files.newBufferedWriter(draft)) {
+          source.accept(line -> append(text, line));
+        }
         Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
       } finally {
         Files.deleteIfExists(draft);
       }
-    } catch (IOException e) {
+    } catch (IOException | UncheckedIOException e) {
       throw new Failure(
           ExitCode.OUTPUT,
           name + " cannot be written. Check that its directory exists, has room and is writable.");
@@ -104,7 +159,8 @@ public final class Terminal {
   /** Writes a line for people to the standard error. */
   public void note(String line) {
     try {
-      write(err, line);
+      err.write(bytesOf(line));
+      err.flush();
     } catch (IOException ignored) {
       // No stream is left to report it, and the result does not depend on notes.
     }
@@ -120,8 +176,15 @@ public final class Terminal {
     }
   }
 
-  private static void write(OutputStream stream, String line) throws IOException {
-    stream.write((Texts.visible(line) + '\n').getBytes(UTF_8));
-    stream.flush();
+  private static byte[] bytesOf(String line) {
+    return (Texts.visible(line) + '\n').getBytes(UTF_8);
+  }
+
+  private static void append(Writer text, String line) {
+    try {
+      text.append(line).append(System.lineSeparator());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 }

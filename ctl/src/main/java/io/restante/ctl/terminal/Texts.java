@@ -1,6 +1,7 @@
 package io.restante.ctl.terminal;
 
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Locale;
 import java.util.stream.IntStream;
@@ -37,6 +38,12 @@ public final class Texts {
         .min(Comparator.comparingInt(other -> distance(plain, plain(other))))
         .map(other -> "Did you mean " + other + "?")
         .orElseGet(() -> "Use one of these: " + String.join(", ", known) + ".");
+  }
+
+  /** Returns the most similar of some words, however different it is. */
+  public static String nearest(String word, Collection<String> known) {
+    return Collections.min(
+        known, Comparator.comparingInt(other -> distance(plain(word), plain(other))));
   }
 
   /** Returns a number with its noun: {@code 1 change}, {@code 2 changes}. */

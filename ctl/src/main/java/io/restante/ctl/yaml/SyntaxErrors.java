@@ -1,5 +1,6 @@
 package io.restante.ctl.yaml;
 
+import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.exceptions.Mark;
@@ -10,6 +11,13 @@ import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 /** Translates the errors of the parser, whose messages quote the file and use its own terms. */
 final class SyntaxErrors {
   private static final Pattern NEEDS_QUOTES = Pattern.compile("(:|-|\\[|,) *[*@%`]");
+
+  /** A comment of JavaScript that is not in quotes, and no part of a URL or a grant. */
+  private static final Pattern COMMENT =
+      Pattern.compile("^(?:[^\"'#/]++|\"[^\"]*+\")*+(?<![\\p{L}:])/(?:/|\\*\\s)");
+
+  private static final String NO_COMMENT =
+      "JSON and YAML have no comments with // or /*. Remove it, or begin it with #.";
 
   private SyntaxErrors() {}
 
@@ -29,6 +37,12 @@ final class SyntaxErrors {
     String written = text.lines().skip(line - 1L).findFirst().orElse("");
     if (marked.getProblem().contains("(TAB)") || written.matches(" *\t.*")) {
       return new YamlException(line, "This line has a tab. Use spaces instead.");
+    }
+    List<String> upToError = text.lines().limit(line).toList();
+    for (int i = 0; i < upToError.size(); i++) {
+      if (COMMENT.matcher(upToError.get(i)).find()) {
+        return new YamlException(i + 1, NO_COMMENT);
+      }
     }
     if (written.startsWith("```")) {
       return new YamlException(line, "This line is a fence of Markdown. Remove it.");

@@ -253,6 +253,11 @@ public class AccessControl {
         .anyMatch(grant -> grant.allows(wanted, domain, resource));
   }
 
+  /** Returns a number that rises when this node changes a principal. */
+  public long changes() {
+    return changes.get();
+  }
+
   /** Returns true if the caller is an administrator of the whole instance. Audits nothing. */
   public boolean isAdministrator(Caller caller) {
     return grants.get(caller.principalId()).stream().anyMatch(Grant::coversInstance);

@@ -165,10 +165,15 @@ public class PrincipalService {
     if (grants.stream().noneMatch(Grant::coversInstance)) {
       requireAnotherAdministrator(principal);
     }
+    List<Grant> before = store.grantsOf(principal);
     store.replaceGrants(principal, grants);
-    audit.record(
-        entry(caller, "principal.grants", principal)
-            .withDetail(ofProtected.isEmpty() ? null : "with " + String.join(", ", ofProtected)));
+    GrantChanges.entries(
+            entry(caller, "principal.grants", principal)
+                .withDetail(
+                    ofProtected.isEmpty() ? null : "with " + String.join(", ", ofProtected)),
+            before,
+            grants)
+        .forEach(audit::record);
     forgetAfterCommit(principalId);
     return new Policy(principal.state(), store.grantsOf(principal));
   }

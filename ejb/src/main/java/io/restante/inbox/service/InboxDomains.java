@@ -1,21 +1,28 @@
 package io.restante.inbox.service;
 
+import com.github.benmanes.caffeine.cache.Caffeine;
 import io.restante.error.NotFoundException;
 import io.restante.resource.DomainService;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Checks that the domain of a scope exists. Reads each domain once, without a lock, because domains
- * are never deleted.
+ * Checks that the domain of a scope exists. Reads each domain once a minute, without a lock. If it
+ * is deleted in that time, the inbox still recognizes its messages.
  */
 @ApplicationScoped
 class InboxDomains {
   @Inject private DomainService domains;
 
-  private final Set<String> known = ConcurrentHashMap.newKeySet();
+  private final Set<String> known =
+      Collections.newSetFromMap(
+          Caffeine.newBuilder()
+              .expireAfterWrite(Duration.ofMinutes(1))
+              .<String, Boolean>build()
+              .asMap());
 
   /**
    * Requires that the domain exists.

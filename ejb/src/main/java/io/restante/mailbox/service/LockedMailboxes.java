@@ -3,6 +3,7 @@ package io.restante.mailbox.service;
 import io.restante.command.Mark;
 import io.restante.command.Participant;
 import io.restante.command.UnitOfWork;
+import io.restante.config.LimitedLog;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
@@ -46,6 +47,8 @@ import java.util.TreeSet;
 public final class LockedMailboxes implements Participant {
   private static final int SWEEP = 500;
   private static final int MAX_SWEEPS = 20;
+
+  private static final LimitedLog FULL = new LimitedLog(LockedMailboxes.class);
 
   private final MailboxStores stores;
   private final UnitOfWork work;
@@ -219,6 +222,13 @@ public final class LockedMailboxes implements Participant {
         draft.kind() == EnvelopeKind.ACK
             || senders.hasRoom(mailbox, draft.sender(), new Room(1, bytes));
     if (!isWithinShare || !mailbox.hasRoomFor(bytes)) {
+      FULL.warn(
+          mailbox.id(),
+          () ->
+              "The mailbox %s refuses an envelope: MAILBOX_FULL. %s"
+                  .formatted(
+                      mailbox.name(),
+                      isWithinShare ? "It has no room." : "The sender has used its share."));
       throw new RestanteException(
           ErrorCode.MAILBOX_FULL,
           "The mailbox is full. Repeat the request later.",

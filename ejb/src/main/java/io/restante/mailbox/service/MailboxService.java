@@ -83,7 +83,7 @@ public class MailboxService {
         senders.recount(mailbox.id());
       }
       directory.forget(address);
-      audit.record(entry(caller, "mailbox.change", address));
+      audit.record(entry(caller, "mailbox.change", address).withChanges(base, mailbox.settings()));
       return Change.existing(mailbox.state(address, receivers.lastSeen(mailbox.id())));
     }
     Identifiers.requireNewName("mailbox", address.mailbox());

@@ -151,6 +151,10 @@ public class Mailbox {
     apply(settings);
   }
 
+  public String name() {
+    return name;
+  }
+
   public long id() {
     return id;
   }

@@ -112,7 +112,11 @@ public class QueueAdministration {
           queue,
           policy.apply(earlier.toBuilder().deadLetterQueue(null).expiryQueue(null).build()));
       directory.forget(address);
-      audit.record(entry(caller, "queue.change", address).withDetail(detail));
+      audit.record(
+          entry(caller, "queue.change", address)
+              .withDetail(detail)
+              .withChanges(earlier, queue.policy())
+              .withChange("protected", before, after));
       return Change.existing(queue.state(address, counters));
     }
     return Change.created(create(caller, address, policy, after));

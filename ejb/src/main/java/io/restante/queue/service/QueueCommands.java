@@ -14,6 +14,7 @@ import io.restante.body.WideInput;
 import io.restante.command.Command;
 import io.restante.command.ItemOrder;
 import io.restante.command.ItemsCommand;
+import io.restante.consumer.LocalConsumers;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
@@ -69,6 +70,7 @@ public class QueueCommands {
   @Inject private DeliveryTokens tokens;
   @Inject private QueueStore store;
   @Inject private TimerStore timers;
+  @Inject private LocalConsumers consumers;
   @Inject private Clock clock;
 
   /** Returns a command that sends messages. */
@@ -167,6 +169,7 @@ public class QueueCommands {
   public ReceiveCommand receive(
       Caller caller, QueueAddress queue, ReceiveRequest request, boolean waits) {
     QueueEntry entry = requireConsumer(caller, queue);
+    consumers.noteReceive(queue, entry.resource());
     Protection hidden =
         protectedContent.hiddenFrom(caller, queue, entry.protection(), request.complete());
     return new ReceiveCommand(entry, caller.principalId(), request, waits, hidden);

@@ -77,10 +77,13 @@ public class CollectionAdministration {
           clock.instant());
     }
     directory.forget(address);
+    CollectionRow stored = store.find(address).orElseThrow();
     audit.record(
         entry(caller, present.isPresent() ? "collection.change" : "collection.create", address)
-            .withDetail(ProtectedContent.describe(before, after)));
-    return new Change<>(store.find(address).orElseThrow(), present.isEmpty());
+            .withDetail(ProtectedContent.describe(before, after))
+            .withChanges(present.orElse(stored).settings(), stored.settings())
+            .withChange("protected", before, after));
+    return new Change<>(stored, present.isEmpty());
   }
 
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)

@@ -72,6 +72,7 @@ public class ScheduleAdministration {
               : "The schedule has revision %d. Read it and decide again.".formatted(revision));
     }
     Instant now = clock.instant();
+    ScheduleDetails before = revision == 0 ? null : schedule.details(now);
     List<HistoryEntry> skipped = apply(caller, schedule, change, now);
     if (!dryRun) {
       store.save(schedule);
@@ -79,7 +80,18 @@ public class ScheduleAdministration {
       if (change.send() != null) {
         contents.store(schedule.id(), change.send());
       }
-      record(caller, revision == 0 ? "schedule.create" : "schedule.change", address);
+      if (before == null) {
+        record(caller, "schedule.create", address);
+      } else {
+        ScheduleDetails after = schedule.details(now);
+        audit.record(
+            AuditEntry.of(caller.principalId(), "schedule.change")
+                .on(address)
+                .withChanges(before.plan(), after.plan())
+                .withChanges(before.policy(), after.policy())
+                .withChange("target", before.target(), after.target())
+                .withChanges(change.send() == null ? List.of() : List.of("send: replaced")));
+      }
     }
     return new Change<>(schedule.details(now), revision == 0 && !dryRun);
   }

@@ -87,10 +87,15 @@ public class TopicAdministration {
     if (present.isPresent()) {
       String detail = ProtectedContent.describe(before, after);
       Topic topic = present.get();
+      TopicSettings earlier = topic.settings();
       apply(topic, settings);
       topic.protect(after);
       directory.forget(address);
-      audit.record(entry(caller, "topic.change", address).withDetail(detail));
+      audit.record(
+          entry(caller, "topic.change", address)
+              .withDetail(detail)
+              .withChanges(earlier, topic.settings())
+              .withChange("protected", before, after));
       return Change.existing(state(address, topic));
     }
     return Change.created(create(caller, address, settings, after));

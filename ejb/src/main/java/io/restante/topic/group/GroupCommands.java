@@ -7,6 +7,7 @@ import io.restante.access.service.AccessControl;
 import io.restante.body.ProtectedContent;
 import io.restante.command.Command;
 import io.restante.command.ItemsCommand;
+import io.restante.consumer.LocalConsumers;
 import io.restante.error.ValidationFailedException;
 import io.restante.idempotency.StoredReplay;
 import io.restante.list.Parts;
@@ -36,6 +37,7 @@ import java.util.function.BooleanSupplier;
 public class GroupCommands {
   private static final int MAX_ITEMS = 100;
 
+  @Inject private LocalConsumers consumers;
   @Inject private AccessControl access;
   @Inject private TopicDirectory topics;
   @Inject private ProtectedContent protectedContent;
@@ -96,6 +98,7 @@ public class GroupCommands {
       BooleanSupplier present,
       Excluded excluded) {
     GroupEntry group = requireConsumer(caller, address);
+    consumers.noteReceive(address, group.resource());
     if (request.selector() != null) {
       throw new ValidationFailedException(
           "selector", "must be absent for a group. Set its filter.selector instead");

@@ -13,6 +13,7 @@ import io.restante.body.LargeMessages;
 import io.restante.config.Budget;
 import io.restante.config.HeapShare;
 import io.restante.config.Settings;
+import io.restante.consumer.LocalConsumers;
 import io.restante.database.Start;
 import io.restante.database.TransactionRetry;
 import io.restante.error.ErrorCode;
@@ -50,6 +51,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 
 /** The AMQP connections of this node, and their threads. */
@@ -59,6 +61,7 @@ public class AmqpNode {
   private static final Duration REPORT_TIME = Duration.ofSeconds(2);
 
   @Inject private Settings settings;
+  @Inject private LocalConsumers consumers;
   @Inject private Start start;
   @Inject private ThisNode node;
   @Inject private Logins logins;
@@ -92,6 +95,8 @@ public class AmqpNode {
    */
   @PostConstruct
   void create() {
+    consumers.register(
+        LocalConsumers.Kind.LINK, () -> reports().join().stream().flatMap(AmqpNode::receiversOf));
     AmqpConfig config = AmqpConfig.read(settings);
     Memory.OfNode memory = new Memory.OfNode(config.memory());
     Budget transactions = HeapShare.waitingWrites().part(config.transactionMemory());
@@ -176,6 +181,16 @@ public class AmqpNode {
    */
   public CompletionStage<List<ConnectionReport>> list(Caller caller) {
     access.requireAdministrator(caller, "amqp.list");
+    return reports();
+  }
+
+  private static Stream<LocalConsumers.Attached> receiversOf(ConnectionReport connection) {
+    return connection.links().stream()
+        .filter(link -> link.role().equals("RECEIVER"))
+        .map(link -> new LocalConsumers.Attached(link.address(), connection.container(), null));
+  }
+
+  private CompletableFuture<List<ConnectionReport>> reports() {
     List<CompletableFuture<Optional<ConnectionReport>>> reports =
         connections.values().stream()
             .map(

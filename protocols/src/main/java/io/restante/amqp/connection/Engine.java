@@ -42,6 +42,9 @@ final class Engine {
   private final FrameRules rules;
   private final Map<Integer, Session> sessions = new HashMap<>();
 
+  /** After a refused login, Proton would also send the header of AMQP, an open and a close. */
+  private boolean hasSentRefusal;
+
   Engine(AmqpConfig config, String container, FrameRules.Listener listener) {
     rules = new FrameRules(transport, echoes, config.sessions(), listener);
     transport.setFrameHandler(rules);
@@ -94,6 +97,9 @@ final class Engine {
 
   /** Returns the next bytes for the client, or null. */
   ByteBuffer output() {
+    if (hasSentRefusal) {
+      return null;
+    }
     int pending = transport.pending();
     if (pending == 0 && !echoes.isEmpty() && !hasFailed()) {
       echoes.write();
@@ -105,6 +111,11 @@ final class Engine {
     ByteBuffer head = transport.head();
     ByteBuffer bytes = ByteBuffer.allocate(head.remaining()).put(head).flip();
     transport.pop(bytes.remaining());
+    Sasl.SaslOutcome outcome = sasl().getOutcome();
+    hasSentRefusal =
+        outcome != Sasl.SaslOutcome.PN_SASL_NONE
+            && outcome != Sasl.SaslOutcome.PN_SASL_OK
+            && outcome != Sasl.SaslOutcome.PN_SASL_SKIPPED;
     return bytes;
   }
 

@@ -207,7 +207,7 @@ final class Attachments {
     }
     answer.setAddress(wanted.getAddress());
     try {
-      Address resource = Addresses.parse(wanted.getAddress(), Termini.isTopic(wanted));
+      Address resource = peer.resourceAt(wanted.getAddress(), Termini.isTopic(wanted));
       subscriptions.noteUseOf(resource);
       return link.apply(resource);
     } catch (RestanteException refusal) {

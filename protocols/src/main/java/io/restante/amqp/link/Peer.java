@@ -5,6 +5,8 @@ import io.restante.access.Capability;
 import io.restante.amqp.Memory;
 import io.restante.identifier.Address;
 import io.restante.protocol.lease.Holder;
+import io.restante.protocol.resource.Addresses;
+import io.restante.protocol.resource.TemporaryResources;
 import io.restante.ratelimit.RateLimit;
 import org.apache.qpid.proton.amqp.transport.ErrorCondition;
 
@@ -30,6 +32,21 @@ public interface Peer extends Holder {
   @Override
   default long now() {
     return shared().ticker().nanos();
+  }
+
+  /**
+   * Returns the resource of an address. The node has given a temporary topic a name without a kind,
+   * so a client need not know that it is a topic.
+   */
+  default Address resourceAt(String address, boolean isTopic) {
+    Address named = Addresses.parse(address, isTopic);
+    if (!isTopic
+        && TemporaryResources.hasTemporaryName(named)
+        && shared().missing().isMissing(named)) {
+      Address topic = Addresses.parse(address, true);
+      return shared().missing().isMissing(topic) ? named : topic;
+    }
+    return named;
   }
 
   /** Creates a missing queue or topic, if the node allows that and the caller has the grants. */

@@ -222,7 +222,7 @@ final class ProducerLink extends IncomingLink {
   private Address target(AmqpMessage sent) {
     return target != null
         ? target
-        : Addresses.parse(
+        : peer.resourceAt(
             sent.properties().getTo(),
             Stream.ofNullable(sent.annotation(JMS_DESTINATION)).anyMatch(JMS_TOPICS::contains));
   }

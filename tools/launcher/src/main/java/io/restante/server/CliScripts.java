@@ -85,17 +85,9 @@ final class CliScripts {
   /** Returns true if the variables switch an optional script on. */
   static boolean isOn(String script, Map<String, String> variables) {
     String variable = SWITCHES.get(script);
-    String value = variables.getOrDefault(variable, "").strip();
-    if (!OF_JMS.contains(script)) {
-      return !value.isEmpty();
-    }
-    return switch (value) {
-      case "true", "on" -> true;
-      case "false", "off", "" -> false;
-      default ->
-          throw new IllegalArgumentException(
-              variable + " is '" + value + "', but must be true or false");
-    };
+    return OF_JMS.contains(script)
+        ? NodeVariables.isOn(variables, variable)
+        : !variables.getOrDefault(variable, "").isBlank();
   }
 
   /** Returns the commands of the scripts, one after the other. */

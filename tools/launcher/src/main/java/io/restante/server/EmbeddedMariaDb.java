@@ -62,7 +62,7 @@ public final class EmbeddedMariaDb implements AutoCloseable {
     this.redoLog = builder.redoLog;
     this.options = List.copyOf(builder.options);
     this.statements = List.copyOf(builder.statements);
-    this.port = Ports.free();
+    this.port = builder.portFile == null ? Ports.free() : Ports.kept(builder.portFile);
   }
 
   /**
@@ -296,6 +296,7 @@ public final class EmbeddedMariaDb implements AutoCloseable {
   /** A builder for servers. */
   public static final class Builder {
 
+    private Path portFile;
     private final Path directory;
     private final List<String> options = new ArrayList<>();
     private final List<String> statements = new ArrayList<>();
@@ -362,6 +363,12 @@ public final class EmbeddedMariaDb implements AutoCloseable {
     /** Creates the server and starts it. */
     public EmbeddedMariaDb start() {
       return build().start();
+    }
+
+    /** Keeps the port in a file, for the next run. */
+    Builder portIn(Path file) {
+      portFile = file;
+      return this;
     }
   }
 }

@@ -4,6 +4,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -106,12 +107,14 @@ public final class Launcher {
 
   private static void run(Map<String, String> options, List<String> properties) {
     Map<String, String> variables = new HashMap<>(System.getenv());
+    List<String> warnings = new ArrayList<>();
     if (options.containsKey("--environment")) {
-      variables.putAll(EnvironmentFile.read(Path.of(options.get("--environment"))));
+      variables.putAll(EnvironmentFile.read(Path.of(options.get("--environment")), warnings::add));
     }
-    if (NodeSettings.logsJson(variables)) {
+    if (NodeVariables.logsJson(variables)) {
       Output.useJson();
     }
+    warnings.forEach(warning -> Output.say("Warning: " + warning));
     RunNode.run(Distribution.current(), new NodeSettings(variables, properties));
   }
 

@@ -71,27 +71,9 @@ final class NodeSettings {
             .map(port -> listener(value("RESTANTE_METRICS_ADDRESS", address), port, ""));
     logOptions =
         List.of(
-            "-Dzip.log.json=" + logsJson(variables),
-            "-Dzip.log.text=" + !logsJson(variables),
-            "-Dzip.log.level="
-                + choice(variables, "RESTANTE_WILDFLY_LOG_LEVEL", "INFO", "WARN", "ERROR"));
-  }
-
-  static boolean logsJson(Map<String, String> variables) {
-    return choice(variables, "RESTANTE_LOG_FORMAT", "text", "json").equals("json");
-  }
-
-  /** Returns the word that a variable has, in any case. The first word is the default. */
-  private static String choice(Map<String, String> variables, String name, String... words) {
-    String value = variables.getOrDefault(name, "").strip();
-    return Stream.of(words)
-        .filter(word -> value.isEmpty() || word.equalsIgnoreCase(value))
-        .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "%s is '%s', but must be one of: %s"
-                        .formatted(name, value, String.join(", ", words))));
+            "-Dzip.log.json=" + NodeVariables.logsJson(variables),
+            "-Dzip.log.text=" + !NodeVariables.logsJson(variables),
+            "-Dzip.log.level=" + NodeVariables.logLevel(variables));
   }
 
   Map<String, String> variables() {

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The variables of a node as containers give them. {@code restantectl preflight} has this class
@@ -71,5 +72,45 @@ public final class NodeVariables {
       throw new IllegalArgumentException(subject + "this file must have one line of UTF-8");
     }
     return lines.get(0);
+  }
+
+  static boolean logsJson(Map<String, String> variables) {
+    return choice(variables, "RESTANTE_LOG_FORMAT", "text", "json").equals("json");
+  }
+
+  static String logLevel(Map<String, String> variables) {
+    return choice(variables, "RESTANTE_WILDFLY_LOG_LEVEL", "INFO", "WARN", "ERROR");
+  }
+
+  static boolean isOn(Map<String, String> variables, String name) {
+    String value = variables.getOrDefault(name, "").strip();
+    return switch (value) {
+      case "true", "on" -> true;
+      case "false", "off", "" -> false;
+      default ->
+          throw new IllegalArgumentException(
+              name + " is '" + value + "', but must be true or false");
+    };
+  }
+
+  /** Refuses a word that the start of a node would refuse. */
+  public static void requireKnownWords(Map<String, String> variables) {
+    logsJson(variables);
+    logLevel(variables);
+    isOn(variables, "RESTANTE_DEFAULT_JMS");
+    isOn(variables, "RESTANTE_LOCAL_JMS");
+  }
+
+  /** Returns the word that a variable has, in any case. The first word is the default. */
+  private static String choice(Map<String, String> variables, String name, String... words) {
+    String value = variables.getOrDefault(name, "").strip();
+    return Stream.of(words)
+        .filter(word -> value.isEmpty() || word.equalsIgnoreCase(value))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException(
+                    "%s is '%s', but must be one of: %s"
+                        .formatted(name, value, String.join(", ", words))));
   }
 }

@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Set;
@@ -39,6 +40,26 @@ public final class Ports {
   /** Returns a free port. */
   public static int free() {
     return offsetBetween(FIRST, LAST, 0);
+  }
+
+  /**
+   * Returns the port in a file if it is free. Otherwise returns another one, and writes it there.
+   */
+  static int kept(Path file) {
+    try {
+      String earlier = Files.exists(file) ? Files.readString(file).strip() : "";
+      if (earlier.matches("[1-5]?\\d{4}") && take(Integer.parseInt(earlier))) {
+        return Integer.parseInt(earlier);
+      }
+      int port = free();
+      if (!earlier.isEmpty()) {
+        Output.say("The port of " + file + " cannot be used. The new one is " + port);
+      }
+      Files.writeString(file, port + "\n");
+      return port;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** Returns an offset of at least {@value #FIRST} at which all of the ports are free. */

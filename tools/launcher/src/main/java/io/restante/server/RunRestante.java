@@ -113,6 +113,8 @@ public final class RunRestante {
         EmbeddedMariaDb.in(file("mariadb"))
             .distribution(options.distribution())
             .redoLog("96M")
+            // The datasources of applications have this port.
+            .portIn(file("mariadb-port"))
             // Other applications on the server can create their own schemas.
             .statement("GRANT ALL ON `%`.* TO restante@127.0.0.1")
             .build();

@@ -73,6 +73,19 @@ class EnvironmentFileTest {
   }
 
   private Map<String, String> read(String text) throws IOException {
-    return EnvironmentFile.read(Files.writeString(directory.resolve("environment"), text));
+    return EnvironmentFile.read(
+        Files.writeString(directory.resolve("environment"), text), warning -> {});
+  }
+
+  @Test
+  void doubtfulLinesKeepTheirValuesAndGetWarnings() {
+    List<String> warnings = new ArrayList<>();
+    String text = "A='node1' # first\nB=8 # threads\nC='a # b'\nD=a#b\nE=“x”\nD=c\n";
+
+    assertThat(EnvironmentFile.parse("env", text, warnings::add))
+        .containsEntry("A", "node1# first");
+    assertThat(warnings)
+        .map(warning -> warning.substring(0, 5))
+        .containsExactly("env:1", "env:2", "env:5", "env:6");
   }
 }

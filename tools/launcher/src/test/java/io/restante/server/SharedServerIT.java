@@ -116,13 +116,14 @@ class SharedServerIT {
     assertThat(rest("PUT", QUEUE, "{}").statusCode()).isEqualTo(201);
     assertThat(send("m1", 60_000).statusCode()).isEqualTo(201);
     assertThat(send("m2", 3_000_000).body()).contains("PAYLOAD_TOO_LARGE");
+    String lease =
+        rest("POST", QUEUE + "/receive", "{}")
+            .body()
+            .replaceFirst(".*(\"token\":\"[^\"]*\").*", "$1");
     assertThat(
-            rest(
-                    "POST",
-                    QUEUE + "/messages/m1/park",
-                    "{\"expectedStateVersion\":1,\"expectedGeneration\":1}")
-                .statusCode())
-        .isEqualTo(200);
+            rest("POST", QUEUE + "/deliveries/nack", "{\"items\":[{\"final\":true," + lease + "}]}")
+                .body())
+        .contains("DEAD_LETTERED");
     assertThat(rest("GET", "/openapi", "").statusCode()).isEqualTo(200);
   }
 

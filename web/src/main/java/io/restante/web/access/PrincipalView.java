@@ -1,5 +1,6 @@
 package io.restante.web.access;
 
+import io.restante.access.service.GrantWarnings;
 import io.restante.access.service.IssuedToken;
 import io.restante.access.service.Policy;
 import io.restante.access.service.PrincipalKind;
@@ -9,6 +10,7 @@ import io.restante.dispatch.DispatchState;
 import io.restante.node.ThisNode;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /** A principal. */
@@ -38,11 +40,18 @@ public record PrincipalView(
       List<PrincipalView> principals, Long total, Boolean hasMore, String nextCursor) {}
 
   /** The grants of a principal, with the policy epoch that a change must name. */
-  public record Grants(long policyEpoch, List<GrantsRequest.Item> grants) {
+  public record Grants(long policyEpoch, List<GrantsRequest.Item> grants, List<String> warnings) {
     static Grants of(Policy policy) {
+      List<String> warnings =
+          policy.grants().stream()
+              .map(GrantWarnings::of)
+              .flatMap(Optional::stream)
+              .distinct()
+              .toList();
       return new Grants(
           policy.principal().policyEpoch(),
-          policy.grants().stream().map(GrantsRequest.Item::of).toList());
+          policy.grants().stream().map(GrantsRequest.Item::of).toList(),
+          warnings.isEmpty() ? null : warnings);
     }
   }
 

@@ -26,7 +26,8 @@ public record AuditView(List<Item> records, String nextCursor, boolean hasMore) 
       String outcome,
       String requestId,
       String detail,
-      String messageId) {
+      String messageId,
+      List<String> changes) {
     static Item of(RecordedEntry recorded) {
       AuditEntry entry = recorded.entry();
       return new Item(
@@ -38,7 +39,8 @@ public record AuditView(List<Item> records, String nextCursor, boolean hasMore) 
           entry.outcome(),
           entry.requestId(),
           entry.detail(),
-          entry.messageId());
+          entry.messageId(),
+          entry.changes().isEmpty() ? null : entry.changes());
     }
   }
 }

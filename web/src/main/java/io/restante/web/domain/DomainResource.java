@@ -1,11 +1,13 @@
 package io.restante.web.domain;
 
 import io.restante.access.service.Authorization;
+import io.restante.idempotency.StoredAnswer;
 import io.restante.ratelimit.RateLimit;
 import io.restante.resource.Change;
 import io.restante.resource.DomainService;
 import io.restante.resource.DomainState;
 import io.restante.web.call.Call;
+import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Responses;
 import io.restante.web.idempotency.Writes;
 import io.restante.web.request.Limited;
@@ -15,6 +17,7 @@ import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
@@ -23,12 +26,13 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.extensions.Extension;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
-/** Routes that create and list domains. */
+/** Routes that create, list and delete domains. */
 @Path("/v1/domains")
 @ApplicationScoped
 @Limited(RateLimit.ADMINISTRATION)
@@ -61,6 +65,27 @@ public class DomainResource {
         () -> {
           Change<DomainState> change = domains.ensure(call.caller(), call.domain());
           return Responses.json(change.created() ? 201 : 200, DomainView.of(change.state()));
+        });
+  }
+
+  @DELETE
+  @Path("{domain}")
+  @Consumes(MediaType.WILDCARD)
+  @Produces(MediaType.WILDCARD)
+  @Extension(name = OpenApiRefusals.ALSO, value = "CONFLICT")
+  @Operation(
+      operationId = "deleteDomain",
+      summary = "Delete an empty domain",
+      description = "Its grants and its audit records stay.")
+  @APIResponse(responseCode = "204", description = "Deleted")
+  public Response delete(@BeanParam Call call) {
+    return writes.run(
+        call.facts(),
+        new DomainRequest(),
+        Authorization.administrator("domain.delete"),
+        () -> {
+          domains.delete(call.caller(), call.domain());
+          return new StoredAnswer(Response.Status.NO_CONTENT.getStatusCode(), null);
         });
   }
 

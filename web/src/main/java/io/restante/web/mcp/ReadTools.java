@@ -10,6 +10,7 @@ import io.restante.web.domain.DomainResource;
 import io.restante.web.json.UnreadJson;
 import io.restante.web.mailbox.MailboxListResource;
 import io.restante.web.mailbox.MailboxResource;
+import io.restante.web.operator.OverviewResource;
 import io.restante.web.queue.QueueListResource;
 import io.restante.web.queue.QueueResource;
 import io.restante.web.queue.administration.DeadLetterResource;
@@ -94,7 +95,8 @@ final class ReadTools {
         """
         Shows the settings, state and counters of one resource. Use it to see whether a queue is \
         paused or full, why a group is idle, why the forward of a queue fails, or how far a \
-        redrive job is. resource is null if there is none, or if you have no grant on it.
+        redrive job is. consumers shows who receives from a queue, and overview all that fails \
+        in a domain. resource is null if there is none, or if you have no grant on it.
         Example: {"kind": "queue", "domain": "main", "queue": "orders"}
         """,
         Signature.of(
@@ -106,6 +108,8 @@ final class ReadTools {
             kind("schedule", ScheduleResource.class, "get"),
             kind("saga", SagaResource.class, "get"),
             kind("forward", ForwardResource.class, "get"),
+            kind("consumers", QueueResource.class, "consumers"),
+            kind("overview", OverviewResource.class, "get"),
             kind("redrive", RedriveResource.class, "get")),
         call -> call.send().thenApply(result -> result.inField("resource")));
   }

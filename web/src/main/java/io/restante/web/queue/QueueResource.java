@@ -3,6 +3,8 @@ package io.restante.web.queue;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
 import io.restante.access.service.Authorization;
+import io.restante.consumer.Consumers;
+import io.restante.consumer.Consumption;
 import io.restante.idempotency.StoredAnswer;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.QueueState;
@@ -46,6 +48,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 public class QueueResource {
   @Inject private QueueAdministration queues;
   @Inject private FailingSenders senders;
+  @Inject private Consumers consumers;
   @Inject private Writes writes;
 
   @PUT
@@ -85,6 +88,17 @@ public class QueueResource {
   public QueueView get(@BeanParam QueueCall call) {
     return QueueView.of(
         queues.get(call.caller(), call.address()), senders.of(call.caller(), call.address()));
+  }
+
+  @GET
+  @Path("consumers")
+  @Operation(
+      operationId = "listQueueConsumers",
+      summary = "Show who receives from a queue",
+      description = "The facts of other nodes are up to ten seconds old.")
+  public Consumption consumers(@BeanParam QueueCall call) {
+    queues.requireReader(call.caller(), call.address());
+    return consumers.of(call.address());
   }
 
   @DELETE

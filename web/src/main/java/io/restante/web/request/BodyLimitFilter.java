@@ -72,7 +72,10 @@ public class BodyLimitFilter implements ContainerRequestFilter {
       if (kind == BodyLimit.Large.IF_THE_PATH_ALLOWS) {
         largest =
             Math.max(largest, large.limitOfTarget(RequestFacts.of(RequestFacts.currentRequest())));
-        require(bytes, largest, " with the present payloadLimitBytes of its target");
+        require(
+            bytes,
+            largest,
+            " with the present payloadLimitBytes of its target. A higher limit only counts if the target exists, and if you have the grant queue:enqueue or topic:publish for it");
       } else {
         require(bytes, largest, "");
       }

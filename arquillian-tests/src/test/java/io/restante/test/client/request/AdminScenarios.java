@@ -59,6 +59,7 @@ record AdminScenarios(RestanteClient client, TestDomain fixture) {
     assertThat(admin.live().text("status")).isEqualTo("UP");
     assertThat(admin.ready().objects("checks")).isNotEmpty();
     assertThat(admin.domains()).contains(admin.putDomain(fixture.domain()));
+    admin.deleteDomain(TestDomain.newDomain().domain());
     assertThat(admin.audit().pageSize(1).page().items()).hasSize(1);
     admin.finishCommit(StuckCommit.store());
     admin.abortCommit(StuckCommit.store());

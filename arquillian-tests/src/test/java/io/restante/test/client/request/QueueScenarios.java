@@ -96,6 +96,7 @@ record QueueScenarios(RestanteClient client, TestDomain fixture) {
     queues.enqueue(
         Stream.of("m1", "m2", "m3").map(id -> OutgoingMessage.of(queue, id, "1")).toList());
     assertThat(queues.subqueues(queue).number("total")).isZero();
+    assertThat(queues.consumers(queue).objects("consumers")).isEmpty();
     Listing<JsonObject> messages = queues.messages(queue).pageSize(2);
     assertThat(messages.page().items()).hasSize(2);
     assertThat(messages)

@@ -102,6 +102,7 @@ record TopicScenarios(RestanteClient client, TestDomain fixture) {
             40,
             new RetryPolicy(500, 600, 1.5, RetryJitter.NONE));
     GroupState created = groups.put(group, settings, GroupStart.END);
+    assertThat(groups.consumers(group).number("waitingReceives")).isZero();
     assertThat(created.settings()).isEqualTo(settings);
     assertThat(created.checkpoint()).isEqualTo(3);
     assertThat(groups.seek(group, new GroupStart(false, 1L, null, null), 1, false).checkpoint())

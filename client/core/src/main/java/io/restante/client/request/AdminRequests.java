@@ -189,4 +189,9 @@ public final class AdminRequests {
   public Listing<JsonObject> retentionChanges() {
     return Listing.of(transport, path("/admin/retention-changes"), "changes", Function.identity());
   }
+
+  /** Deletes a domain, which must be empty. */
+  public void deleteDomain(String domain) {
+    transport.send(Request.delete("/domains/{}", domain));
+  }
 }

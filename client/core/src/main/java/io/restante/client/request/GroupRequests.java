@@ -195,4 +195,12 @@ public final class GroupRequests {
   public void deletePush(GroupAddress group) {
     transport.send(path(group).below("/push").delete());
   }
+
+  /**
+   * Returns the {@code consumers} on all nodes, their {@code waitingReceives}, and {@code
+   * lastReceiveAt}.
+   */
+  public JsonObject consumers(GroupAddress group) {
+    return transport.send(path(group).below("/consumers").get()).body();
+  }
 }

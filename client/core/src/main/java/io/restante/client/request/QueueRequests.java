@@ -340,4 +340,12 @@ public final class QueueRequests {
             JsonObject.of("ordered", ordered)
                 .with("items", messages.stream().map(ItemJson::item).toList()));
   }
+
+  /**
+   * Returns the {@code consumers} on all nodes, their {@code waitingReceives}, and {@code
+   * lastReceiveAt}.
+   */
+  public JsonObject consumers(QueueAddress queue) {
+    return transport.send(path(queue).below("/consumers").get()).body();
+  }
 }

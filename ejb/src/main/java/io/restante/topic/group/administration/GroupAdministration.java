@@ -100,14 +100,16 @@ public class GroupAdministration {
     TopicCounters topic = lockTopic(address);
     Optional<GroupEntry> present = store.find(address);
     if (present.isPresent()) {
+      GroupSettings before = state(address).settings();
       change(
           present.get(),
           topic,
           earlier -> usable(caller, address, earlier, settings),
           expectedGeneration);
       setRoute(caller, address, present.get().id(), settings);
-      record(caller, "group.change", address);
-      return Change.existing(state(address));
+      GroupState after = state(address);
+      audit.record(entry(caller, "group.change", address).withChanges(before, after.settings()));
+      return Change.existing(after);
     }
     if (expectedGeneration != null) {
       throw new NotFoundException();

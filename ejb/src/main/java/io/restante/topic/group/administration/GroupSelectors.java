@@ -33,8 +33,9 @@ class GroupSelectors {
       throw malformed.in("filter");
     }
     wide.requireSelectors("Selectors");
-    if (Publisher.isNamedIn(filter.selector())) {
-      wide.requireAllOfJms("Subscriptions with noLocal");
+    if (Publisher.isNamedIn(filter.selector())
+        || filter.selector().strip().length() > Selector.FORMER_LONGEST) {
+      wide.requireAllOfJms("Subscriptions with noLocal, and selectors above 1,024 characters");
     }
     requireVisible(caller, topic, filter);
   }

@@ -1,6 +1,7 @@
 package io.restante.web.topic.cloudevents;
 
 import io.restante.error.ValidationFailedException;
+import io.restante.identifier.Identifiers;
 import io.restante.identifier.Times;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -41,7 +42,8 @@ final class Attributes {
     if (!isName(name)) {
       throw new ValidationFailedException(
           "The name of an attribute",
-          "must be 1 to 128 characters of a-z and 0-9, without capitals, and not data");
+          "must be 1 to 128 characters of a-z and 0-9, without capitals, and not data. It is "
+              + Identifiers.quote(name));
     }
     return name;
   }

@@ -3,6 +3,8 @@ package io.restante.web.topic.group;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
 import io.restante.access.service.Authorization;
+import io.restante.consumer.Consumers;
+import io.restante.consumer.Consumption;
 import io.restante.error.ValidationFailedException;
 import io.restante.resource.Change;
 import io.restante.topic.EventStatus;
@@ -48,6 +50,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @HasSettings
 public class GroupResource {
   @Inject private GroupAdministration groups;
+  @Inject private Consumers consumers;
   @Inject private Writes writes;
 
   /**
@@ -100,6 +103,17 @@ public class GroupResource {
   @Operation(operationId = "getGroup", summary = "Show a consumer group, its progress and its lag")
   public GroupView get(@BeanParam GroupCall call) {
     return GroupView.of(groups.get(call.caller(), call.address()));
+  }
+
+  @GET
+  @Path("consumers")
+  @Operation(
+      operationId = "listGroupConsumers",
+      summary = "Show who receives from a group",
+      description = "The facts of other nodes are up to ten seconds old.")
+  public Consumption consumers(@BeanParam GroupCall call) {
+    groups.get(call.caller(), call.address());
+    return consumers.of(call.address());
   }
 
   @DELETE

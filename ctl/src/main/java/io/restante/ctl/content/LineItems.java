@@ -1,0 +1,119 @@
+package io.restante.ctl.content;
+
+import io.restante.client.json.JsonObject;
+import io.restante.content.Payloads;
+import io.restante.ctl.api.Address;
+import io.restante.ctl.api.Kind;
+import io.restante.ctl.terminal.Failure;
+import io.restante.ctl.terminal.Json;
+import io.restante.ctl.terminal.Terminal;
+import io.restante.ctl.terminal.Texts;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * Converts the lines of {@code receive --json} and of saved dead letters to the items of a batch.
+ */
+final class LineItems {
+
+  private static final Map<Kind, List<String>> FIELDS =
+      Map.of(
+          Kind.QUEUE,
+              words("headers orderingKey priority fairnessKey replaceKey notBefore expiresAt"),
+          Kind.TOPIC, words("headers type key schemaVersion occurredAt correlationId causationId"),
+          Kind.MAILBOX, words("protocolVersion ttlSeconds acknowledgeTo"));
+
+  private static final List<String> OF_ALL = words("messageId eventId payload body contentType");
+
+  /** These describe the earlier delivery, and not the message. */
+  private static final List<String> HISTORY =
+      words(
+          "attempt attempts fence generation leaseUntil token position sequence publishedAt acceptedAt enqueuedAt sender kind reason detail");
+
+  private static final List<String> KNOWN =
+      Stream.concat(OF_ALL.stream(), FIELDS.values().stream().flatMap(List::stream))
+          .distinct()
+          .sorted()
+          .toList();
+
+  private final Address target;
+  private final Terminal terminal;
+  private final Set<String> leftOut = new HashSet<>();
+
+  LineItems(Address target, Terminal terminal) {
+    this.target = target;
+    this.terminal = terminal;
+  }
+
+  /**
+   * Returns the item of a line.
+   *
+   * @param id returns the new id for that of the line, which may be null
+   */
+  JsonObject of(String text, UnaryOperator<String> id) {
+    JsonObject line = parse(text);
+    Content.requireComplete(line);
+    JsonObject item =
+        content(line)
+            .with(target.kind().word(), target.name())
+            .with(target.kind() == Kind.TOPIC ? "eventId" : "messageId", id.apply(idOf(line)));
+    for (String name : line.names()) {
+      if (!KNOWN.contains(name) && !HISTORY.contains(name)) {
+        throw Failure.invalid("There is no field " + name + ". " + Texts.suggestion(name, KNOWN));
+      }
+      if (!line.has(name) || OF_ALL.contains(name) || HISTORY.contains(name)) {
+        continue;
+      }
+      if (FIELDS.get(target.kind()).contains(name)) {
+        item = item.withJson(name, line.json(name));
+      } else if (!line.json(name).equals("{}") && leftOut.add(name)) {
+        terminal.note(
+            "A %s does not take the field %s, so it is left out."
+                .formatted(target.kind().word(), name));
+      }
+    }
+    return item;
+  }
+
+  private static JsonObject parse(String text) {
+    try {
+      return JsonObject.parse(text);
+    } catch (RuntimeException malformed) {
+      throw Failure.invalid(
+          "Each line must be one JSON object"
+              + Json.fault(text).map(": "::concat).orElse("")
+              + ".");
+    }
+  }
+
+  private static String idOf(JsonObject line) {
+    String name = line.has("messageId") ? "messageId" : "eventId";
+    return line.has(name) ? Json.read(line.json(name)).toString() : null;
+  }
+
+  private JsonObject content(JsonObject line) {
+    boolean hasPayload = line.names().contains("payload");
+    if (hasPayload == line.has("body")) {
+      throw Failure.invalid("A line needs either the field payload or, for an envelope, body.");
+    }
+    String type = line.text("contentType");
+    if (target.kind() == Kind.MAILBOX) {
+      return JsonObject.of("contentType", type).with("body", Content.bytes(line));
+    }
+    if (hasPayload) {
+      return JsonObject.of("contentType", type).withJson("payload", Content.payload(line));
+    }
+    String ofBody = Objects.requireNonNullElse(type, "application/octet-stream");
+    return JsonObject.of("contentType", ofBody)
+        .withJson("payload", Payloads.ofBytes(Payloads.requireType(ofBody), line.bytes("body")));
+  }
+
+  private static List<String> words(String text) {
+    return List.of(text.split(" ", -1));
+  }
+}

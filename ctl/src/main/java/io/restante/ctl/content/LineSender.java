@@ -1,0 +1,144 @@
+package io.restante.ctl.content;
+
+import io.restante.client.error.RestanteClientException;
+import io.restante.client.http.Request;
+import io.restante.client.json.JsonObject;
+import io.restante.ctl.api.Address;
+import io.restante.ctl.session.Session;
+import io.restante.ctl.terminal.ExitCode;
+import io.restante.ctl.terminal.Failure;
+import io.restante.ctl.terminal.Lines;
+import io.restante.ctl.terminal.Texts;
+import io.restante.identifier.Identifiers;
+import io.restante.identifier.JmsNames;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Sends JSON Lines in their order, and holds only one batch. It stops at the first line that is
+ * wrong or refused. Each line has an id, so the same command can continue after a failure.
+ */
+public final class LineSender {
+
+  /** The largest message as JSON. */
+  private static final int LONGEST_LINE = 32 << 20;
+
+  private static final int BATCH = 100;
+  private static final int BATCH_CHARACTERS = 1 << 20;
+
+  private final Session session;
+  private final Address target;
+  private final String run;
+  private final String prefix;
+
+  /** The items by the numbers of their lines. */
+  private final Map<Long, JsonObject> batch = new LinkedHashMap<>();
+
+  private long characters;
+  private long sent;
+  private long duplicates;
+  private boolean hasMadeIds;
+
+  /**
+   * @param run with its number, this is the id of a line that has none
+   * @param prefix the beginning of each id
+   */
+  public LineSender(Session session, Address target, String run, String prefix) {
+    this.session = session;
+    this.target = target;
+    this.run = run;
+    this.prefix = prefix;
+  }
+
+  public ExitCode send(String file) {
+    try (Lines lines = session.terminal().lines(file, LONGEST_LINE)) {
+      sendAll(lines);
+    } catch (RestanteClientException failure) {
+      throw stopped(session.api().explain(failure));
+    } catch (Failure failure) {
+      throw stopped(failure);
+    }
+    session.result(JsonObject.of("sent", sent).with("duplicates", duplicates), summary());
+    if (duplicates > 0) {
+      session
+          .terminal()
+          .note(
+              "The %s knows the ids of %s, and has stored no second copy. To send them again, add --id-prefix again-"
+                  .formatted(target, Texts.count(duplicates, "line")));
+    }
+    return ExitCode.OK;
+  }
+
+  private void sendAll(Lines lines) {
+    LineItems items = new LineItems(target, session.terminal());
+    for (Optional<String> line = lines.next(); line.isPresent(); line = lines.next()) {
+      if (line.get().isBlank()) {
+        continue;
+      }
+      if (batch.size() == BATCH || characters + line.get().length() > BATCH_CHARACTERS) {
+        flush(lines);
+      }
+      try {
+        batch.put(lines.number(), items.of(line.get(), given -> idOf(given, lines.number())));
+      } catch (RuntimeException wrong) {
+        throw Failure.invalid(lines.place(lines.number()) + wrong.getMessage());
+      }
+      characters += line.get().length();
+    }
+    flush(lines);
+  }
+
+  private String idOf(String given, long line) {
+    hasMadeIds |= given == null;
+    String id = prefix + (given == null ? run + "-" + line : given);
+    return prefix.isEmpty() || id.length() <= Identifiers.MAX_LENGTH ? id : JmsNames.id(id);
+  }
+
+  private void flush(Lines lines) {
+    if (batch.isEmpty()) {
+      return;
+    }
+    String route =
+        switch (target.kind()) {
+          case QUEUE -> "/messages";
+          case TOPIC -> "/events";
+          default -> "/envelopes";
+        };
+    Request request =
+        target
+            .parent()
+            .post(route)
+            .body(JsonObject.of("items", List.copyOf(batch.values())).with("ordered", true));
+    Iterator<Long> numbers = batch.keySet().iterator();
+    for (JsonObject result : session.api().call(request.withoutKey()).objects("items")) {
+      String place = lines.place(numbers.next());
+      JsonObject problem = result.object("problem");
+      if (problem != null) {
+        throw new Failure(
+            ExitCode.REFUSED, place + problem.text("code") + ": " + problem.text("detail"));
+      }
+      duplicates += result.flag("duplicate") ? 1 : 0;
+      sent += result.flag("duplicate") ? 0 : 1;
+    }
+    batch.clear();
+    characters = 0;
+    session.terminal().progress(summary());
+  }
+
+  private Failure stopped(Failure cause) {
+    List<String> lines = new ArrayList<>(cause.lines());
+    lines.add(
+        summary()
+            + " To continue without second copies, repeat the command"
+            + (hasMadeIds ? " with --id " + run : "."));
+    return new Failure(sent > 0 ? ExitCode.PARTLY : cause.exitCode(), lines);
+  }
+
+  private String summary() {
+    return "Sent %s to %s.".formatted(Texts.count(sent, "line"), target);
+  }
+}

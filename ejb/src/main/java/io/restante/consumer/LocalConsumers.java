@@ -1,0 +1,102 @@
+package io.restante.consumer;
+
+import com.github.benmanes.caffeine.cache.Caffeine;
+import io.restante.identifier.Address;
+import io.restante.identifier.UnicodeText;
+import io.restante.node.ThisNode;
+import io.restante.notification.Arrivals;
+import io.restante.resource.ResourceId;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * The consumers on this node, by the address of their source: {@code /domains/main/queues/orders}.
+ */
+@ApplicationScoped
+public class LocalConsumers {
+
+  /** The address of a bean that has no source. */
+  static final String NO_SOURCE = "";
+
+  private static final int LONGEST_TEXT = 500;
+
+  @Inject private Arrivals arrivals;
+  @Inject private ThisNode node;
+  @Inject private Clock clock;
+
+  private final Map<Address, LastReceive> receives =
+      Caffeine.newBuilder().maximumSize(100_000).<Address, LastReceive>build().asMap();
+  private final Map<Kind, Supplier<Stream<Attached>>> reporters = new ConcurrentHashMap<>();
+
+  /** The consumers that stay between their receives. */
+  public enum Kind {
+    LINK,
+    BEAN
+  }
+
+  /** A consumer as its protocol reports it. The source and the error may be null. */
+  public record Attached(String source, String name, String error) {}
+
+  private record LastReceive(ResourceId source, Instant time) {}
+
+  public void register(Kind kind, Supplier<Stream<Attached>> reporter) {
+    reporters.put(kind, reporter);
+  }
+
+  /** Notes a receive, exact to a second. So most receives only read the map. */
+  public void noteReceive(Address address, ResourceId source) {
+    LastReceive now = new LastReceive(source, clock.instant().truncatedTo(ChronoUnit.SECONDS));
+    if (!now.equals(receives.get(address))) {
+      receives.put(address, now);
+    }
+  }
+
+  static String addressOf(Address source) {
+    return "/domains/" + source.domain() + "/" + source.resource();
+  }
+
+  /** Waits up to two seconds for the AMQP connections. */
+  Map<String, Consumption> all() {
+    Map<String, Consumption> all = attached(Kind.values());
+    receives.forEach(
+        (address, last) ->
+            all.merge(
+                addressOf(address),
+                new Consumption(last.time(), arrivals.waiters(last.source()), List.of()),
+                Consumption::plus));
+    return all;
+  }
+
+  Map<String, Consumption> attached(Kind... kinds) {
+    Map<String, Consumption> all = new HashMap<>();
+    for (Kind kind : kinds) {
+      for (Attached each : reporters.getOrDefault(kind, Stream::empty).get().toList()) {
+        SourceConsumer consumer =
+            new SourceConsumer(
+                node.name(),
+                kind.name(),
+                cut(Objects.toString(each.name(), "")),
+                cut(each.error()));
+        all.merge(
+            Objects.toString(each.source(), NO_SOURCE),
+            new Consumption(null, 0, List.of(consumer)),
+            Consumption::plus);
+      }
+    }
+    return all;
+  }
+
+  private static String cut(String text) {
+    return text == null ? null : UnicodeText.cut(text, LONGEST_TEXT);
+  }
+}
