@@ -11,8 +11,6 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.function.Function;
-import java.util.function.Supplier;
 
 /**
  * Reads that wait until there is something to read. While a read waits, it holds no thread and no
@@ -39,15 +37,20 @@ public class LongPolls {
    */
   public record Attempt<T>(T result, boolean found, long sequence) {}
 
-  /** Returns the first result that was found, or the last one when the time is over. */
-  public <T> CompletionStage<T> run(Poll<T> poll, Duration wait) {
-    return run(poll, System.nanoTime() + wait.toNanos());
+  /** Begins the time of a receive, which runs its own rounds. */
+  public LongPoll begin(Duration wait, WaitingClient client) {
+    return new LongPoll(wait, client, executor);
   }
 
-  private <T> CompletionStage<T> run(Poll<T> poll, long deadline) {
+  /** Returns the first result that was found, or the last one when the time is over. */
+  public <T> CompletionStage<T> run(Poll<T> poll, Duration wait) {
+    return run(poll, begin(wait, () -> true));
+  }
+
+  private <T> CompletionStage<T> run(Poll<T> poll, LongPoll time) {
     ResourceId resource = poll.resource();
     Arrivals.Waiter waiter = arrivals.listen(resource);
-    Duration left = Duration.ofNanos(deadline - System.nanoTime());
+    Duration left = time.left();
     Attempt<T> attempt;
     try {
       attempt = poll.read(resource);
@@ -55,29 +58,19 @@ public class LongPolls {
       waiter.leave();
       throw failure;
     }
-    if (attempt.found() || left.isNegative() || left.isZero()) {
+    if (attempt.found() || left.isZero()) {
       waiter.leave();
       return CompletableFuture.completedStage(attempt.result());
     }
-    return waiter
-        .await(attempt.sequence(), left)
-        .thenComposeAsync(nothing -> run(poll, deadline), executor)
-        .exceptionallyCompose(emptyIfStopping(attempt::result));
-  }
-
-  /** Ends a wait like one whose time is over, if the server is suspended or stops. */
-  public static <T> Function<Throwable, CompletionStage<T>> emptyIfStopping(Supplier<T> empty) {
-    return failure ->
-        isStopping(failure)
-            ? CompletableFuture.completedStage(empty.get())
-            : CompletableFuture.failedStage(failure);
+    return time.repeatAfter(
+        waiter.await(attempt.sequence(), left), nothing -> run(poll, time), attempt::result);
   }
 
   /**
    * Returns UNAVAILABLE if the server stops before a request has found out whether there is
    * something to read, so that the caller can ask another node.
    */
-  public static <T> CompletionStage<T> unavailableIfStopping(Throwable failure) {
+  static <T> CompletionStage<T> unavailableIfStopping(Throwable failure) {
     return CompletableFuture.failedStage(
         isStopping(failure)
             ? new RestanteException(
@@ -87,7 +80,7 @@ public class LongPolls {
             : failure);
   }
 
-  private static boolean isStopping(Throwable failure) {
+  static boolean isStopping(Throwable failure) {
     return failure instanceof RejectedExecutionException
         || failure.getCause() instanceof RejectedExecutionException;
   }

@@ -2,6 +2,7 @@ package io.restante.transfer;
 
 import io.restante.backoff.Settling;
 import io.restante.notification.Arrivals;
+import io.restante.notification.LongPoll;
 import io.restante.queue.service.ReceiveCommand.Received;
 import io.restante.resource.ResourceKind;
 import io.restante.transfer.BatchScheduler.Slot;
@@ -73,7 +74,9 @@ final class Forwarder {
     } else if (loops.getAndUpdate(running -> Math.max(1, running - 1)) == 1) {
       idle = waiter;
       waiter
-          .await(received.arrivals(), received.pause(clock.instant(), LONGEST_WAIT))
+          .await(
+              received.arrivals(),
+              LongPoll.pause(clock.instant(), received.nextDue(), LONGEST_WAIT))
           .thenRun(this::submit);
       return;
     }

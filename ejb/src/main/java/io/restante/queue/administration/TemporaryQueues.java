@@ -12,8 +12,9 @@ import io.restante.queue.store.QueueStore;
 import io.restante.resource.Temporary;
 import jakarta.ejb.Stateless;
 import jakarta.inject.Inject;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.PersistenceContext;
 import java.time.Clock;
-import java.util.Optional;
 import java.util.UUID;
 
 /**
@@ -28,6 +29,7 @@ public class TemporaryQueues {
   private static final long MESSAGES = 1_000;
   private static final long BYTES = 16L << 20;
 
+  @PersistenceContext private EntityManager entities;
   @Inject private QueueAdministration administration;
   @Inject private QueueStore store;
   @Inject private QueueDirectory directory;
@@ -46,11 +48,12 @@ public class TemporaryQueues {
   }
 
   public void extend(QueueEntry queue) {
-    store.keepUntil(queue.id(), clock.instant().plus(Temporary.LIFE));
+    Temporary.QUEUE.extend(entities, queue.id(), clock.instant());
   }
 
   public boolean isTemporary(QueueEntry queue) {
-    return queue.address().queue().startsWith(Temporary.PREFIX) && store.isTemporary(queue.id());
+    return queue.address().queue().startsWith(Temporary.PREFIX)
+        && Temporary.QUEUE.includes(entities, queue.id());
   }
 
   /**
@@ -74,9 +77,8 @@ public class TemporaryQueues {
 
   /** Deletes one queue whose time is over. Returns false if there is none. */
   public boolean deleteAbandoned() {
-    Optional<QueueEntry> queue = store.temporaryBefore(clock.instant());
-    queue.ifPresent(found -> delete(found, null));
-    return queue.isPresent();
+    return Temporary.QUEUE.deleteAbandoned(
+        entities, clock.instant(), ids -> store.entries(ids).forEach(queue -> delete(queue, null)));
   }
 
   private static QueuePolicy policy(QueuePolicy usual) {

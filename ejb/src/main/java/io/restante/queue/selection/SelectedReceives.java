@@ -4,9 +4,9 @@ import io.restante.access.Caller;
 import io.restante.body.WideInput;
 import io.restante.command.CommandTransaction;
 import io.restante.command.Lull;
-import io.restante.config.Own;
 import io.restante.database.TransactionRetry;
 import io.restante.notification.Arrivals;
+import io.restante.notification.LongPoll;
 import io.restante.notification.LongPolls;
 import io.restante.notification.WaitingClient;
 import io.restante.queue.Delivery;
@@ -21,7 +21,6 @@ import io.restante.queue.service.QueueService;
 import io.restante.queue.service.ReceiveCommand;
 import io.restante.selector.Selector;
 import io.restante.time.Deadline;
-import jakarta.enterprise.concurrent.ManagedExecutorService;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -45,7 +44,7 @@ public class SelectedReceives {
   @Inject private WideInput wide;
   @Inject private Arrivals arrivals;
   @Inject private Clock clock;
-  @Inject @Own private ManagedExecutorService executor;
+  @Inject private LongPolls polls;
 
   /** One consumer's request, and what the consumer knows. */
   public record Asked(
@@ -146,7 +145,7 @@ public class SelectedReceives {
     private final Asked asked;
     private final Selection selection;
     private final WaitingClient client;
-    private final long end;
+    private final LongPoll time;
     private final Deadline endOfSearch = Deadline.in(Selector.LONGEST_SEARCH);
 
     /** The first command also answers a repeated request, and refuses a paused queue. */
@@ -160,20 +159,18 @@ public class SelectedReceives {
       this.selection = asked.selection();
       this.client = client;
       this.isNew = selection.place() == 0;
-      this.end = System.nanoTime() + wait.toNanos();
+      this.time = polls.begin(wait, client);
     }
 
     CompletionStage<ReceivedPage> round() {
-      client.authenticate();
-      if (!client.isThere()) {
+      if (time.isAbandoned()) {
         return CompletableFuture.completedStage(ReceivedPage.EMPTY);
       }
-      ReceiveCommand command = command(asked, !left().isZero());
+      ReceiveCommand command = command(asked, time.waits());
       if (isNew) {
         isNew = false;
         if (longSearches.isFruitless(keyOf(command, selection))) {
-          return next(longSearches.idleTurn())
-              .exceptionallyCompose(LongPolls::unavailableIfStopping);
+          return next(longSearches.idleTurn());
         }
       }
       Arrivals.Waiter waiter = arrivals.listen(command.queue().resource());
@@ -187,7 +184,7 @@ public class SelectedReceives {
       QueueCounterRow before = step(command, selection, true);
       if (hasRunCommand && !selection.hasMatches()) {
         // Only a new message can match, and each one that becomes ready is an arrival.
-        return proceed(waiter, before, left(), ReceivedPage.EMPTY);
+        return proceed(waiter, before, time.left(), ReceivedPage.EMPTY);
       }
       // The first command may take in messages that applications had committed before this receive.
       boolean searchesAgain = !hasRunCommand && before.hasGate();
@@ -203,13 +200,13 @@ public class SelectedReceives {
                 ReceiveCommand.Received received = attempt.received();
                 selection.received(received.gone(), isBlocked(received));
                 longSearches.remember(keyOf(command, selection), selection, false);
-                if (attempt.hasMessages() || (received.isTooLarge() && left().isZero())) {
+                if (attempt.hasMessages() || (received.isTooLarge() && !time.waits())) {
                   return CompletableFuture.completedStage(queues.page(attempt));
                 }
                 if (received.postponed() || searchesAgain) {
                   return again(waiter);
                 }
-                Duration pause = received.pause(clock.instant(), left());
+                Duration pause = LongPoll.pause(clock.instant(), received.nextDue(), time.left());
                 return received.isTooLarge()
                     ? afterArrival(waiter, before, pause)
                     : proceed(waiter, before, pause, queues.page(attempt));
@@ -221,9 +218,9 @@ public class SelectedReceives {
         Arrivals.Waiter waiter, QueueCounterRow before, Duration pause, ReceivedPage empty) {
       if (!selection.isComplete() && !isOver()) {
         waiter.leave();
-        return next(searchInTurns()).exceptionallyCompose(LongPolls::unavailableIfStopping);
+        return next(searchInTurns());
       }
-      return left().isZero()
+      return !time.waits()
           ? CompletableFuture.completedStage(empty)
           : afterArrival(waiter, before, pause);
     }
@@ -249,28 +246,23 @@ public class SelectedReceives {
     }
 
     private boolean isOver() {
-      return endOfSearch.isOver() && left().isZero();
+      return endOfSearch.isOver() && !time.waits();
     }
 
     private CompletionStage<ReceivedPage> again(Arrivals.Waiter waiter) {
       waiter.leave();
-      return next(CompletableFuture.completedStage(null))
-          .exceptionallyCompose(LongPolls::unavailableIfStopping);
+      return next(CompletableFuture.completedStage(null));
     }
 
     private CompletionStage<ReceivedPage> afterArrival(
         Arrivals.Waiter waiter, QueueCounterRow before, Duration pause) {
       client.waits(waiter::complete);
-      return next(waiter.await(before.arrivals(), pause))
-          .exceptionallyCompose(LongPolls.emptyIfStopping(() -> ReceivedPage.EMPTY));
+      return time.repeatAfter(
+          waiter.await(before.arrivals(), pause), nothing -> round(), () -> ReceivedPage.EMPTY);
     }
 
     private CompletionStage<ReceivedPage> next(CompletionStage<Void> signal) {
-      return signal.thenComposeAsync(nothing -> round(), client.executor(executor));
-    }
-
-    private Duration left() {
-      return Duration.ofNanos(Math.max(0, end - System.nanoTime()));
+      return time.continueAfter(signal, nothing -> round());
     }
   }
 }

@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** The receives of a transaction from one queue. They share the messages that were read. */
 final class QueueReceives {
@@ -98,27 +99,19 @@ final class QueueReceives {
    *
    * @throws MissingKeyException if this node lacks the key of the first message
    */
-  Page receive(PageLimit limit, String holder, boolean forwards) {
-    ReceiveRequest request = limit.request();
-    queue.requireRunning();
-    QueuePolicy policy = queue.policy();
-    Duration length = policy.requireLease(request.leaseWithin(policy.maxLeaseSeconds()));
+  Page receive(Filling page) {
     if (bodies.room() == 0) {
       return Page.POSTPONED;
     }
     if (!queue.isReceiving()) {
       beginFirstReceive();
     }
-    List<Leased> leased = new ArrayList<>();
-    long bytes = 0;
-    while (leased.size() < request.maxMessages()
-        && bytes <= request.maxBytes()
-        && plain.maySetAside()) {
-      Amount wanted = new Amount(request.maxMessages() - leased.size(), request.maxBytes() - bytes);
-      long byRate = queue.rate().free(queue.now());
+    while (page.isOpen() && page.bytes <= page.limit.request().maxBytes() && plain.maySetAside()) {
+      Amount wanted = page.wanted();
       Amount room =
           new Amount(
-              Math.min(byRate, counters.freeInFlight(policy)), counters.freeBytesInFlight(policy));
+              Math.min(queue.rate().free(queue.now()), counters.freeInFlight(queue.policy())),
+              counters.freeBytesInFlight(queue.policy()));
       QueueMessage message = ready.first(wanted, room).orElse(null);
       if (message == null) {
         break;
@@ -128,36 +121,91 @@ final class QueueReceives {
         queue.applyDueTransition(message);
         continue;
       }
-      if (leased.isEmpty() && !limit.fits(0, message.bytes())) {
-        return Page.needing(message.bytes(), limit);
-      }
-      if (byRate == 0
-          || !limit.fits(bytes, message.bytes())
-          || !counters.hasRoomInFlight(message.bytes(), policy)) {
-        break;
-      }
-      if (!bodies.hasRoomFor(message.bytes())) {
-        return leased.isEmpty() ? Page.POSTPONED : Page.of(leased);
-      }
-      Optional<MessageBody> body;
-      try {
-        body = ready.body(wanted, room).flatMap(found -> decrypt(message, found));
-      } catch (MissingKeyException missing) {
-        if (leased.isEmpty()) {
-          throw missing;
-        }
-        break;
-      }
+      Optional<MessageBody> body = page.admit(message, () -> ready.body(wanted, room));
       if (body.isPresent()) {
         ready.give();
-        leased.add(new Leased(queue.lease(message, holder, length, forwards), body.get()));
-        bytes += message.bytes();
-      } else {
+        page.lease(message, body.get());
+      } else if (page.isOpen()) {
         ready.setAside();
         queue.parkDamaged(message);
       }
     }
-    return new Page(leased, false, leased.isEmpty() && !plain.maySetAside(), null, List.of());
+    return page.result(!plain.maySetAside());
+  }
+
+  /** Begins a page. Refuses it if the queue is paused, or if the lease is too long. */
+  Filling fill(PageLimit limit, String holder, boolean forwards) {
+    return new Filling(limit, holder, forwards);
+  }
+
+  /** The page of one receive while it is filled, with or without a selector. */
+  final class Filling {
+    private final PageLimit limit;
+    private final String holder;
+    private final boolean forwards;
+    private final Duration length;
+    private final List<Leased> leased = new ArrayList<>();
+    private long bytes;
+
+    /** The result if a message has not fitted, or null. */
+    private Page ended;
+
+    Filling(PageLimit limit, String holder, boolean forwards) {
+      queue.requireRunning();
+      QueuePolicy policy = queue.policy();
+      this.length = policy.requireLease(limit.request().leaseWithin(policy.maxLeaseSeconds()));
+      this.limit = limit;
+      this.holder = holder;
+      this.forwards = forwards;
+    }
+
+    boolean isOpen() {
+      return ended == null && leased.size() < limit.request().maxMessages();
+    }
+
+    Amount wanted() {
+      return new Amount(
+          limit.request().maxMessages() - leased.size(), limit.request().maxBytes() - bytes);
+    }
+
+    /**
+     * Returns the body of a message that may be leased. If it returns nothing and the page is still
+     * open, the body is damaged.
+     *
+     * @throws MissingKeyException if this node lacks the key of the first message
+     */
+    Optional<MessageBody> admit(QueueMessage message, Supplier<Optional<EncryptedBody>> body) {
+      if (leased.isEmpty() && !limit.fits(0, message.bytes())) {
+        ended = Page.needing(message.bytes(), limit);
+      } else if (!limit.fits(bytes, message.bytes())
+          || queue.rate().free(queue.now()) == 0
+          || !counters.hasRoomInFlight(message.bytes(), queue.policy())) {
+        ended = Page.of(leased);
+      } else if (!bodies.hasRoomFor(message.bytes())) {
+        ended = leased.isEmpty() ? Page.POSTPONED : Page.of(leased);
+      } else {
+        try {
+          return body.get().flatMap(found -> decrypt(message, found));
+        } catch (MissingKeyException missing) {
+          if (leased.isEmpty()) {
+            throw missing;
+          }
+          ended = Page.of(leased);
+        }
+      }
+      return Optional.empty();
+    }
+
+    void lease(QueueMessage message, MessageBody body) {
+      leased.add(new Leased(queue.lease(message, holder, length, forwards), body));
+      bytes += message.bytes();
+    }
+
+    Page result(boolean hasSetAsideTooMany) {
+      return ended != null
+          ? ended
+          : new Page(leased, false, leased.isEmpty() && hasSetAsideTooMany, null, List.of());
+    }
   }
 
   private void beginFirstReceive() {

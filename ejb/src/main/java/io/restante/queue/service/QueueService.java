@@ -4,11 +4,11 @@ import io.restante.access.Caller;
 import io.restante.command.CommandBus;
 import io.restante.command.ItemOrder;
 import io.restante.command.Lull;
-import io.restante.config.Own;
 import io.restante.idempotency.Answer;
 import io.restante.idempotency.Replay;
 import io.restante.notification.Arrivals;
 import io.restante.notification.LargeReceives;
+import io.restante.notification.LongPoll;
 import io.restante.notification.LongPolls;
 import io.restante.notification.WaitingClient;
 import io.restante.pipeline.Decision;
@@ -22,7 +22,6 @@ import io.restante.queue.ReceiveRequest;
 import io.restante.queue.Settlement;
 import io.restante.queue.message.MessageBusyException;
 import io.restante.queue.message.ReceivedPage;
-import jakarta.enterprise.concurrent.ManagedExecutorService;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -55,7 +54,7 @@ public class QueueService {
   @Inject private LargeReceives large;
   @Inject private Clock clock;
 
-  @Inject @Own private ManagedExecutorService executor;
+  @Inject private LongPolls polls;
 
   /**
    * Sends messages. Each has its own result.
@@ -90,7 +89,7 @@ public class QueueService {
       Duration wait,
       WaitingClient client,
       Lull lull) {
-    return poll(new Poll(caller, queue, request, System.nanoTime() + wait.toNanos(), client, lull));
+    return poll(new Poll(caller, queue, request, polls.begin(wait, client), lull));
   }
 
   /** Returns the policy of a queue. The caller checks the grant. */
@@ -142,16 +141,7 @@ public class QueueService {
 
   /** A receive, which is repeated until it gets messages or its time is over. */
   private record Poll(
-      Caller caller,
-      QueueAddress queue,
-      ReceiveRequest request,
-      long deadline,
-      WaitingClient client,
-      Lull lull) {
-    Duration left() {
-      return Duration.ofNanos(Math.max(0, deadline - System.nanoTime()));
-    }
-  }
+      Caller caller, QueueAddress queue, ReceiveRequest request, LongPoll time, Lull lull) {}
 
   /** A receive, and what it has got. */
   public record Attempt(ReceiveCommand command, ReceiveCommand.Received received)
@@ -198,16 +188,15 @@ public class QueueService {
   }
 
   private CompletionStage<ReceivedPage> poll(Poll poll) {
-    boolean waits = !poll.left().isZero();
-    poll.client().authenticate();
-    if (!poll.client().isThere()) {
+    boolean waits = poll.time().waits();
+    if (poll.time().isAbandoned()) {
       return CompletableFuture.completedStage(ReceivedPage.EMPTY);
     }
     Supplier<ReceiveCommand> checked =
         () -> commands.receive(poll.caller(), poll.queue(), poll.request(), waits);
     ReceiveCommand command = checked.get();
     if (!waits) {
-      return attempt(command, checked, poll.client(), Lull.NONE)
+      return attempt(command, checked, poll.time().client(), Lull.NONE)
           .thenCompose(
               attempt ->
                   attempt.received().postponed()
@@ -215,7 +204,7 @@ public class QueueService {
                       : CompletableFuture.completedStage(page(attempt)));
     }
     Arrivals.Waiter waiter = arrivals.listen(command.queue().resource());
-    return attempt(command, checked, poll.client(), poll.lull())
+    return attempt(command, checked, poll.time().client(), poll.lull())
         .whenComplete(
             (attempt, failure) -> {
               if (attempt == null || attempt.hasMessages()) {
@@ -240,18 +229,18 @@ public class QueueService {
    * for bodies.
    */
   private CompletionStage<ReceivedPage> repeatNow(Poll poll) {
-    return CompletableFuture.completedStage(poll)
-        .thenComposeAsync(this::poll, poll.client().executor(executor))
-        .exceptionallyCompose(LongPolls::unavailableIfStopping);
+    return poll.time().continueAfter(CompletableFuture.completedStage(poll), this::poll);
   }
 
   private CompletionStage<ReceivedPage> repeatAfterArrival(
       Poll poll, Arrivals.Waiter waiter, ReceiveCommand.Received received) {
-    poll.client().waits(waiter::complete);
-    return waiter
-        .await(received.arrivals(), received.pause(clock.instant(), poll.left()))
-        .thenComposeAsync(nothing -> poll(poll), poll.client().executor(executor))
-        .exceptionallyCompose(LongPolls.emptyIfStopping(() -> ReceivedPage.EMPTY));
+    poll.time().client().waits(waiter::complete);
+    Duration pause = LongPoll.pause(clock.instant(), received.nextDue(), poll.time().left());
+    return poll.time()
+        .repeatAfter(
+            waiter.await(received.arrivals(), pause),
+            nothing -> poll(poll),
+            () -> ReceivedPage.EMPTY);
   }
 
   private static String resource(List<Decision<OutgoingMessage>> messages) {

@@ -14,7 +14,6 @@ import io.restante.queue.message.PageLimit;
 import io.restante.queue.store.MessageBodies;
 import io.restante.queue.store.QueueEntry;
 import io.restante.resource.ResourceId;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -145,15 +144,6 @@ public record ReceiveCommand(
     public List<Long> gone() {
       return page.gone();
     }
-
-    /**
-     * Returns how long to wait for new messages: until the next transition is due, or for the
-     * longest time.
-     */
-    public Duration pause(Instant now, Duration longest) {
-      Duration untilDue = nextDue == null ? longest : Duration.between(now, nextDue).plusMillis(1);
-      return untilDue.compareTo(longest) < 0 ? untilDue : longest;
-    }
   }
 
   @Override
@@ -236,11 +226,11 @@ public record ReceiveCommand(
   }
 
   private QueueReceives.Page lease(LockedQueues queues, LockedQueue locked) {
+    QueueReceives receives = queues.receives(locked);
+    QueueReceives.Filling page = receives.fill(limit(), holder, forwards);
     return candidates == null
-        ? queues.receives(locked).receive(limit(), holder, forwards)
-        : queues
-            .selectedLeases(locked)
-            .receive(new SelectedLeases.Wanted(candidates, limit(), holder));
+        ? receives.receive(page)
+        : queues.selectedLeases(locked).receive(candidates, page);
   }
 
   private static Instant next(LockedQueue locked, QueueReceives.Page page) {

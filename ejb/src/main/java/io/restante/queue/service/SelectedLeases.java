@@ -1,21 +1,17 @@
 package io.restante.queue.service;
 
+import io.restante.body.EncryptedBody;
 import io.restante.body.MessageBody;
 import io.restante.keys.MissingKeyException;
 import io.restante.queue.MessageState;
-import io.restante.queue.QueuePolicy;
-import io.restante.queue.ReceiveRequest;
 import io.restante.queue.message.Candidates;
-import io.restante.queue.message.Leased;
 import io.restante.queue.message.MessageKey;
-import io.restante.queue.message.PageLimit;
 import io.restante.queue.message.QueueMessage;
 import io.restante.queue.store.MessageBodies;
 import io.restante.queue.store.MessageChanges;
 import io.restante.queue.store.MessageIndex;
 import io.restante.queue.store.ReadyMessages;
 import io.restante.resource.Amount;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -33,15 +29,7 @@ final class SelectedLeases {
   private final QueueStores stores;
   private final MessageChanges changes;
   private final MessageBodies bodies;
-  private final List<Leased> leased = new ArrayList<>();
   private final List<Long> gone = new ArrayList<>();
-  private long bytes;
-
-  /** The result if the receive has ended before its last candidate, or null. */
-  private QueueReceives.Page ended;
-
-  /** The arguments of a receive. */
-  record Wanted(Candidates candidates, PageLimit limit, String holder) {}
 
   SelectedLeases(
       LockedQueue queue, QueueStores stores, MessageChanges changes, MessageBodies bodies) {
@@ -56,27 +44,23 @@ final class SelectedLeases {
    *
    * @throws MissingKeyException if this node lacks the key of the first one
    */
-  QueueReceives.Page receive(Wanted wanted) {
-    ReceiveRequest request = wanted.limit().request();
-    queue.requireRunning();
-    QueuePolicy policy = queue.policy();
-    Duration length = policy.requireLease(request.leaseWithin(policy.maxLeaseSeconds()));
+  QueueReceives.Page receive(Candidates candidates, QueueReceives.Filling page) {
     queue.bringUpToDate();
     changes.writeDeliverable();
-    List<Long> sequences = wanted.candidates().sequences();
+    List<Long> sequences = candidates.sequences();
     int from = 0;
-    for (int rows = request.maxMessages() + SPARE_ROWS;
-        ended == null && from < sequences.size();
+    for (int rows = (int) page.wanted().messages() + SPARE_ROWS;
+        page.isOpen() && from < sequences.size();
         rows *= 4) {
       int to = Math.min(sequences.size(), from + rows);
       List<QueueMessage> ready = ready(sequences.subList(from, to));
-      for (int i = 0; ended == null && i < ready.size(); i++) {
-        offer(ready.subList(i, ready.size()), wanted, length);
+      for (int i = 0; page.isOpen() && i < ready.size(); i++) {
+        offer(ready.subList(i, ready.size()), candidates, page);
       }
       from = to;
     }
     queue.passUnreadIfNoneWaits();
-    return (ended == null ? QueueReceives.Page.of(leased) : ended).withGone(gone);
+    return page.result(false).withGone(gone);
   }
 
   /** Returns the candidates that are ready, and the first of their ordering key. */
@@ -105,63 +89,29 @@ final class SelectedLeases {
   }
 
   /** Leases the first of some messages, passes it, or ends the receive. */
-  private void offer(List<QueueMessage> next, Wanted wanted, Duration length) {
+  private void offer(List<QueueMessage> next, Candidates candidates, QueueReceives.Filling page) {
     QueueMessage message = next.get(0);
-    PageLimit limit = wanted.limit();
     if (!queue.hasRoomForKeyOf(message)) {
       return;
     }
-    if (leased.isEmpty() && !limit.fits(0, message.bytes())) {
-      ended = QueueReceives.Page.needing(message.bytes(), limit);
-    } else if (!limit.fits(bytes, message.bytes())
-        || queue.rate().free(queue.now()) == 0
-        || !queue.counters().hasRoomInFlight(message.bytes(), queue.policy())) {
-      ended = QueueReceives.Page.of(leased);
-    } else if (!bodies.hasRoomFor(message.bytes())) {
-      ended = leased.isEmpty() ? QueueReceives.Page.POSTPONED : QueueReceives.Page.of(leased);
-    } else {
-      if (!bodies.isKnown(message)) {
-        ReceiveRequest request = limit.request();
-        bodies.read(
-            ReadyMessages.firstOf(
-                new Amount(
-                    request.maxMessages() - leased.size(),
-                    Math.min(request.maxBytes() - bytes, bodies.room())),
-                next));
-      }
-      leaseOrPark(message, wanted, length);
+    Optional<MessageBody> body = page.admit(message, () -> firstBody(next, page.wanted()));
+    if (body.isPresent() && candidates.matches().test(message, body.get())) {
+      bodies.give(message);
+      page.lease(message, body.get());
+    } else if (body.isPresent()) {
+      gone.add(message.sequence());
+    } else if (page.isOpen()) {
+      queue.parkDamaged(message);
     }
   }
 
-  private void leaseOrPark(QueueMessage message, Wanted wanted, Duration length) {
-    Optional<MessageBody> body;
-    try {
-      body =
-          bodies
-              .body(message)
-              .flatMap(
-                  found ->
-                      stores
-                          .encryption()
-                          .decrypt(message.key().queueId(), message.messageId(), found));
-    } catch (MissingKeyException missing) {
-      if (leased.isEmpty()) {
-        throw missing;
-      }
-      ended = QueueReceives.Page.of(leased);
-      return;
+  /** Reads the bodies of the next messages with the same statement. */
+  private Optional<EncryptedBody> firstBody(List<QueueMessage> next, Amount wanted) {
+    if (!bodies.isKnown(next.get(0))) {
+      bodies.read(
+          ReadyMessages.firstOf(
+              new Amount(wanted.messages(), Math.min(wanted.bytes(), bodies.room())), next));
     }
-    if (body.isEmpty()) {
-      queue.parkDamaged(message);
-    } else if (!wanted.candidates().matches().test(message, body.get())) {
-      gone.add(message.sequence());
-    } else {
-      bodies.give(message);
-      leased.add(new Leased(queue.lease(message, wanted.holder(), length, false), body.get()));
-      bytes += message.bytes();
-      if (leased.size() == wanted.limit().request().maxMessages()) {
-        ended = QueueReceives.Page.of(leased);
-      }
-    }
+    return bodies.body(next.get(0));
   }
 }

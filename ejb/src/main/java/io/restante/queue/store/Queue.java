@@ -166,13 +166,6 @@ public class Queue {
 
   private String protection;
 
-  /**
-   * Only queries read it. {@link QueueStore#keepUntil} writes it, without the lock of the counters.
-   */
-  @Column(name = "temporary_until", insertable = false, updatable = false)
-  @SuppressWarnings("UnusedVariable")
-  private Instant temporaryUntil;
-
   protected Queue() {}
 
   public Queue(long domainId, String name, QueuePolicy policy, Instant createdAt) {

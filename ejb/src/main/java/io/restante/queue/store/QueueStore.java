@@ -262,27 +262,6 @@ public class QueueStore {
     new Sql("DELETE FROM queue WHERE id = ?").execute(entities, queue.id());
   }
 
-  /** Makes a queue temporary, or extends its time. Locks its row. */
-  public void keepUntil(long id, Instant time) {
-    new Sql("UPDATE queue SET temporary_until = ? WHERE id = ?").execute(entities, time, id);
-  }
-
-  public boolean isTemporary(long id) {
-    return !entries("where q.id = :id and q.temporaryUntil is not null")
-        .setParameter("id", id)
-        .getResultList()
-        .isEmpty();
-  }
-
-  /** Returns a temporary queue whose time has ended, read without a lock. */
-  public Optional<QueueEntry> temporaryBefore(Instant time) {
-    return entries("where q.temporaryUntil < :time")
-        .setParameter("time", time)
-        .setMaxResults(1)
-        .getResultStream()
-        .findFirst();
-  }
-
   private TypedQuery<QueueEntry> entries(String where) {
     return entities.createQuery(
         "select new io.restante.queue.store.QueueEntry(q.id,"

@@ -4,8 +4,6 @@ import io.restante.access.Caller;
 import io.restante.audit.AuditEntry;
 import io.restante.audit.AuditTrail;
 import io.restante.body.WideInput;
-import io.restante.database.Row;
-import io.restante.database.Sql;
 import io.restante.resource.Temporary;
 import io.restante.topic.TopicAddress;
 import io.restante.topic.TopicSettings;
@@ -21,7 +19,6 @@ import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 import java.time.Clock;
-import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -37,14 +34,6 @@ public class TemporaryTopics {
   private static final long EVENTS = 1_000;
   private static final long BYTES = 16L << 20;
 
-  private static final Sql EXTEND = new Sql("UPDATE topic SET temporary_until = ? WHERE id = ?");
-
-  private static final Sql TEMPORARY =
-      new Sql("SELECT t.id FROM topic t WHERE t.id = ? AND t.temporary_until IS NOT NULL");
-
-  private static final Sql ABANDONED =
-      new Sql("SELECT t.id FROM topic t WHERE t.temporary_until < ? LIMIT 1");
-
   @PersistenceContext private EntityManager entities;
   @Inject private TopicAdministration administration;
   @Inject private TopicStore store;
@@ -59,15 +48,12 @@ public class TemporaryTopics {
     wide.requireSelectors("Temporary topics");
     TopicAddress address = TopicAddress.of(Temporary.PREFIX + UUID.randomUUID());
     administration.put(caller, address, TemporaryTopics::settings, null);
-    EXTEND.execute(
-        entities, clock.instant().plus(Temporary.LIFE), store.find(address).orElseThrow().id());
+    Temporary.TOPIC.extend(entities, store.find(address).orElseThrow().id(), clock.instant());
     return address;
   }
 
   public void extend(TopicAddress address) {
-    find(address)
-        .ifPresent(
-            topic -> EXTEND.execute(entities, clock.instant().plus(Temporary.LIFE), topic.id()));
+    find(address).ifPresent(topic -> Temporary.TOPIC.extend(entities, topic.id(), clock.instant()));
   }
 
   @TransactionAttribute(TransactionAttributeType.SUPPORTS)
@@ -95,18 +81,15 @@ public class TemporaryTopics {
 
   /** Deletes one topic whose time is over. Returns false if there is none. */
   public boolean deleteAbandoned() {
-    List<Long> ids = ABANDONED.list(entities, Row::number, clock.instant());
-    if (!ids.isEmpty()) {
-      store.entries(ids).forEach(topic -> delete(topic.address(), null));
-    }
-    return !ids.isEmpty();
+    return Temporary.TOPIC.deleteAbandoned(
+        entities,
+        clock.instant(),
+        ids -> store.entries(ids).forEach(topic -> delete(topic.address(), null)));
   }
 
   /** An administrator may have replaced a temporary topic by a usual one with its name. */
   private Optional<TopicEntry> find(TopicAddress address) {
-    return store
-        .find(address)
-        .filter(topic -> !TEMPORARY.list(entities, Row::number, topic.id()).isEmpty());
+    return store.find(address).filter(topic -> Temporary.TOPIC.includes(entities, topic.id()));
   }
 
   private static TopicSettings settings(TopicSettings usual) {

@@ -4,11 +4,11 @@ import io.restante.access.Caller;
 import io.restante.command.AllItems;
 import io.restante.command.CommandBus;
 import io.restante.command.CommandTransaction;
-import io.restante.config.Own;
 import io.restante.idempotency.Answer;
 import io.restante.idempotency.Replay;
 import io.restante.notification.Arrivals;
 import io.restante.notification.LargeReceives;
+import io.restante.notification.LongPoll;
 import io.restante.notification.LongPolls;
 import io.restante.notification.WaitingClient;
 import io.restante.pipeline.Decision;
@@ -19,11 +19,11 @@ import io.restante.queue.ReceiveRequest;
 import io.restante.queue.Settlement;
 import io.restante.queue.message.PageLimit;
 import io.restante.selector.Selector;
+import io.restante.time.Deadline;
 import io.restante.topic.EventDelivery;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.GroupSettings;
 import io.restante.topic.group.store.GroupEntry;
-import jakarta.enterprise.concurrent.ManagedExecutorService;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -50,7 +50,7 @@ public class GroupService {
   @Inject private CommandTransaction transaction;
   @Inject private Clock clock;
 
-  @Inject @Own private ManagedExecutorService executor;
+  @Inject private LongPolls polls;
 
   /**
    * The result of a receive.
@@ -64,18 +64,13 @@ public class GroupService {
       Caller caller,
       GroupAddress group,
       ReceiveRequest request,
-      long deadline,
-      WaitingClient client) {
-    Duration left() {
-      return Duration.ofNanos(Math.max(0, deadline - System.nanoTime()));
-    }
+      LongPoll time,
+      Deadline endOfSearch) {
 
     /** Returns true if a receive that has got nothing must continue although its wait is over. */
     boolean continuesAfter(ReceiveEventsCommand.Received received) {
       return received.page().postponed()
-          || (received.hasSelector()
-              && received.page().hasMore()
-              && System.nanoTime() - deadline < Selector.LONGEST_SEARCH.toNanos());
+          || (received.hasSelector() && received.page().hasMore() && !endOfSearch.isOver());
     }
   }
 
@@ -106,7 +101,14 @@ public class GroupService {
       ReceiveRequest request,
       Duration wait,
       WaitingClient client) {
-    return poll(new Poll(caller, group, request, System.nanoTime() + wait.toNanos(), client), null);
+    return poll(
+        new Poll(
+            caller,
+            group,
+            request,
+            polls.begin(wait, client),
+            Deadline.in(wait.plus(Selector.LONGEST_SEARCH))),
+        null);
   }
 
   /** Settles deliveries. Each has its own result. */
@@ -171,9 +173,8 @@ public class GroupService {
   }
 
   private CompletionStage<Deliveries> poll(Poll poll, Excluded excluded) {
-    boolean waits = !poll.left().isZero();
-    poll.client().authenticate();
-    if (!poll.client().isThere()) {
+    boolean waits = poll.time().waits();
+    if (poll.time().isAbandoned()) {
       return CompletableFuture.completedStage(new Deliveries(DeliveryPage.of(List.of()), null));
     }
     Supplier<ReceiveEventsCommand> checked =
@@ -184,9 +185,9 @@ public class GroupService {
                     poll.group(),
                     poll.request(),
                     waits,
-                    poll.client()::isThere,
+                    poll.time().client()::isThere,
                     excluded)
-                .heldBy(poll.client().holder().orElse(poll.caller().principalId()));
+                .heldBy(poll.time().client().holder().orElse(poll.caller().principalId()));
     ReceiveEventsCommand first = checked.get().withMemory(0);
     Listeners listeners = new Listeners(first.group());
     return CompletableFuture.completedStage(first)
@@ -194,7 +195,7 @@ public class GroupService {
         .thenCompose(
             attempt ->
                 large.orAgain(
-                    attempt, poll.client(), memory -> run(checked.get().withMemory(memory))))
+                    attempt, poll.time().client(), memory -> run(checked.get().withMemory(memory))))
         .thenCompose(
             attempt -> {
               ReceiveEventsCommand command = attempt.command();
@@ -207,15 +208,16 @@ public class GroupService {
               if (attempt.hasMessages() || !(waits || poll.continuesAfter(received))) {
                 return CompletableFuture.completedStage(answer.get());
               }
-              poll.client().waits(listeners.group::complete);
-              return listeners
-                  .await(received, pause(poll.left(), received))
-                  .thenComposeAsync(
-                      examined -> poll(poll, examined), poll.client().executor(executor))
-                  .exceptionallyCompose(
-                      poll.continuesAfter(received)
-                          ? LongPolls::unavailableIfStopping
-                          : LongPolls.emptyIfStopping(answer));
+              poll.time().client().waits(listeners.group::complete);
+              // If there are more events to examine, the receive does not wait.
+              Duration pause =
+                  received.page().hasMore()
+                      ? Duration.ZERO
+                      : LongPoll.pause(clock.instant(), received.nextDue(), poll.time().left());
+              CompletionStage<Excluded> arrival = listeners.await(received, pause);
+              return poll.continuesAfter(received)
+                  ? poll.time().continueAfter(arrival, examined -> poll(poll, examined))
+                  : poll.time().repeatAfter(arrival, examined -> poll(poll, examined), answer);
             })
         .whenComplete((deliveries, failure) -> listeners.leave());
   }
@@ -263,20 +265,5 @@ public class GroupService {
       topic.leave();
       group.leave();
     }
-  }
-
-  /**
-   * Returns how long to wait: until an event can be leased again, or until the time is over. Does
-   * not wait if there are more events to examine.
-   */
-  private Duration pause(Duration left, ReceiveEventsCommand.Received received) {
-    if (received.page().hasMore()) {
-      return Duration.ZERO;
-    }
-    if (received.nextDue() == null) {
-      return left;
-    }
-    Duration untilDue = Duration.between(clock.instant(), received.nextDue()).plusMillis(1);
-    return untilDue.compareTo(left) < 0 ? untilDue : left;
   }
 }

@@ -19,8 +19,6 @@ import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 import java.time.Clock;
-import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -36,8 +34,6 @@ import java.util.UUID;
 @Stateless
 public class TemporaryGroups {
 
-  private static final Sql EXTEND =
-      new Sql("UPDATE topic_group SET temporary_until = ? WHERE id = ?");
   private static final Sql JOIN =
       new Sql("INSERT IGNORE INTO topic_consumer (group_id, consumer_id) VALUES (?, ?)");
 
@@ -46,9 +42,6 @@ public class TemporaryGroups {
 
   private static final Sql ANY_CONSUMER =
       new Sql("SELECT c.group_id FROM topic_consumer c WHERE c.group_id = ? LIMIT 1");
-
-  private static final Sql ABANDONED =
-      new Sql("SELECT g.id FROM topic_group g WHERE g.temporary_until < ? LIMIT 1");
 
   @PersistenceContext private EntityManager entities;
   @Inject private GroupStore store;
@@ -79,8 +72,9 @@ public class TemporaryGroups {
   }
 
   public void extend(GroupAddress address) {
-    Instant deadline = clock.instant().plus(Temporary.LIFE);
-    store.find(address).ifPresent(group -> EXTEND.execute(entities, deadline, group.id()));
+    store
+        .find(address)
+        .ifPresent(group -> Temporary.GROUP.extend(entities, group.id(), clock.instant()));
   }
 
   /** Removes a consumer from its group. Deletes the group if that was the last one. */
@@ -97,13 +91,13 @@ public class TemporaryGroups {
 
   /** Deletes one group whose time is over. Returns false if there is none. */
   public boolean deleteAbandoned() {
-    List<Long> ids = ABANDONED.list(entities, Row::number, clock.instant());
-    if (!ids.isEmpty()) {
-      store
-          .entries(ids)
-          .forEach(group -> lock(group.address()).ifPresent(locked -> delete(locked, null)));
-    }
-    return !ids.isEmpty();
+    return Temporary.GROUP.deleteAbandoned(
+        entities,
+        clock.instant(),
+        ids ->
+            store
+                .entries(ids)
+                .forEach(group -> lock(group.address()).ifPresent(locked -> delete(locked, null))));
   }
 
   private Optional<GroupEntry> lock(GroupAddress address) {
