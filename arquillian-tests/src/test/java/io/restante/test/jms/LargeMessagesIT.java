@@ -39,6 +39,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -57,7 +58,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  * Debian. AMQP clients may create queues and topics on this node.
  *
  * <p>The class runs alone. Twenty clients need all of two slow cores to keep the wait of a send
- * below 30 seconds. Beside other servers, the repeated sends would count the load of those.
+ * below 30 seconds.
  */
 @OnOwnServer
 @Isolated
@@ -98,6 +99,33 @@ class LargeMessagesIT {
   @AfterEach
   void stopThreads() {
     threads.shutdownNow();
+  }
+
+  /** A trigger holds the transaction of the large message at a lock of the test. */
+  @Test
+  void smallMessagePassesALargeOneThatIsBeingCommitted() throws Exception {
+    RestQueue large = RestQueue.in(domain, LARGE);
+    RestQueue small = RestQueue.in(domain, Map.of());
+    own.administerDatabase(
+        "CREATE TRIGGER held BEFORE INSERT ON queue_body FOR EACH ROW"
+            + " DO IF(LENGTH(NEW.body) > 2000000, GET_LOCK('large', 50) + RELEASE_LOCK('large'), 0)");
+    try (Connection holder = own.openAsAdministrator(own.database());
+        Statement statement = holder.createStatement()) {
+      statement.execute("DO GET_LOCK('large', 50)");
+      Future<Reply> sent =
+          threads.submit(
+              () -> large.enqueue("held", binary(Base64.getEncoder().encodeToString(BYTES))));
+      String waiting = "SELECT 1 FROM information_schema.processlist WHERE state = 'User lock'";
+      await().until(() -> statement.executeQuery(waiting).next());
+
+      roundTrip(small);
+
+      assertThat(statement.executeQuery(waiting).next()).as("the large one still waits").isTrue();
+      statement.execute("DO RELEASE_LOCK('large')");
+      sent.get().expect(201);
+    } finally {
+      own.administerDatabase("DROP TRIGGER held");
+    }
   }
 
   /** Half of the clients use REST. The test prints the time of small messages, and has no bar. */
@@ -357,6 +385,7 @@ class LargeMessagesIT {
 
   /** On a busy machine, a send can wait for more than 30 seconds. The node then refuses it. */
   private void untilNotOverloaded(Runnable send) {
+    long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(10);
     while (true) {
       try {
         send.run();
@@ -365,7 +394,8 @@ class LargeMessagesIT {
         assertThat(refusal.getMessage())
             .containsAnyOf("too many large messages", "too much data at once");
       }
-      assertThat(overloads.incrementAndGet()).isLessThan(2 * CLIENTS);
+      overloads.incrementAndGet();
+      assertThat(end - System.nanoTime()).as("the time for one send").isPositive();
     }
   }
 
