@@ -1,7 +1,6 @@
 package io.restante.delay;
 
 import io.restante.body.AmqpBodies;
-import io.restante.body.DelayedEvent;
 import io.restante.command.Command;
 import io.restante.command.UnitOfWork;
 import io.restante.content.AmqpForm;
@@ -14,6 +13,7 @@ import io.restante.job.MaintenanceTask;
 import io.restante.move.MoveTransactions;
 import io.restante.pipeline.Decision;
 import io.restante.queue.ReceiveRequest;
+import io.restante.queue.message.DelayedEvent;
 import io.restante.queue.message.Leased;
 import io.restante.queue.service.LockedQueue;
 import io.restante.queue.service.LockedQueues;

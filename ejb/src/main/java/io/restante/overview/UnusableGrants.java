@@ -5,7 +5,6 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import io.restante.access.Capability;
 import io.restante.access.service.AccessControl;
 import io.restante.access.service.Grant;
-import io.restante.access.service.GrantWarnings;
 import io.restante.database.Row;
 import io.restante.database.Sql;
 import jakarta.enterprise.context.ApplicationScoped;

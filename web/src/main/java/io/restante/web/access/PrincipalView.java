@@ -1,6 +1,5 @@
 package io.restante.web.access;
 
-import io.restante.access.service.GrantWarnings;
 import io.restante.access.service.IssuedToken;
 import io.restante.access.service.Policy;
 import io.restante.access.service.PrincipalKind;
@@ -8,6 +7,7 @@ import io.restante.access.service.PrincipalState;
 import io.restante.access.service.TokenState;
 import io.restante.dispatch.DispatchState;
 import io.restante.node.ThisNode;
+import io.restante.overview.GrantWarnings;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

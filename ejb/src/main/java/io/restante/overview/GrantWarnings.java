@@ -1,4 +1,4 @@
-package io.restante.access.service;
+package io.restante.overview;
 
 import io.restante.access.Capability;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.restante.body;
+package io.restante.queue.message;
 
 import io.restante.access.Caller;
 import io.restante.content.AmqpForm;
