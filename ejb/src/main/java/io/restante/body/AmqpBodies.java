@@ -4,10 +4,6 @@ import io.restante.content.AmqpForm;
 import io.restante.content.Payloads;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Headers;
-import io.restante.identifier.Ids;
-import io.restante.topic.EventDetails;
-import io.restante.topic.OutgoingEvent;
-import io.restante.topic.TopicAddress;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -29,7 +25,6 @@ import org.apache.qpid.proton.amqp.messaging.Section;
 public final class AmqpBodies {
   static final Symbol JSON = Symbol.valueOf("application/json");
 
-  private static final String DEFAULT_TYPE = "message";
   private static final String TEXT = "text/plain";
   private static final String BYTES = "application/octet-stream";
 
@@ -159,23 +154,5 @@ public final class AmqpBodies {
       elements.addAll(sequence == null ? List.of() : sequence);
     }
     return elements;
-  }
-
-  /** Returns the event for a message that an AMQP client has sent. */
-  public static OutgoingEvent event(TopicAddress topic, String id, AmqpMessage sent) {
-    MessageBody content = content(sent);
-    Properties properties = sent.properties();
-    return new OutgoingEvent(
-        topic,
-        id,
-        Ids.isValid(properties.getSubject()) ? properties.getSubject() : DEFAULT_TYPE,
-        sent.groupKey(),
-        content.payload(),
-        content.headers(),
-        EventDetails.NONE,
-        OutgoingEvent.Expected.ANYTHING,
-        null,
-        content.contentType(),
-        content.amqp());
   }
 }

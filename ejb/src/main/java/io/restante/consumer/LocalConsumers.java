@@ -1,16 +1,12 @@
 package io.restante.consumer;
 
-import com.github.benmanes.caffeine.cache.Caffeine;
 import io.restante.identifier.Address;
 import io.restante.identifier.UnicodeText;
 import io.restante.node.ThisNode;
 import io.restante.notification.Arrivals;
-import io.restante.resource.ResourceId;
+import io.restante.notification.LastReceives;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.time.Clock;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,10 +28,8 @@ public class LocalConsumers {
 
   @Inject private Arrivals arrivals;
   @Inject private ThisNode node;
-  @Inject private Clock clock;
+  @Inject private LastReceives receives;
 
-  private final Map<Address, LastReceive> receives =
-      Caffeine.newBuilder().maximumSize(100_000).<Address, LastReceive>build().asMap();
   private final Map<Kind, Supplier<Stream<Attached>>> reporters = new ConcurrentHashMap<>();
 
   /** The consumers that stay between their receives. */
@@ -47,18 +41,8 @@ public class LocalConsumers {
   /** A consumer as its protocol reports it. The source and the error may be null. */
   public record Attached(String source, String name, String error) {}
 
-  private record LastReceive(ResourceId source, Instant time) {}
-
   public void register(Kind kind, Supplier<Stream<Attached>> reporter) {
     reporters.put(kind, reporter);
-  }
-
-  /** Notes a receive, exact to a second. So most receives only read the map. */
-  public void noteReceive(Address address, ResourceId source) {
-    LastReceive now = new LastReceive(source, clock.instant().truncatedTo(ChronoUnit.SECONDS));
-    if (!now.equals(receives.get(address))) {
-      receives.put(address, now);
-    }
   }
 
   static String addressOf(Address source) {
@@ -68,12 +52,14 @@ public class LocalConsumers {
   /** Waits up to two seconds for the AMQP connections. */
   Map<String, Consumption> all() {
     Map<String, Consumption> all = attached(Kind.values());
-    receives.forEach(
-        (address, last) ->
-            all.merge(
-                addressOf(address),
-                new Consumption(last.time(), arrivals.waiters(last.source()), List.of()),
-                Consumption::plus));
+    receives
+        .all()
+        .forEach(
+            (address, last) ->
+                all.merge(
+                    addressOf(address),
+                    new Consumption(last.time(), arrivals.waiters(last.source()), List.of()),
+                    Consumption::plus));
     return all;
   }
 

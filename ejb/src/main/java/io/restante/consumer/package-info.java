@@ -1,5 +1,5 @@
 /**
- * Who receives from queues and groups. Each node knows its own consumers, and stores them for the
- * others.
+ * Edges layer. Shows who receives from queues and groups. Each node knows its own consumers, and
+ * stores them for the others.
  */
 package io.restante.consumer;

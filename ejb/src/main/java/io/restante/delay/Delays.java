@@ -51,7 +51,7 @@ public class Delays {
     queues.ensureOwn(caller, queue, POLICY);
     MessageBody body =
         AmqpBodies.content(
-            new DelayedEvent(event.topic(), event.eventId(), caller)
+            new DelayedEvent(event.topic().topic(), event.eventId(), caller)
                 .wrap(AmqpMessage.read(event.amqp().bytes())));
     return OutgoingMessage.builder(
             queue, JmsNames.name(event.topic().topic() + " " + event.eventId()), body.payload())

@@ -1,9 +1,9 @@
 package io.restante.delay;
 
-import io.restante.body.AmqpBodies;
 import io.restante.command.Command;
 import io.restante.command.UnitOfWork;
 import io.restante.content.AmqpForm;
+import io.restante.database.FailureLog;
 import io.restante.database.Row;
 import io.restante.database.Sql;
 import io.restante.database.TransactionRetry;
@@ -22,7 +22,9 @@ import io.restante.queue.store.QueueEntry;
 import io.restante.queue.store.QueueStore;
 import io.restante.resource.ResourceId;
 import io.restante.topic.OutgoingEvent;
+import io.restante.topic.TopicAddress;
 import io.restante.topic.service.TopicCommands;
+import io.restante.topic.store.EventContent;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
@@ -85,6 +87,8 @@ class DueEvents {
         LOG.debugf(
             "The next run publishes the delayed events of %s: %s",
             queue.address().domain(), failure.code());
+      } catch (RuntimeException failure) {
+        FailureLog.failed("The publication of delayed events", failure);
       }
     }
   }
@@ -111,14 +115,13 @@ class DueEvents {
     Instant expiresAt = leased.message().expiresAt();
     Duration left = expiresAt == null ? null : Duration.between(clock.instant(), expiresAt);
     DelayedEvent delayed = DelayedEvent.in(queue.address(), form).orElseThrow();
+    TopicAddress topic = new TopicAddress(queue.address().domain(), delayed.topic());
     Decision<OutgoingEvent> event =
         Decision.from(
-            () ->
-                AmqpBodies.event(
-                    delayed.topic(), delayed.eventId(), DelayedEvent.unwrap(form, left)));
+            () -> EventContent.ofAmqp(topic, delayed.eventId(), DelayedEvent.unwrap(form, left)));
     return new PublishDueCommand.Item(
         leased.message(),
-        delayed.topic(),
+        topic,
         topics.publish(delayed.sender(), List.of(event), Optional.empty()));
   }
 

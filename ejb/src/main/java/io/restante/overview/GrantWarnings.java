@@ -1,6 +1,7 @@
 package io.restante.overview;
 
 import io.restante.access.Capability;
+import io.restante.access.service.Grant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -84,7 +85,7 @@ public final class GrantWarnings {
   }
 
   /** Returns a regular expression for {@code capability=resource} that only usable grants match. */
-  public static String usualGrants() {
+  static String usualGrants() {
     return Stream.of(Capability.values())
         .map(
             each ->

@@ -28,7 +28,7 @@ class PipelineConfigTest {
       value = {
         "restante.pipeline.workers          | 0    | 1 to 64",
         "restante.pipeline.batch-units      | 5000 | 1 to 4096",
-        "restante.pipeline.batch-bytes      | 4MiB | a whole number of 1 to 268435456",
+        "restante.pipeline.batch-bytes      | 4MiX | a whole number of 1 to 268435456",
         "restante.pipeline.waiting-requests | -1   | 1 to 1000000",
         "restante.pipeline.waiting-bytes    | 0    | 1 to 4294967296"
       })

@@ -76,7 +76,8 @@ class ArchitectureTest {
           "kinds",
           "mailbox queue record retention topic",
           "edges",
-          "atomic decision due health inbox move node push saga schedule transfer webhook",
+          "atomic consumer decision delay due health inbox move node push saga "
+              + "schedule transfer webhook",
           "web",
           "adapter amqp protocol web");
 

@@ -68,7 +68,11 @@ class DelayedEventsIT {
         .admin()
         .post(
             waiting.path() + "/messages/" + letter.findValue("messageId").asText() + "/redrive",
-            Map.of("expectedGeneration", 1, "expectedStateVersion", letter.findValue("stateVersion").asLong()))
+            Map.of(
+                "expectedGeneration",
+                1,
+                "expectedStateVersion",
+                letter.findValue("stateVersion").asLong()))
         .expect(200);
     await().until(() -> topic.readAll(10).size() == 1);
   }

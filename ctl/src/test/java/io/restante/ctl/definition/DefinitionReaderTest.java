@@ -109,7 +109,7 @@ class DefinitionReaderTest {
         "maxAtempts: 3 | has no field maxAtempts. Did you mean maxAttempts?",
         "max_lease_seconds: 3 | Did you mean maxLeaseSeconds?",
         "maxAttempts: 3 | The key maxAttempts is already in line 5",
-        "maxStoredBytes: 1GB | must be a whole number, without a unit",
+        "maxStoredBytes: 1h | must be a whole number, or a size such as",
         "maxStoredBytes: 1.000 | without a point",
         "maxLeaseSeconds: 3000000000 | is too large",
         "maxLeaseSeconds: [1] | It is a list",

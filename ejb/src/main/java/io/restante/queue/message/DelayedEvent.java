@@ -1,11 +1,11 @@
 package io.restante.queue.message;
 
 import io.restante.access.Caller;
+import io.restante.body.AmqpMessage;
 import io.restante.content.AmqpForm;
 import io.restante.identifier.Identifiers;
 import io.restante.identifier.JmsNames;
 import io.restante.queue.QueueAddress;
-import io.restante.topic.TopicAddress;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Map;
@@ -16,9 +16,10 @@ import org.apache.qpid.proton.amqp.UnsignedInteger;
 /**
  * What the message of a delayed event has in its annotations, while it waits in its queue.
  *
+ * @param topic its name in the domain of the queue
  * @param sender the principal in whose name the event is published
  */
-public record DelayedEvent(TopicAddress topic, String eventId, Caller sender) {
+public record DelayedEvent(String topic, String eventId, Caller sender) {
 
   private static final Symbol ANNOTATION = Symbol.valueOf(AmqpMessage.OWN_ANNOTATIONS + "event");
 
@@ -39,17 +40,14 @@ public record DelayedEvent(TopicAddress topic, String eventId, Caller sender) {
     String[] parts =
         String.valueOf(AmqpMessage.readHead(form).annotation(ANNOTATION)).split(" ", 3);
     return parts.length == 3 && Identifiers.isValid(parts[0]) && Identifiers.isValid(parts[1])
-        ? Optional.of(
-            new DelayedEvent(
-                new TopicAddress(queue.domain(), parts[0]), parts[2], new Caller(parts[1])))
+        ? Optional.of(new DelayedEvent(parts[0], parts[2], new Caller(parts[1])))
         : Optional.empty();
   }
 
   /** Returns the message for the queue. */
   public AmqpMessage wrap(AmqpMessage event) {
     return event.annotated(
-        header -> {},
-        Map.of(ANNOTATION, topic.topic() + " " + sender.principalId() + " " + eventId));
+        header -> {}, Map.of(ANNOTATION, topic + " " + sender.principalId() + " " + eventId));
   }
 
   /**

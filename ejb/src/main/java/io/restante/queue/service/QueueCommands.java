@@ -13,13 +13,13 @@ import io.restante.body.WideInput;
 import io.restante.command.Command;
 import io.restante.command.ItemOrder;
 import io.restante.command.ItemsCommand;
-import io.restante.consumer.LocalConsumers;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
 import io.restante.idempotency.StoredReplay;
 import io.restante.list.Parts;
+import io.restante.notification.LastReceives;
 import io.restante.pipeline.Decision;
 import io.restante.queue.Delivery;
 import io.restante.queue.DeliveryPage;
@@ -70,7 +70,7 @@ public class QueueCommands {
   @Inject private DeliveryTokens tokens;
   @Inject private QueueStore store;
   @Inject private TimerStore timers;
-  @Inject private LocalConsumers consumers;
+  @Inject private LastReceives receives;
   @Inject private Clock clock;
 
   /** Returns a command that sends messages. */
@@ -169,7 +169,7 @@ public class QueueCommands {
   public ReceiveCommand receive(
       Caller caller, QueueAddress queue, ReceiveRequest request, boolean waits) {
     QueueEntry entry = requireConsumer(caller, queue);
-    consumers.noteReceive(queue, entry.resource());
+    receives.note(queue, entry.resource());
     Protection hidden =
         protectedContent.hiddenFrom(caller, queue, entry.protection(), request.complete());
     return new ReceiveCommand(entry, caller.principalId(), request, waits, hidden);
@@ -395,7 +395,11 @@ public class QueueCommands {
         .filter(
             event ->
                 event.sender().equals(caller)
-                    && access.allows(caller, Capability.TOPIC_PUBLISH, event.topic()))
+                    && access.allows(
+                        caller,
+                        Capability.TOPIC_PUBLISH,
+                        message.queue().domain(),
+                        "topics/" + event.topic()))
         .isPresent();
   }
 

@@ -7,10 +7,10 @@ import io.restante.access.service.AccessControl;
 import io.restante.body.ProtectedContent;
 import io.restante.command.Command;
 import io.restante.command.ItemsCommand;
-import io.restante.consumer.LocalConsumers;
 import io.restante.error.ValidationFailedException;
 import io.restante.idempotency.StoredReplay;
 import io.restante.list.Parts;
+import io.restante.notification.LastReceives;
 import io.restante.pipeline.Decision;
 import io.restante.queue.DeliveryPage;
 import io.restante.queue.DeliverySettlement;
@@ -37,7 +37,7 @@ import java.util.function.BooleanSupplier;
 public class GroupCommands {
   private static final int MAX_ITEMS = 100;
 
-  @Inject private LocalConsumers consumers;
+  @Inject private LastReceives receives;
   @Inject private AccessControl access;
   @Inject private TopicDirectory topics;
   @Inject private ProtectedContent protectedContent;
@@ -98,7 +98,7 @@ public class GroupCommands {
       BooleanSupplier present,
       Excluded excluded) {
     GroupEntry group = requireConsumer(caller, address);
-    consumers.noteReceive(address, group.resource());
+    receives.note(address, group.resource());
     if (request.selector() != null) {
       throw new ValidationFailedException(
           "selector", "must be absent for a group. Set its filter.selector instead");

@@ -2,15 +2,20 @@ package io.restante.topic.store;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.restante.body.AmqpBodies;
+import io.restante.body.AmqpMessage;
 import io.restante.body.MessageBody;
 import io.restante.body.MessageHead;
+import io.restante.identifier.Ids;
 import io.restante.topic.EventDetails;
 import io.restante.topic.OutgoingEvent;
+import io.restante.topic.TopicAddress;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.Optional;
+import org.apache.qpid.proton.amqp.messaging.Properties;
 
 /**
  * The encrypted part of an event. As bytes, it is the length of the details, the details as lines,
@@ -22,6 +27,7 @@ import java.util.Optional;
  * @param originalForm see {@link OutgoingEvent#originalForm()}
  */
 public record EventContent(EventDetails details, MessageBody message, String originalForm) {
+  private static final String DEFAULT_TYPE = "message";
   private static final String SEPARATOR = "\n";
   private static final int DETAIL_LINES = 4;
   private static final short LONG_LENGTH = -1;
@@ -110,5 +116,23 @@ public record EventContent(EventDetails details, MessageBody message, String ori
             Objects.toString(details.correlationId(), ""),
             Objects.toString(details.causationId(), ""));
     return (originalForm == null ? text : text + SEPARATOR + originalForm).getBytes(UTF_8);
+  }
+
+  /** Returns the event for a message that an AMQP client has sent. */
+  public static OutgoingEvent ofAmqp(TopicAddress topic, String id, AmqpMessage sent) {
+    MessageBody content = AmqpBodies.content(sent);
+    Properties properties = sent.properties();
+    return new OutgoingEvent(
+        topic,
+        id,
+        Ids.isValid(properties.getSubject()) ? properties.getSubject() : DEFAULT_TYPE,
+        sent.groupKey(),
+        content.payload(),
+        content.headers(),
+        EventDetails.NONE,
+        OutgoingEvent.Expected.ANYTHING,
+        null,
+        content.contentType(),
+        content.amqp());
   }
 }

@@ -21,6 +21,7 @@ import io.restante.selector.MessageFields;
 import io.restante.selector.Publisher;
 import io.restante.topic.OutgoingEvent;
 import io.restante.topic.TopicAddress;
+import io.restante.topic.store.EventContent;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Date;
@@ -77,7 +78,7 @@ public record Item(
           "Only a queue replaces messages. Topics and mailboxes ignore " + REPLACE_KEY + ".");
     }
     if (target instanceof TopicAddress topic) {
-      OutgoingEvent event = AmqpBodies.event(topic, id, sender.publisher().mark(sent));
+      OutgoingEvent event = EventContent.ofAmqp(topic, id, sender.publisher().mark(sent));
       if (notBefore == null) {
         return new Item(null, event, null, to, artemis.id() != null);
       }

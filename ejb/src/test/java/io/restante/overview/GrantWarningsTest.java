@@ -1,8 +1,9 @@
-package io.restante.access.service;
+package io.restante.overview;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.access.Capability;
+import io.restante.access.service.Grant;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
