@@ -42,7 +42,8 @@ class AuditIT {
     String resource = path.substring(1);
     assertRecorded(made, "principal.create", null, resource);
     assertRecorded(issued, "token.issue", null, resource);
-    assertRecorded(granted, "principal.grants", null, resource);
+    assertRecorded(
+        granted, "principal.grants", granted.json().findValue("domain").asText(), resource);
     assertRecorded(revoked, "token.revoke", null, resource);
     assertRecorded(disabled, "principal.disable", null, resource);
   }

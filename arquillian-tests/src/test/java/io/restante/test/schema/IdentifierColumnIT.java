@@ -27,6 +27,8 @@ class IdentifierColumnIT {
           "dead_letter_route.error_detail",
           "lease_holder.node_name",
           "node.checks",
+          "node.consumers",
+          "audit_record.changes",
           "node.name",
           "prepared_part.facts",
           "prepared_part.origin",

@@ -74,7 +74,7 @@ final class StoredRows {
         queueId);
     Rows.change(
         "INSERT INTO push SELECT NULL, id, NULL, 'x', 1, 'PAYLOAD', 1, 1, 'r', 1, created_at, NULL,"
-            + " created_at, 1, 'TIMEOUT', '9000-01-01', NULL FROM queue WHERE id = ?",
+            + " created_at, 1, 'TIMEOUT', '9000-01-01', NULL, created_at, 'TIMEOUT' FROM queue WHERE id = ?",
         queueId);
     Rows.change(
         "INSERT INTO topic_consumer SELECT id, 'c1' FROM topic_group WHERE topic_id = ?", topicId);
