@@ -185,7 +185,8 @@ for script in $scripts; do
   fi
   commands_of "$script"
 done >>"$all"
-sh "$cli" "$@" --file="$all"
+# After a reload, the CLI would wait only six seconds for the server and its applications.
+sh "$cli" --timeout=600000 "$@" --file="$all"
 if $shared && [ "$action" = apply ]; then
   cat shared.txt
 fi

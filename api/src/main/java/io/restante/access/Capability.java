@@ -1,6 +1,7 @@
 package io.restante.access;
 
 import io.restante.error.ValidationFailedException;
+import io.restante.identifier.Identifiers;
 import java.util.Arrays;
 
 /**
@@ -94,7 +95,7 @@ public enum Capability {
                 new ValidationFailedException(
                     field,
                     "must be one of "
-                        + String.join(
-                            ", ", Arrays.stream(values()).map(Capability::text).toList())));
+                        + String.join(", ", Arrays.stream(values()).map(Capability::text).toList())
+                        + (text == null ? "" : ". It is " + Identifiers.quote(text))));
   }
 }

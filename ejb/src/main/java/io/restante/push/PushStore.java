@@ -138,6 +138,9 @@ public class PushStore {
     present.ifPresent(
         push -> {
           BackOff before = push.backOff();
+          if (report.accepted() && push.hasLastCallFailed() && !before.isFailing()) {
+            CALLS.warn(begun.source(), () -> subject + " has delivered a message again.");
+          }
           // A message that passes ends the doubt, even if a round has ended during its call.
           BackOff judged = report.passed() && Cause.isDoubtful(before) ? before : begun.backOff();
           push.changeBackOff(before.after(report, judged.revision(), clock.instant()));

@@ -1,5 +1,6 @@
 package io.restante.ctl.command;
 
+import io.restante.client.error.RestanteClientException;
 import io.restante.client.http.Request;
 import io.restante.client.json.JsonObject;
 import io.restante.ctl.api.Address;
@@ -117,9 +118,16 @@ final class ListCommand implements Action {
       return consumers(session);
     }
     List<JsonObject> items = items(list, session.api(), session.domain());
+    if (list.equals("pushes") && !session.json()) {
+      items = items.stream().map(push -> push.with("fails", failureOf(push))).toList();
+    }
     session.table(list, COLUMNS.get(list), items.stream().limit(limit).toList());
     if (List.of("queues", "groups").contains(list) && !session.json()) {
-      noteFailingPushes(session, items);
+      try {
+        noteFailingPushes(session, items);
+      } catch (RestanteClientException failure) {
+        session.terminal().note("The state of pushes is unknown: " + failure.codeName() + ".");
+      }
     }
     return ExitCode.OK;
   }
@@ -143,6 +151,12 @@ final class ListCommand implements Action {
               COLUMNS.get("consumers"), use.objects("consumers").stream().limit(limit).toList()));
     }
     session.result(use, lines);
+    if (!session.json() && use.objects("consumers").isEmpty() && use.has("lastReceiveAt")) {
+      session
+          .terminal()
+          .note(
+              "No AMQP link and no bean is attached. Clients of REST and pushes only show as receives.");
+    }
     return ExitCode.OK;
   }
 
@@ -285,7 +299,7 @@ final class ListCommand implements Action {
     all.put(
         "pushes",
         "resource url concurrency ACCEPTED=lastAcceptedAt FAILING=failing.code"
-            + " LAST-FAILURE=lastFailure.code FAILED=lastFailure.at");
+            + " FAILS-NOW=fails LAST-FAILURE=lastFailure.at");
     all.put(
         "mailboxes",
         "mailbox PENDING=pendingCount BYTES=pendingBytes FULL%=fullPercent retention webhook"

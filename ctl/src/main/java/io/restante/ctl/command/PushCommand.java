@@ -177,7 +177,9 @@ final class PushCommand {
         settings = present.has(field) ? settings.withJson(field, present.json(field)) : settings;
       }
       JsonObject push = session.api().call(address.put(PUSH, settings));
-      session.terminal().note("The push of the " + address + " sends again.");
+      session
+          .terminal()
+          .note("The push of the " + address + " sends again. Its dead letters need a redrive.");
       session.result(push, Stream.ofNullable(push.text("secret")).toList());
       return ExitCode.OK;
     }

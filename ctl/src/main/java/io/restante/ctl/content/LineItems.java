@@ -73,8 +73,9 @@ final class LineItems {
         item = item.withJson(name, line.json(name));
       } else if (!line.json(name).equals("{}") && leftOut.add(name)) {
         terminal.note(
-            "A %s does not take the field %s, so it is left out."
-                .formatted(target.kind().word(), name));
+            "A %s does not take the field %s, so it is left out. It takes: %s."
+                .formatted(
+                    target.kind().word(), name, String.join(", ", FIELDS.get(target.kind()))));
       }
     }
     return item;

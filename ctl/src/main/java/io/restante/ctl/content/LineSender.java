@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Sends JSON Lines in their order, and holds only one batch. It stops at the first line that is
@@ -67,7 +68,7 @@ public final class LineSender {
       session
           .terminal()
           .note(
-              "The %s knows the ids of %s, and has stored no second copy. To send them again, add --id-prefix again-"
+              "The %s knows the ids of %s, and has stored no second copy. If you want one, add --id-prefix again-"
                   .formatted(target, Texts.count(duplicates, "line")));
     }
     return ExitCode.OK;
@@ -85,7 +86,9 @@ public final class LineSender {
       try {
         batch.put(lines.number(), items.of(line.get(), given -> idOf(given, lines.number())));
       } catch (RuntimeException wrong) {
-        throw Failure.invalid(lines.place(lines.number()) + wrong.getMessage());
+        throw Failure.invalid(
+            lines.place(lines.number())
+                + wrong.getMessage().replace("in line 1, column", "in column"));
       }
       characters += line.get().length();
     }
@@ -119,7 +122,8 @@ public final class LineSender {
       JsonObject problem = result.object("problem");
       if (problem != null) {
         throw new Failure(
-            ExitCode.REFUSED, place + problem.text("code") + ": " + problem.text("detail"));
+            ExitCode.REFUSED,
+            place + problem.text("code") + ": " + withoutPosition(problem.text("detail")));
       }
       duplicates += result.flag("duplicate") ? 1 : 0;
       sent += result.flag("duplicate") ? 0 : 1;
@@ -129,7 +133,17 @@ public final class LineSender {
     session.terminal().progress(summary());
   }
 
+  /** The server names a position in the request, which is none in the file. */
+  private static String withoutPosition(String detail) {
+    return detail.replaceFirst(" [(]line \\d+, column \\d+[)]", "");
+  }
+
   private Failure stopped(Failure cause) {
+    if (sent + duplicates == 0 && cause.exitCode() != ExitCode.UNREACHABLE) {
+      return new Failure(
+          cause.exitCode(),
+          Stream.concat(cause.lines().stream(), Stream.of("No line was sent.")).toList());
+    }
     List<String> lines = new ArrayList<>(cause.lines());
     lines.add(
         summary()

@@ -9,9 +9,12 @@ import io.restante.ctl.terminal.Terminal;
 import io.restante.ctl.terminal.Texts;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /** The changes that make a server match a file, in the order in which they are made. */
 public final class Plan {
+  private static final Omitted OF_APPLICATIONS = new Omitted(Set.of(Kind.MAILBOX), true);
+
   private final Definitions file;
   private final List<Change> changes = new ArrayList<>();
   private final List<String> notes = new ArrayList<>();
@@ -38,6 +41,13 @@ public final class Plan {
     Pruning pruning = new Pruning(file, server, mode.kept());
     if (mode.prune()) {
       changes.addAll(pruning.deletions());
+      if (changes.stream()
+          .anyMatch(
+              change ->
+                  change.wanted() == null
+                      && OF_APPLICATIONS.has(change.address(), change.present().state()))) {
+        notes.add("If applications create mailboxes or devices, add: --keep mailboxes,devices");
+      }
       pruning
           .keptPushes()
           .forEach(
