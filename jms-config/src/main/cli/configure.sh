@@ -97,13 +97,14 @@ if [ $# -eq 0 ]; then
 fi
 
 # The configuration says in which mode the scripts were applied. The other mode would overwrite settings.
+sources=/subsystem=datasources
 if [ $# -eq 0 ]; then
   directory=$base/configuration
   for option in ${JAVA_OPTS-}; do
     case $option in -Djboss.server.config.dir=*) directory=${option#*=} ;; esac
   done
   present=$(cd "$directory" && cat "${RESTANTE_SERVER_CONFIG:-standalone-full.xml}")
-elif ! present=$(sh "$cli" "$@" --commands='ls /system-property,ls /subsystem=datasources/data-source'); then
+elif ! present=$(sh "$cli" "$@" --commands="ls /system-property,ls $sources/data-source,ls $sources/jdbc-driver"); then
   echo "Nothing was changed. $present" >&2
   exit 1
 fi
@@ -113,6 +114,11 @@ true:*RestanteDS*)
   echo 'Nothing was changed, because the scripts were applied without --shared. Run "configure.sh undo" first.' >&2
   echo 'Before that, copy the settings of the config source "restante", which the undo removes.' >&2
   exit 1
+  ;;
+*[Rr]estante*) ;;
+*)
+  # A second undo must not give a shared server the defaults of WildFly.
+  [ "$action" = apply ] || shared=true
   ;;
 esac
 if $shared; then

@@ -9,14 +9,15 @@ import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 
 /**
- * Warnings that can come in floods. In each minute, the log has ten lines for a subject and 200 for
- * all subjects. The next line says how many were left out.
+ * Warnings that can come in floods. In each minute, the log has ten lines for a subject or, after
+ * 200 lines, one. It has at most 1,000. The next line says how many were left out.
  */
 public final class LimitedLog {
 
   private static final long WINDOW = Duration.ofMinutes(1).toNanos();
   private static final int OF_A_SUBJECT = 10;
-  private static final int OF_ALL = 200;
+  private static final int MANY = 200;
+  private static final int OF_ALL = 1_000;
 
   private final Consumer<String> log;
   private final LongSupplier nanos;
@@ -41,7 +42,7 @@ public final class LimitedLog {
       lines.clear();
       all = 0;
     }
-    if (all >= OF_ALL || lines.merge(subject, 1, Integer::sum) > OF_A_SUBJECT) {
+    if (all >= OF_ALL || lines.merge(subject, 1, Integer::sum) > (all < MANY ? OF_A_SUBJECT : 1)) {
       leftOut++;
       return;
     }

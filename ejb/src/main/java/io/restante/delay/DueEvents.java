@@ -115,13 +115,16 @@ class DueEvents {
     Instant expiresAt = leased.message().expiresAt();
     Duration left = expiresAt == null ? null : Duration.between(clock.instant(), expiresAt);
     DelayedEvent delayed = DelayedEvent.in(queue.address(), form).orElseThrow();
-    TopicAddress topic = new TopicAddress(queue.address().domain(), delayed.topic());
     Decision<OutgoingEvent> event =
         Decision.from(
-            () -> EventContent.ofAmqp(topic, delayed.eventId(), DelayedEvent.unwrap(form, left)));
+            () ->
+                EventContent.ofAmqp(
+                    new TopicAddress(queue.address().domain(), delayed.topic()),
+                    delayed.eventId(),
+                    DelayedEvent.unwrap(form, left)));
     return new PublishDueCommand.Item(
         leased.message(),
-        topic,
+        delayed.topic(),
         topics.publish(delayed.sender(), List.of(event), Optional.empty()));
   }
 

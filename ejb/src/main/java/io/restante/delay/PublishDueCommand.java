@@ -15,7 +15,6 @@ import io.restante.queue.store.QueueEntry;
 import io.restante.resource.ResourceId;
 import io.restante.resource.Temporary;
 import io.restante.topic.PublishReceipt;
-import io.restante.topic.TopicAddress;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
@@ -27,7 +26,7 @@ import java.util.stream.Stream;
  */
 record PublishDueCommand(QueueEntry queue, List<Item> items) implements Command<Void> {
 
-  record Item(QueueMessage leased, TopicAddress topic, ItemsCommand<PublishReceipt> publish) {}
+  record Item(QueueMessage leased, String topic, ItemsCommand<PublishReceipt> publish) {}
 
   @Override
   public Collection<ResourceId> resources() {
@@ -54,8 +53,7 @@ record PublishDueCommand(QueueEntry queue, List<Item> items) implements Command<
       if (Decision.from(() -> settle(queues, item, Settlement.RENEW, null)).refusal() == null) {
         RestanteException refusal = item.publish().execute(work).get(0).refusal();
         boolean isUnwanted =
-            refusal instanceof NotFoundException
-                && item.topic().topic().startsWith(Temporary.PREFIX);
+            refusal instanceof NotFoundException && item.topic().startsWith(Temporary.PREFIX);
         settle(
             queues,
             item,

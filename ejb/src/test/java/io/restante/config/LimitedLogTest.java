@@ -28,11 +28,11 @@ class LimitedLogTest {
   @Test
   void allSubjectsHaveALimitInEachMinute() {
     IntStream.range(0, 5_000).forEach(i -> log.warn(i, () -> "Line."));
-    assertThat(lines).hasSize(200);
+    assertThat(lines).hasSize(1_000);
 
     now.addAndGet(Duration.ofMinutes(1).toNanos());
     log.warn(1, () -> "Next.");
 
-    assertThat(lines).hasSize(201);
+    assertThat(lines).hasSize(1_001);
   }
 }

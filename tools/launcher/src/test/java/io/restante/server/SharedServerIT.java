@@ -100,6 +100,9 @@ class SharedServerIT {
     assertThat(rest("GET", "/v1/whoami", "").statusCode()).isEqualTo(503);
     server.configure("undo", "--connect", server.controller());
     assertThat(server.configuration()).isEqualTo(original);
+    server.kill();
+    server.configure("undo");
+    assertThat(server.configuration()).as("undone twice").isEqualTo(original);
   }
 
   private void assertApplicationWorks() {
