@@ -88,7 +88,7 @@ export function GroupPage({ name, part }) {
                 <${Charts} path=${inDomain(`${resource}/samples`)} charts=${CHARTS} />
                 ${deadLetters}
                 <${Consumers} resource=${resource} />
-    <${ResourceAccess} resource=${resource} />
+                <${ResourceAccess} resource=${resource} />
                 <${Settings} of=${group} fields=${GROUP_FIELDS} more=${filterRows(group.filter)} />
                 <${ResourceAudit} resource=${resource} />
               `}

@@ -27,6 +27,7 @@ public final class Tab implements AutoCloseable {
   private final String address;
   private final List<String> complaints = new ArrayList<>();
   private final List<String> expected = new ArrayList<>();
+  private final List<String> afterDeletion = new ArrayList<>();
 
   /**
    * @param root the URL that ends with {@code /restante/}
@@ -38,12 +39,22 @@ public final class Tab implements AutoCloseable {
             new Browser.NewContextOptions()
                 .setViewportSize(1_280, 800)
                 .setTimezoneId("Europe/Berlin"));
-    page.onConsoleMessage(message -> complaints.add(message.text() + " at " + message.location()));
+    page.onConsoleMessage(
+        message -> {
+          String complaint = message.text() + " at " + message.location();
+          if (afterDeletion.stream().noneMatch(complaint::contains)) {
+            complaints.add(complaint);
+          }
+        });
     page.onPageError(complaints::add);
     page.onRequest(
         request -> {
           if (!request.url().startsWith(root.toString())) {
             complaints.add("request to " + request.url());
+          }
+          if (request.method().equals("DELETE")) {
+            // A refresh of the page can cross the deletion of what the page shows.
+            afterDeletion.add("404 (Not Found) at " + request.url().replaceFirst("\\?.*", ""));
           }
         });
   }
