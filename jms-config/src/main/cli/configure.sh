@@ -173,12 +173,18 @@ fi
 stock_module=$JBOSS_HOME/modules/system/layers/base/io/undertow/core/main
 stock_undertow=$stock_module/undertow-core-2.3.23.Final.jar
 undertow=$JBOSS_HOME/modules/io/undertow/core/main/module.xml
+[ ! -e "$undertow.undone" ] || [ -e "$undertow" ] || mv "$undertow.undone" "$undertow"
 if [ "$action" = apply ] && [ -e "$stock_undertow" ]; then
   if [ ! -e "$undertow" ] || cmp -s undertow-module.xml "$undertow"; then
     install_module 06-undertow-module.cli io.undertow.core undertow-core.jar
   fi
 elif [ -e "$stock_module/module.xml" ] && cmp -s undertow-module.xml "$undertow"; then
-  sh "$cli" --file=06-undertow-module-undo.cli
+  if [ $# -eq 0 ]; then
+    sh "$cli" --file=06-undertow-module-undo.cli
+  else
+    # A running server opens the jar again at each reload. Without module.xml, its next start ignores the jar.
+    mv "$undertow" "$undertow.undone"
+  fi
 fi
 
 : >"$all"
@@ -192,7 +198,7 @@ for script in $scripts; do
   commands_of "$script"
 done >>"$all"
 # After a reload, the CLI would wait only six seconds for the server and its applications.
-sh "$cli" --timeout=600000 "$@" --file="$all"
+sh "$cli" --timeout=300000 "$@" --file="$all"
 if $shared && [ "$action" = apply ]; then
   cat shared.txt
 fi

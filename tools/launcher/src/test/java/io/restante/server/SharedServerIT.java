@@ -100,8 +100,13 @@ class SharedServerIT {
     assertThat(rest("GET", "/v1/whoami", "").statusCode()).isEqualTo(503);
     server.configure("undo", "--connect", server.controller());
     assertThat(server.configuration()).isEqualTo(original);
+    assertThat(neighbour.get("local")).isEqualTo("hello");
+    server.kill();
+    server.startWithoutErrors();
+    assertThat(server.log()).contains("Undertow 2.3.23");
     server.kill();
     server.configure("undo");
+    assertThat(server.home.resolve("modules/io/undertow/core/main")).doesNotExist();
     assertThat(server.configuration()).as("undone twice").isEqualTo(original);
   }
 

@@ -85,7 +85,7 @@ class StockServerIT {
     String controller = server.controller();
     server.configure("undo", "--connect", controller);
     assertThat(server.configuration()).as("undone while it runs").isEqualTo(original);
-    assertThat(server.home.resolve("modules/io/undertow/core/main")).doesNotExist();
+    assertThat(server.home.resolve("modules/io/undertow/core/main/module.xml")).doesNotExist();
 
     environment.remove("RESTANTE_TLS_KEYSTORE");
     server.configure("apply", "--connect", controller);
