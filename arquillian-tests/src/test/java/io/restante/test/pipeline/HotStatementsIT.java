@@ -56,6 +56,8 @@ class HotStatementsIT {
       List.of(
           "compare counters with rows",
           "store samples",
+          // Each second, it looks for one queue in each domain.
+          "publish delayed events",
           "recover prepared commits",
           "delete old decisions",
           "store when receivers were seen",
@@ -80,8 +82,10 @@ class HotStatementsIT {
           "ORDER BY due_at, first_sequence LIMIT",
           "DELETE m FROM JSON_TABLE",
           "DELETE FROM queue_receipt",
-          "temporary_until<",
-          "t.temporary_until <",
+          "queue r WHERE r.temporary_until <",
+          "topic r WHERE r.temporary_until <",
+          "topic_group r WHERE r.temporary_until <",
+          "UPDATE node SET consumers",
           "FROM queue_correlation c",
           "DELETE FROM topic_body",
           "p.received_at <=",

@@ -128,7 +128,7 @@ class SelectorsIT {
             "(".repeat(500) + "a",
             "32 levels",
             "a".repeat(100_000),
-            "1,024")
+            "16,384")
         .forEach(
             (selector, cause) ->
                 assertThat(
