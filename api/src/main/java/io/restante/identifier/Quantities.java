@@ -51,6 +51,11 @@ public final class Quantities {
         .map(Duration::ofMillis);
   }
 
+  /** Returns the seconds of a length, or nothing if they are not whole. */
+  public static Optional<Long> seconds(String text) {
+    return duration(text).filter(length -> length.toMillisPart() == 0).map(Duration::toSeconds);
+  }
+
   /**
    * Returns the bytes of a size such as {@code 10MiB} or {@code 1.5 GB}, or nothing for other text.
    */

@@ -182,9 +182,7 @@ final class Shapes {
   private static Optional<Long> withUnit(String field, Node node) {
     String text = scalar(field, node, "a whole number").strip();
     if (field.endsWith("Seconds")) {
-      return Quantities.duration(text)
-          .filter(time -> time.toMillisPart() == 0)
-          .map(Duration::toSeconds);
+      return Quantities.seconds(text);
     }
     return field.endsWith("Millis")
         ? Quantities.duration(text).map(Duration::toMillis)

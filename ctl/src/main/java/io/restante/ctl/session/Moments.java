@@ -4,7 +4,6 @@ import io.restante.ctl.terminal.Failure;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Quantities;
 import io.restante.identifier.Times;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import picocli.CommandLine.ITypeConverter;
@@ -20,7 +19,7 @@ public final class Moments {
     public Integer convert(String text) {
       return (text.strip().matches("[+-]?\\d{1,10}")
               ? Optional.of(Long.parseLong(text.strip()))
-              : seconds(text.strip()))
+              : Quantities.seconds(text.strip()))
           .filter(seconds -> Math.abs(seconds) <= Integer.MAX_VALUE)
           .orElseThrow(() -> new TypeConversionException("give seconds, or a length such as 10m"))
           .intValue();
@@ -38,7 +37,7 @@ public final class Moments {
   }
 
   private static Instant at(String option, String text, int direction) {
-    Optional<Long> length = text.equals("now") ? Optional.of(0L) : seconds(text);
+    Optional<Long> length = text.equals("now") ? Optional.of(0L) : Quantities.seconds(text);
     if (length.isPresent()) {
       return Times.require(option, Instant.now().plusSeconds(direction * length.get()));
     }
@@ -47,11 +46,5 @@ public final class Moments {
     } catch (ValidationFailedException wrong) {
       throw Failure.invalid(wrong.getMessage() + ". Or give a length: 90s, 10m, 1h30m, 7d.");
     }
-  }
-
-  private static Optional<Long> seconds(String text) {
-    return Quantities.duration(text)
-        .filter(length -> length.toMillisPart() == 0)
-        .map(Duration::toSeconds);
   }
 }

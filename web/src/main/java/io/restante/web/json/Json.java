@@ -20,6 +20,7 @@ import com.fasterxml.jackson.databind.type.LogicalType;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
+import io.restante.keys.Sha256;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -31,8 +32,6 @@ import java.io.SequenceInputStream;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Type;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -222,11 +221,9 @@ public final class Json {
 
   static byte[] sha256(ObjectWriter writer, Object request) {
     try {
-      return MessageDigest.getInstance("SHA-256").digest(writer.writeValueAsBytes(request));
+      return Sha256.of(writer.writeValueAsBytes(request));
     } catch (JsonProcessingException e) {
       throw new UncheckedIOException(e);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("Every JDK has SHA-256.", e);
     }
   }
 

@@ -3,11 +3,9 @@ package io.restante.web.topic.cloudevents;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Identifiers;
 import io.restante.identifier.Times;
+import io.restante.keys.Sha256;
 import java.net.URI;
 import java.net.URISyntaxException;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
@@ -75,12 +73,7 @@ final class Attributes {
 
   /** Returns the id of the event in a topic. Neither part can contain the zero byte. */
   static String eventId(String source, String id) {
-    try {
-      byte[] both = (source + '\0' + id).getBytes(StandardCharsets.UTF_8);
-      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(both));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("Every JDK has SHA-256.", e);
-    }
+    return HexFormat.of().formatHex(Sha256.of(source + '\0' + id));
   }
 
   static boolean isName(String name) {
