@@ -124,7 +124,7 @@ public record BenchForm(
   private static BenchForm selected() {
     String name = System.getProperty("bench.form", "full");
     return switch (name) {
-      case "comparison" -> of(name, 7, 2, 90, 64, 0);
+      case "comparison" -> of(name, 5, 5, 60, 64, 0);
       case "full" -> of(name, 5, 8, 180, 64, 1_000, 0, 100_000, 1_000_000);
       case "quick" -> of(name, 5, 5, 120, 64, 1_000, 0);
       case "profile", "profile-batch" -> of(name, 5, 8, 120, 64, 1_000, 0);

@@ -1,7 +1,6 @@
 package io.restante.bench;
 
 import io.restante.bench.queue.AmqpBench;
-import io.restante.bench.queue.QueueBench;
 import io.restante.bench.step.StepBench;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Supplier;
 
 /** The form {@code comparison}: one run for the table and the chart that README shows. */
 final class PeerComparison {
@@ -17,9 +17,10 @@ final class PeerComparison {
 
   private static final List<Named> CASES =
       List.of(
+          new Named("mailbox", "mailboxes over REST: submit, pull, acknowledge; 64 clients"),
           new Named("step.slots16", "bean: receive, write a row, send; 16 at a time"),
           new Named("step.slots1", "the same, one at a time"),
-          new Named("amqp.step.clients1", "one client that waits for each answer"),
+          new Named("amqp.step.clients1", "one remote client that waits for each answer"),
           new Named("amqp.step.clients64", "64 such clients"),
           new Named("amqp.longStream", "a stream with 256 messages in flight"),
           new Named("amqp.batches", "batches of 100, 8 clients"),
@@ -37,6 +38,7 @@ final class PeerComparison {
   /** Measures all cases, and writes {@code comparison.md} and {@code comparison.svg}. */
   static void run(BenchForm form, Costs costs, Path directory) throws IOException {
     Figures figures = costs.figures();
+    measureMailboxes(form, costs);
     new StepBench(form, costs.servers(), figures).run(directory, List.of("slots16", "slots1"));
     AmqpBench.run(
         form,
@@ -46,6 +48,16 @@ final class PeerComparison {
         SYSTEMS.stream().map(Named::name).toList());
     Files.writeString(directory.resolve("comparison.md"), table(figures));
     Files.writeString(directory.resolve("comparison.svg"), chart(figures));
+  }
+
+  /** Each client has its own mailbox, and needs three requests for each envelope. */
+  private static void measureMailboxes(BenchForm form, Costs costs) {
+    RestSystem rest = costs.servers().rest();
+    rest.makeMailboxes("mailbox-", form.connections());
+    Supplier<Load> round =
+        () -> Load.closed(form.connections(), form.round(), i -> rest.life("mailbox-" + i, 1));
+    WarmUp.limited(costs.figures(), form).load("mailbox.restante", form.warmUp(), round);
+    form.alternate(() -> costs.measure("mailbox", round));
   }
 
   private static String table(Figures figures) {
@@ -60,13 +72,14 @@ final class PeerComparison {
     return table.toString();
   }
 
+  /** A ratio is the quotient of the two rates in the table, so that a reader can check it. */
   private static String cell(Figures figures, Named load, Named system) {
     String rate = load.name() + "." + system.name();
     if (!figures.names().contains(rate)) {
       return "";
     }
-    Double ratio = figures.ratios().get(load.name() + "." + QueueBench.versus(system.name()));
-    return ratio == null
+    double ratio = figures.median(load.name() + ".restante") / figures.median(rate);
+    return system.equals(SYSTEMS.get(0))
         ? String.format(Locale.ROOT, " **%,.0f**", figures.median(rate))
         : String.format(Locale.ROOT, " %,.0f (%.2f)", figures.median(rate), ratio);
   }

@@ -16,8 +16,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The scenarios of queues over AMQP. In {@code step}, each client sends, receives and acknowledges
@@ -70,11 +73,28 @@ public final class AmqpBench {
   }
 
   private void runCases(List<String> cases) {
-    run(inOneQueue(cases));
+    List<Scenario> scenarios = inOneQueue(cases);
+    run(scenarios);
+    scenarios.forEach(this::compare);
     // The queues would cost the other cases their background work.
     if (cases.contains("many-queues")) {
-      run(List.of(manyQueues()));
+      runManyQueues();
     }
+  }
+
+  /**
+   * Restante comes last, because its waiting consumers would take processor time from the others.
+   */
+  private void runManyQueues() {
+    Scenario others = manyQueues(broker -> !broker.isRestante());
+    run(List.of(others));
+    Scenario own = manyQueues(Broker::isRestante);
+    run(List.of(own));
+    compare(
+        new Scenario(
+            own.figure(),
+            own.goals(),
+            Stream.concat(own.sides().stream(), others.sides().stream()).toList()));
   }
 
   private void run(List<Scenario> scenarios) {
@@ -90,7 +110,6 @@ public final class AmqpBench {
               .toArray(Runnable[]::new));
     }
     systems.checkAllEmpty();
-    scenarios.forEach(this::compare);
   }
 
   private List<Scenario> inOneQueue(List<String> cases) {
@@ -141,11 +160,16 @@ public final class AmqpBench {
                 .map(open -> () -> Load.closed(BATCH_CLIENTS, form.round(), i -> open.get())));
   }
 
-  private Scenario manyQueues() {
+  private Scenario manyQueues(Predicate<Broker> chosen) {
     return scenario(
         "amqp.manyQueues",
         Map.of(),
-        broker -> broker.many().map(Supplier::get).map(rounds -> () -> rounds.run(form.round())));
+        broker ->
+            broker
+                .many()
+                .filter(any -> chosen.test(broker))
+                .map(Supplier::get)
+                .map(rounds -> () -> rounds.run(form.round())));
   }
 
   /**
@@ -160,7 +184,6 @@ public final class AmqpBench {
     return new Scenario(figure, goals, sides);
   }
 
-  /** Runs all scenarios of a system in turn, so that the JIT compilers see all their code. */
   private void warmUp(Broker broker, List<Scenario> scenarios) {
     List<Side> sides =
         scenarios.stream()
@@ -170,12 +193,14 @@ public final class AmqpBench {
     if (sides.isEmpty()) {
       return;
     }
-    new WarmUp(figures, form.warmUp().multipliedBy(2).dividedBy(3))
-        .rounds(
+    WarmUp.limited(figures, form)
+        .inTurn(
             broker.isRestante() ? form.warmUp() : Duration.ZERO,
-            dropped ->
-                sides.forEach(
-                    side -> measure("warm-up", side, new Costs(costs.servers(), dropped))));
+            sides.stream()
+                .<Consumer<Figures>>map(
+                    side ->
+                        dropped -> measure("warm-up", side, new Costs(costs.servers(), dropped)))
+                .toList());
   }
 
   private void measure(String phase, Side side, Costs into) {

@@ -82,8 +82,11 @@ public final class AmqpSystems implements AutoCloseable {
     addJms(
         RESTANTE,
         prefetch -> JmsQueues.of(servers, prefetch),
-        () -> servers.queues().pageLife(QUEUE),
-        () -> ManyQueues.of(servers),
+        () -> JmsQueues.of(servers, QueueSystem.BATCH).batchLife(QUEUE),
+        () -> {
+          ManyQueues.make(servers);
+          return ManyQueues.of(JmsQueues.of(servers, 1)::open, stops::push);
+        },
         () -> servers.cpu().server());
   }
 

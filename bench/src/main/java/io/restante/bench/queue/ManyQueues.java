@@ -25,17 +25,16 @@ public final class ManyQueues {
 
   /** Creates the queues in Restante. Each client then uses a random one over REST. */
   public static Rounds of(Servers servers) {
-    servers.grantConsume();
+    make(servers);
     RestQueues rest = servers.queues();
-    rest.make(PREFIX, QUEUES);
     return time ->
         Load.closed(
             CLIENTS, time, i -> QueueClient.life(rest.openAny(PREFIX, QUEUES, System.nanoTime())));
   }
 
   /**
-   * Gives each client of a broker its own share of the queues. Its connection and its consumers
-   * stay open for all rounds, because brokers are slow to open them.
+   * Gives each client its own share of the queues. Its connection and its consumers stay open for
+   * all rounds, because brokers are slow to open them.
    *
    * @param atEnd gets the task that closes the connections
    */
@@ -50,6 +49,11 @@ public final class ManyQueues {
         CLIENTS,
         i -> Client.times(new AtomicInteger(QUEUES / CLIENTS + 1), keptOpen(clients.get(i))));
     return time -> Load.closed(CLIENTS, time, i -> keptOpen(clients.get(i)));
+  }
+
+  static void make(Servers servers) {
+    servers.grantConsume();
+    servers.queues().make(PREFIX, QUEUES);
   }
 
   static List<String> names() {

@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -130,10 +131,13 @@ public final class StepBench {
   private void measure(List<Case> cases, List<StepSystem> systems) {
     for (StepSystem system : systems) {
       system.subscribe();
-      new WarmUp(figures, form.warmUp())
-          .rounds(
+      WarmUp.limited(figures, form)
+          .inTurn(
               form.warmUp(),
-              dropped -> cases.forEach(load -> round("warm-up", system, load, dropped)));
+              cases.stream()
+                  .<Consumer<Figures>>map(
+                      load -> dropped -> round("warm-up", system, load, dropped))
+                  .toList());
     }
     for (Case load : cases) {
       form.alternate(
