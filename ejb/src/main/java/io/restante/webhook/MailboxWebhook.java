@@ -62,10 +62,6 @@ class MailboxWebhook {
     lastError = null;
   }
 
-  long mailboxId() {
-    return mailboxId;
-  }
-
   /** Returns the id of the principal that has registered the webhook. */
   String principal() {
     return principal;

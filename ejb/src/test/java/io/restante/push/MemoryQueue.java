@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.restante.access.Caller;
 import io.restante.error.RestanteException;
-import io.restante.keys.KeyedDigest;
 import io.restante.notification.WaitingClient;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.MessageState;
@@ -13,6 +12,7 @@ import io.restante.queue.QueuePolicy;
 import io.restante.queue.ReceiveRequest;
 import io.restante.queue.Settlement;
 import io.restante.queue.message.MessageTerms;
+import io.restante.queue.message.PlainTerms;
 import io.restante.queue.message.QueueCounterRow;
 import io.restante.queue.message.QueueMessage;
 import io.restante.resource.ResourceId;
@@ -75,17 +75,14 @@ final class MemoryQueue implements PushSource {
   /** Sends messages. Their ids are {@code m0}, {@code m1} and so on. */
   void send(int count) {
     for (int i = 0; i < count; i++) {
-      MessageTerms terms =
-          new MessageTerms("m" + messages.size(), KeyedDigest.NONE, 2, null, null, null, null);
+      MessageTerms terms = PlainTerms.of("m" + messages.size(), 2);
       store(QueueMessage.takeIn(terms, counters, now()));
     }
   }
 
   /** Sends a message whose id the queue has forgotten. */
   void sendAgain(String id) {
-    store(
-        QueueMessage.takeIn(
-            new MessageTerms(id, KeyedDigest.NONE, 2, null, null, null, null), counters, now()));
+    store(QueueMessage.takeIn(PlainTerms.of(id, 2), counters, now()));
   }
 
   /** Lets another consumer receive and acknowledge a message. */

@@ -76,6 +76,6 @@ class RetentionChangeTest {
   }
 
   private static RetentionChange change(String id, String principal) {
-    return new RetentionChange(id, principal, null, MailboxPattern.all(), CUT);
+    return new RetentionChange(id, principal, null, new MailboxPattern("*"), CUT);
   }
 }

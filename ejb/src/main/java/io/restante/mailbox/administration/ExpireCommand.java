@@ -1,34 +1,22 @@
 package io.restante.mailbox.administration;
 
-import io.restante.command.Command;
 import io.restante.command.UnitOfWork;
 import io.restante.mailbox.service.LockedMailboxes;
+import io.restante.mailbox.service.LockedMailboxes.MailboxCommand;
 import io.restante.mailbox.store.Mailbox;
 import io.restante.pipeline.RequestSize;
-import io.restante.resource.ResourceId;
-import io.restante.resource.ResourceKind;
-import java.util.Collection;
-import java.util.List;
 
 /**
  * A command that removes at most {@code limit} expired envelopes of a mailbox. It runs in the same
  * lanes as other writes, so it never competes with writes of this node for the row lock.
  */
-record ExpireCommand(long mailboxId, int limit) implements Command<Integer> {
+record ExpireCommand(long mailboxId, int limit) implements MailboxCommand<Integer> {
   private static final int BYTES = 256;
 
   @Override
   public RequestSize size() {
     return new RequestSize(limit, BYTES);
   }
-
-  @Override
-  public Collection<ResourceId> resources() {
-    return List.of(ResourceKind.MAILBOX.resource(mailboxId));
-  }
-
-  @Override
-  public void announce(UnitOfWork work) {}
 
   /** Returns false, because the next run of the timer tries again. */
   @Override

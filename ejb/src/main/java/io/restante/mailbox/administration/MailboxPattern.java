@@ -23,11 +23,6 @@ public record MailboxPattern(String text) {
     }
   }
 
-  /** Returns the pattern of all mailboxes. */
-  public static MailboxPattern all() {
-    return new MailboxPattern(ANY);
-  }
-
   /** Returns the lowest name that can match, in the byte order of the database. */
   public String lowest() {
     return NameRange.of(text).lowest();

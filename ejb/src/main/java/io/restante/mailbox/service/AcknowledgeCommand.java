@@ -1,18 +1,15 @@
 package io.restante.mailbox.service;
 
-import io.restante.command.Command;
 import io.restante.command.UnitOfWork;
 import io.restante.idempotency.StoredReplay;
 import io.restante.mailbox.AcknowledgeResult;
 import io.restante.mailbox.EnvelopeIdentity;
 import io.restante.mailbox.MailboxAddress;
+import io.restante.mailbox.service.LockedMailboxes.MailboxCommand;
 import io.restante.mailbox.store.EnvelopeHead;
 import io.restante.mailbox.store.Identity;
 import io.restante.mailbox.store.Tombstone;
 import io.restante.pipeline.RequestSize;
-import io.restante.resource.ResourceId;
-import io.restante.resource.ResourceKind;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
@@ -22,17 +19,12 @@ record AcknowledgeCommand(
     long mailboxId,
     List<EnvelopeIdentity> envelopes,
     Optional<StoredReplay<List<AcknowledgeResult>>> replay)
-    implements Command<List<AcknowledgeResult>> {
+    implements MailboxCommand<List<AcknowledgeResult>> {
   private static final int ITEM_BYTES = 256;
 
   @Override
   public RequestSize size() {
     return new RequestSize(envelopes.size(), (long) ITEM_BYTES * envelopes.size());
-  }
-
-  @Override
-  public Collection<ResourceId> resources() {
-    return List.of(ResourceKind.MAILBOX.resource(mailboxId));
   }
 
   @Override

@@ -1,6 +1,5 @@
 package io.restante.mailbox.service;
 
-import io.restante.command.Command;
 import io.restante.command.UnitOfWork;
 import io.restante.error.NotFoundException;
 import io.restante.idempotency.StoredReplay;
@@ -9,13 +8,11 @@ import io.restante.mailbox.DiscardReceipt;
 import io.restante.mailbox.DiscardStatus;
 import io.restante.mailbox.EnvelopeIdentity;
 import io.restante.mailbox.MailboxAddress;
+import io.restante.mailbox.service.LockedMailboxes.MailboxCommand;
 import io.restante.mailbox.store.EnvelopeDecryption;
 import io.restante.mailbox.store.EnvelopeHead;
 import io.restante.mailbox.store.Identity;
 import io.restante.mailbox.store.Tombstone;
-import io.restante.resource.ResourceId;
-import io.restante.resource.ResourceKind;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
@@ -26,12 +23,7 @@ record DiscardCommand(
     EnvelopeIdentity envelope,
     DiscardReason reason,
     Optional<StoredReplay<DiscardReceipt>> replay)
-    implements Command<DiscardReceipt> {
-  @Override
-  public Collection<ResourceId> resources() {
-    return List.of(ResourceKind.MAILBOX.resource(mailboxId));
-  }
-
+    implements MailboxCommand<DiscardReceipt> {
   @Override
   public void announce(UnitOfWork work) {
     LockedMailboxes.of(work).expectToFinalize(mailbox, List.of(Identity.of(mailboxId, envelope)));

@@ -1,13 +1,10 @@
 package io.restante.mailbox.service;
 
-import io.restante.command.Command;
 import io.restante.command.UnitOfWork;
 import io.restante.mailbox.DiscardReason;
+import io.restante.mailbox.service.LockedMailboxes.MailboxCommand;
 import io.restante.mailbox.store.EnvelopeHead;
 import io.restante.mailbox.store.Tombstone;
-import io.restante.resource.ResourceId;
-import io.restante.resource.ResourceKind;
-import java.util.Collection;
 import java.util.List;
 
 /**
@@ -16,12 +13,7 @@ import java.util.List;
  * discarded.
  */
 public record DiscardFoundCommand(long mailboxId, List<EnvelopeHead> found, DiscardReason reason)
-    implements Command<Integer> {
-
-  @Override
-  public Collection<ResourceId> resources() {
-    return List.of(ResourceKind.MAILBOX.resource(mailboxId));
-  }
+    implements MailboxCommand<Integer> {
 
   @Override
   public void announce(UnitOfWork work) {

@@ -1,18 +1,15 @@
 package io.restante.mailbox.service;
 
-import io.restante.command.Command;
 import io.restante.command.UnitOfWork;
 import io.restante.idempotency.StoredReplay;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.PendingEnvelope;
+import io.restante.mailbox.service.LockedMailboxes.MailboxCommand;
 import io.restante.mailbox.store.Mailbox;
 import io.restante.mailbox.store.PageBytes;
 import io.restante.mailbox.store.StoredEnvelope;
 import io.restante.mailbox.store.Tombstone;
 import io.restante.pipeline.RequestSize;
-import io.restante.resource.ResourceId;
-import io.restante.resource.ResourceKind;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
@@ -22,21 +19,13 @@ record DrainCommand(
     long mailboxId,
     int limit,
     Optional<StoredReplay<List<PendingEnvelope>>> replay)
-    implements Command<List<PendingEnvelope>> {
+    implements MailboxCommand<List<PendingEnvelope>> {
   private static final int BYTES = 256;
 
   @Override
   public RequestSize size() {
     return new RequestSize(limit, BYTES);
   }
-
-  @Override
-  public Collection<ResourceId> resources() {
-    return List.of(ResourceKind.MAILBOX.resource(mailboxId));
-  }
-
-  @Override
-  public void announce(UnitOfWork work) {}
 
   @Override
   public List<PendingEnvelope> execute(UnitOfWork work) {

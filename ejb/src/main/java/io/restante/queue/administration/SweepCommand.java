@@ -1,28 +1,20 @@
 package io.restante.queue.administration;
 
-import io.restante.command.Command;
 import io.restante.command.UnitOfWork;
 import io.restante.pipeline.RequestSize;
 import io.restante.queue.service.LockedQueue;
 import io.restante.queue.service.LockedQueues;
+import io.restante.queue.service.LockedQueues.QueueCommand;
 import io.restante.queue.store.QueueEntry;
-import io.restante.resource.ResourceId;
-import java.util.Collection;
-import java.util.List;
 
 /**
  * A command that applies due transitions of one queue, and deletes messages that were finished long
  * ago. If its result is {@code limit}, there may be more.
  */
-record SweepCommand(QueueEntry queue, int limit) implements Command<Integer> {
+record SweepCommand(QueueEntry queue, int limit) implements QueueCommand<Integer> {
   @Override
   public Phase phase() {
     return Phase.SETTLE;
-  }
-
-  @Override
-  public Collection<ResourceId> resources() {
-    return List.of(queue.resource());
   }
 
   @Override

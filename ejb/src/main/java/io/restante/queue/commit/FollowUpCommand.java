@@ -1,13 +1,11 @@
 package io.restante.queue.commit;
 
-import io.restante.command.Command;
 import io.restante.command.UnitOfWork;
 import io.restante.pipeline.RequestSize;
 import io.restante.queue.message.MessageMark;
 import io.restante.queue.service.LockedQueues;
+import io.restante.queue.service.LockedQueues.QueueCommand;
 import io.restante.queue.store.QueueEntry;
-import io.restante.resource.ResourceId;
-import java.util.Collection;
 import java.util.List;
 
 /**
@@ -15,15 +13,10 @@ import java.util.List;
  * locked. Returns true if rows remain, because the queue is full.
  */
 record FollowUpCommand(QueueEntry queue, List<MessageMark> marks, boolean waitsForLocks)
-    implements Command<Boolean> {
+    implements QueueCommand<Boolean> {
   @Override
   public Phase phase() {
     return Phase.SETTLE;
-  }
-
-  @Override
-  public Collection<ResourceId> resources() {
-    return List.of(queue.resource());
   }
 
   @Override

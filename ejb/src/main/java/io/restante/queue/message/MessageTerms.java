@@ -38,28 +38,6 @@ public record MessageTerms(
   /** The database cannot store a later time. */
   private static final Instant LAST_TIME = Instant.parse("9999-12-31T23:59:59.999Z");
 
-  /** Creates the terms of a plain message that no AMQP client has sent. */
-  public MessageTerms(
-      String messageId,
-      KeyedDigest digest,
-      int bytes,
-      String orderingKey,
-      Instant notBefore,
-      Instant expiresAt,
-      MessageOrigin origin) {
-    this(
-        messageId,
-        digest,
-        bytes,
-        orderingKey,
-        notBefore,
-        expiresAt,
-        origin,
-        origin != null,
-        Subqueue.PLAIN,
-        null);
-  }
-
   /**
    * Requires that the queue can deliver the message.
    *

@@ -2,6 +2,7 @@ package io.restante.queue.service;
 
 import io.restante.body.EncryptedBody;
 import io.restante.body.MessageBody;
+import io.restante.command.Command;
 import io.restante.command.Mark;
 import io.restante.command.Participant;
 import io.restante.command.UnitOfWork;
@@ -509,6 +510,16 @@ public final class LockedQueues implements Participant {
     List<LockedQueue> emptied = modified.stream().filter(LockedQueue::hasOnlyVoidTimers).toList();
     if (emptied.size() > 1) {
       emptied.forEach(queue -> queue.index().deleteTimers());
+    }
+  }
+
+  /** A command that locks one queue. */
+  public interface QueueCommand<T> extends Command<T> {
+    QueueEntry queue();
+
+    @Override
+    default Collection<ResourceId> resources() {
+      return List.of(queue().resource());
     }
   }
 }

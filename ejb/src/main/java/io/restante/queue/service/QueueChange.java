@@ -1,21 +1,13 @@
 package io.restante.queue.service;
 
-import io.restante.command.Command;
 import io.restante.command.UnitOfWork;
+import io.restante.queue.service.LockedQueues.QueueCommand;
 import io.restante.queue.store.QueueEntry;
-import io.restante.resource.ResourceId;
-import java.util.Collection;
-import java.util.List;
 import java.util.function.Function;
 
 /** A command that changes messages of one queue in the caller's transaction. */
 public record QueueChange<T>(QueueEntry queue, Function<LockedQueue, T> change)
-    implements Command<T> {
-  @Override
-  public Collection<ResourceId> resources() {
-    return List.of(queue.resource());
-  }
-
+    implements QueueCommand<T> {
   @Override
   public void announce(UnitOfWork work) {
     LockedQueues.of(work).expect(queue);

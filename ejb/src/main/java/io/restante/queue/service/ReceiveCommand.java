@@ -2,7 +2,6 @@ package io.restante.queue.service;
 
 import io.restante.access.Caller;
 import io.restante.access.Protection;
-import io.restante.command.Command;
 import io.restante.command.UnitOfWork;
 import io.restante.idempotency.StoredReceive;
 import io.restante.notification.Arrivals;
@@ -11,11 +10,10 @@ import io.restante.queue.ReceiveRequest;
 import io.restante.queue.message.Candidates;
 import io.restante.queue.message.Leased;
 import io.restante.queue.message.PageLimit;
+import io.restante.queue.service.LockedQueues.QueueCommand;
 import io.restante.queue.store.MessageBodies;
 import io.restante.queue.store.QueueEntry;
-import io.restante.resource.ResourceId;
 import java.time.Instant;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -42,7 +40,7 @@ public record ReceiveCommand(
     int memory,
     Candidates candidates,
     String holder)
-    implements Command<ReceiveCommand.Received> {
+    implements QueueCommand<ReceiveCommand.Received> {
 
   ReceiveCommand(
       QueueEntry queue,
@@ -149,11 +147,6 @@ public record ReceiveCommand(
   @Override
   public Phase phase() {
     return candidates == null ? Phase.RECEIVE : Phase.SELECT;
-  }
-
-  @Override
-  public Collection<ResourceId> resources() {
-    return List.of(queue.resource());
   }
 
   /**

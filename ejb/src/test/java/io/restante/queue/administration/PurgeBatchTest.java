@@ -2,8 +2,7 @@ package io.restante.queue.administration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.restante.keys.KeyedDigest;
-import io.restante.queue.message.MessageTerms;
+import io.restante.queue.message.PlainTerms;
 import io.restante.queue.message.QueueCounterRow;
 import io.restante.queue.message.QueueMessage;
 import java.time.Instant;
@@ -38,7 +37,7 @@ class PurgeBatchTest {
 
   private List<QueueMessage> messages(int number, Instant sentAt) {
     return IntStream.range(0, number)
-        .mapToObj(i -> new MessageTerms("m" + i, KeyedDigest.NONE, 1, null, null, null, null))
+        .mapToObj(i -> PlainTerms.of("m" + i, 1))
         .map(terms -> QueueMessage.takeIn(terms, counters, sentAt))
         .toList();
   }

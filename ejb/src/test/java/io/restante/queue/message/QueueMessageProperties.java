@@ -11,7 +11,6 @@ import static io.restante.queue.MessageState.SCHEDULED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.error.RestanteException;
-import io.restante.keys.KeyedDigest;
 import io.restante.queue.MessageState;
 import io.restante.queue.Policies;
 import io.restante.queue.QueuePolicy;
@@ -132,14 +131,7 @@ class QueueMessageProperties {
       Instant notBefore = random.nextBoolean() ? now.plusMillis(random.nextInt(3_000)) : null;
       Instant expiresAt = random.nextBoolean() ? now.plusMillis(random.nextInt(9_000)) : null;
       MessageTerms terms =
-          new MessageTerms(
-              "m" + messages.size(),
-              KeyedDigest.NONE,
-              1 + random.nextInt(50),
-              null,
-              notBefore,
-              expiresAt,
-              null);
+          PlainTerms.of("m" + messages.size(), 1 + random.nextInt(50), notBefore, expiresAt);
       boolean full = counters.counters().storedMessages() >= policy.maxStoredMessages();
       try {
         messages.add(new ChangingMessage(terms, policy, counters, now));

@@ -11,7 +11,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
-import io.restante.keys.KeyedDigest;
 import io.restante.queue.MessageState;
 import io.restante.queue.Policies;
 import io.restante.queue.QueuePolicy;
@@ -377,10 +376,7 @@ class QueueMessageTest {
 
   private ChangingMessage enqueue(Instant notBefore, Instant expiresAt) {
     return new ChangingMessage(
-        new MessageTerms("m", KeyedDigest.NONE, 100, null, notBefore, expiresAt, null),
-        policy,
-        counters,
-        now);
+        PlainTerms.of("m", 100, notBefore, expiresAt), policy, counters, now);
   }
 
   private long lease(ChangingMessage message) {

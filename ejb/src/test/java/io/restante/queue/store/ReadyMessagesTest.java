@@ -3,10 +3,10 @@ package io.restante.queue.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.body.EncryptedBody;
-import io.restante.keys.KeyedDigest;
 import io.restante.queue.ReceiveRequest;
 import io.restante.queue.message.MessageKey;
 import io.restante.queue.message.MessageTerms;
+import io.restante.queue.message.PlainTerms;
 import io.restante.queue.message.QueueCounterRow;
 import io.restante.queue.message.QueueMessage;
 import io.restante.resource.Amount;
@@ -173,8 +173,7 @@ class ReadyMessagesTest {
 
   private void store(int messages, int bytes) {
     for (int i = 0; i < messages; i++) {
-      MessageTerms terms =
-          new MessageTerms("m" + stored.size(), KeyedDigest.NONE, bytes, null, null, null, null);
+      MessageTerms terms = PlainTerms.of("m" + stored.size(), bytes);
       stored.add(QueueMessage.takeIn(terms, counters, Instant.EPOCH));
     }
   }

@@ -28,10 +28,6 @@ public final class Responses {
     return json(refusal.code().status(), Problem.of(refusal, requestId));
   }
 
-  public static Response of(StoredAnswer answer) {
-    return builder(answer).build();
-  }
-
   public static Response of(Answer<StoredAnswer> answer) {
     return of(answer, Function.identity());
   }
