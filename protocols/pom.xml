@@ -77,6 +77,15 @@
   </dependencies>
 
   <build>
+    <resources>
+      <!-- The EAR also runs without the adapter, so it needs its own copy of these classes. -->
+      <resource>
+        <directory>../wildfly/jms-adapter/target/classes</directory>
+        <includes>
+          <include>io/restante/prefetch/*</include>
+        </includes>
+      </resource>
+    </resources>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -79,7 +79,7 @@ class ArchitectureTest {
           "atomic consumer decision delay due health inbox move node push saga "
               + "schedule transfer webhook",
           "web",
-          "adapter amqp protocol web");
+          "adapter amqp prefetch protocol web");
 
   private static final Set<Class<?>> DATES =
       Set.of(

@@ -5,6 +5,7 @@ import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.notification.WaitingClient;
 import io.restante.pipeline.Decision;
+import io.restante.prefetch.Reserve;
 import io.restante.protocol.Conditions;
 import io.restante.protocol.lease.Leases;
 import io.restante.protocol.resource.Addresses;
@@ -35,6 +36,8 @@ final class ConsumerLink extends AmqpLink {
   private static final Duration WAIT = Duration.ofSeconds(10);
 
   private static final Duration RETRY = Duration.ofSeconds(1);
+  private static final Duration RESERVE_PERIOD = Duration.ofMillis(20);
+  private static final Duration RESERVE_HOLD = Duration.ofMillis(100);
 
   /** How often a link without a receive checks its source and its grant. */
   private static final Duration CHECK = Duration.ofSeconds(2);
@@ -43,10 +46,11 @@ final class ConsumerLink extends AmqpLink {
   private final Feed feed;
   private final Leases leases;
   private final Unsettled unsettled;
-  private final Reserve reserve;
+  private final Reserve<Outgoing> reserve;
   private final Unwritten unwritten;
   private final Transactions transactions;
   private long tags;
+  private boolean watchesReserve;
 
   /** When the source and the grant were last checked. */
   private long checked;
@@ -73,7 +77,7 @@ final class ConsumerLink extends AmqpLink {
     this.checked = peer.now();
     this.leases = new Leases(peer, feed);
     this.unsettled = new Unsettled(peer, feed, leases, transactions, showsTokens);
-    this.reserve = new Reserve(peer, this::releaseReserved);
+    this.reserve = new Reserve<>(RESERVE_PERIOD, RESERVE_HOLD, peer::now, this::releaseReserved);
   }
 
   /**
@@ -158,8 +162,8 @@ final class ConsumerLink extends AmqpLink {
   @Override
   void work() {
     leases.submit();
-    while (!reserve.isEmpty() && sender.getCredit() > 0 && unsettled.room() > 0) {
-      transfer(reserve.take());
+    while (reserve.size() > 0 && sender.getCredit() > 0 && unsettled.room() > 0) {
+      transfer(countReserved(reserve.take().orElseThrow(), -1));
     }
     if (!needsReceive()) {
       return;
@@ -194,7 +198,7 @@ final class ConsumerLink extends AmqpLink {
     Receive next = new Receive();
     next.reserves = wanted > credit();
     // A drain asks only for the messages that are available now (section 2.6.7).
-    Duration patience = sender.getDrain() ? Duration.ZERO : next.reserves ? Reserve.HOLD : WAIT;
+    Duration patience = sender.getDrain() ? Duration.ZERO : next.reserves ? RESERVE_HOLD : WAIT;
     Feed.Demand demand = new Feed.Demand(wanted, patience, next);
     Optional<Duration> lease = feed.lease();
     receive = next;
@@ -260,8 +264,19 @@ final class ConsumerLink extends AmqpLink {
         : 0;
   }
 
+  private void watchReserve() {
+    Optional<Duration> left = reserve.releaseIfLate();
+    watchesReserve = left.isPresent();
+    left.ifPresent(time -> peer.later(time, this::watchReserve));
+  }
+
+  private Outgoing countReserved(Outgoing message, long sign) {
+    peer.memory().add(Memory.Use.LEASED, sign * message.sections().capacity());
+    return message;
+  }
+
   private void releaseReserved(Outgoing message) {
-    leases.release(leases.add(message.token()));
+    leases.release(leases.add(countReserved(message, -1).token()));
     if (receive != null && !receive.overtaken) {
       receive.overtaken = true;
       receive.cancel();
@@ -292,14 +307,17 @@ final class ConsumerLink extends AmqpLink {
     for (Outgoing message : page.result()) {
       requireSmallEnough(message);
       boolean keeps = !hasEnded() && !ended.overtaken;
-      if (keeps && reserve.isEmpty() && sender.getCredit() > 0) {
+      if (keeps && reserve.size() == 0 && sender.getCredit() > 0) {
         transfer(message);
-      } else if (keeps && ended.freeLarge == null && (ended.reserves || !reserve.isEmpty())) {
-        reserve.add(message);
+      } else if (keeps && ended.freeLarge == null && (ended.reserves || reserve.size() > 0)) {
+        reserve.add(countReserved(message, 1));
       } else {
         leases.release(leases.add(message.token()));
         feed.rewind(message);
       }
+    }
+    if (!watchesReserve) {
+      watchReserve();
     }
   }
 
@@ -338,7 +356,7 @@ final class ConsumerLink extends AmqpLink {
       unsettled.add(delivery, message);
     }
     unwritten.add(delivery, message.sections().capacity());
-    reserve.countTransfer();
+    reserve.countDelivery();
     peer.shared().metrics().delivered();
   }
 }

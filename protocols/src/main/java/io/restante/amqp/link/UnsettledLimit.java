@@ -1,6 +1,7 @@
 package io.restante.amqp.link;
 
 import io.restante.config.WarningOnce;
+import io.restante.prefetch.Pace;
 import io.restante.protocol.resource.Feed;
 import java.time.Duration;
 
@@ -38,7 +39,7 @@ final class UnsettledLimit {
 
   UnsettledLimit(Peer peer) {
     this.peer = peer;
-    this.settlements = new Pace(peer, PERIOD);
+    this.settlements = new Pace(peer::now, PERIOD);
     this.lastSettlement = peer.now() - TOGETHER.toNanos();
   }
 

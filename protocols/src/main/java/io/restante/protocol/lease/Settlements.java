@@ -20,14 +20,10 @@ import java.util.function.Consumer;
 final class Settlements {
   private static final int BATCH = 100;
 
-  /** With this number of unanswered commands, acknowledgements gather for the next command. */
-  private static final int BUSY = 2;
-
   private final Holder holder;
   private final Feed feed;
   private final Map<Settlement, List<Wanted>> waiting = new EnumMap<>(Settlement.class);
   private int unfinished;
-  private int running;
 
   /**
    * @param deadline by {@link Holder#now}
@@ -56,9 +52,7 @@ final class Settlements {
   /** Starts the commands for the settlements that wait. */
   void submit() {
     for (Settlement how : List.copyOf(waiting.keySet())) {
-      if (how != Settlement.ACK || running < BUSY || waiting.get(how).size() >= BATCH) {
-        Parts.of(waiting.remove(how), BATCH).forEach(part -> submit(how, part));
-      }
+      Parts.of(waiting.remove(how), BATCH).forEach(part -> submit(how, part));
     }
   }
 
@@ -67,14 +61,12 @@ final class Settlements {
   }
 
   private void submit(Settlement how, List<Wanted> batch) {
-    running++;
     holder.call(
         () -> feed.settle(holder.owner(), how, batch.stream().map(Wanted::delivery).toList()),
         results -> onResults(batch, results));
   }
 
   private void onResults(List<Wanted> batch, Decision<List<? extends Decision<?>>> results) {
-    running--;
     List<Wanted> repeated = new ArrayList<>();
     for (int i = 0; i < batch.size(); i++) {
       Wanted wanted = batch.get(i);
@@ -89,9 +81,6 @@ final class Settlements {
     }
     if (!repeated.isEmpty()) {
       holder.later(Holder.PAUSE, () -> repeat(repeated));
-    }
-    if (running == BUSY - 1) {
-      submit();
     }
   }
 

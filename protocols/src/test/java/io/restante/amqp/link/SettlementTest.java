@@ -88,15 +88,14 @@ class SettlementTest extends ReceiverCase {
   }
 
   @Test
-  void acksBehindTwoCommandsShareOneAlsoAfterABreak() {
+  void acksInFlightAreStoredAfterABreak() {
     List<Transfer> held = receive(5);
     commands.hold(ACK);
     held.forEach(message -> peer.send(disposition(message, ACCEPTED, true)));
     peer.close();
-    assertThat(commands.held()).hasSize(2);
+    assertThat(commands.held()).hasSize(5);
 
     List.copyOf(commands.held()).forEach(command -> command.finish());
-    commands.only(ACK).finish();
 
     assertThat(queue.states()).containsOnly("ACKED");
   }

@@ -21,8 +21,8 @@ import org.jboss.logging.Logger;
 
 /**
  * One active message-driven bean. Its thread leases as many messages as the bean has free slots,
- * and a {@link Reserve} for a fast one, and gives them to the {@link Workers}. The leases are
- * committed before the delivery, so an attempt counts whatever happens later.
+ * and a reserve for a fast one, and gives them to the {@link Workers}. The leases are committed
+ * before the delivery, so an attempt counts whatever happens later.
  */
 public final class Receiver implements Registry.Bean {
 
@@ -72,7 +72,7 @@ public final class Receiver implements Registry.Bean {
     this.activation = activation;
     this.workers = workers;
     this.bean = endpoints.getEndpointClass().getName();
-    this.slots = new Slots(activation.slots(), new Reserve(System::nanoTime));
+    this.slots = new Slots(activation.slots(), System::nanoTime);
     this.error = new LastError(bean + " of " + application);
     try {
       this.lookup = new Lookup(activation);

@@ -1,22 +1,31 @@
 package io.restante.jms.bean;
 
 import io.restante.jms.spi.Delivery;
+import io.restante.prefetch.Reserve;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /**
  * The free slots of one bean, its {@link Reserve} and its back-off. The receiver waits here. The
  * reserve has messages only while no slot is free.
  */
 final class Slots {
+  static final Duration PERIOD = Duration.ofMillis(80);
+  static final Duration HOLD = Duration.ofMillis(200);
+
+  /** With this many bytes, the reserve asks for no more messages. */
+  static final int MOST_BYTES = 4 << 20;
+
   private static final Duration SHORTEST = Duration.ofSeconds(1);
 
   /** A bean pauses after this many postponed deliveries for each slot, without a success. */
   private static final int POSTPONED_IN_A_ROW = 4;
 
   private final int all;
-  private final Reserve reserve;
+  private final Reserve<Delivery> reserve;
+  private long reservedBytes;
   private int inUse;
   private long failures;
   private int postponed;
@@ -32,16 +41,16 @@ final class Slots {
    */
   record Demand(int messages, Optional<Duration> patience, long failures) {}
 
-  Slots(int all, Reserve reserve) {
+  Slots(int all, LongSupplier nanos) {
     this.all = all;
-    this.reserve = reserve;
+    this.reserve = new Reserve<>(PERIOD, HOLD, nanos, held -> count(held, -1).release());
   }
 
   /** Waits until the bean may receive. Returns nothing after the stop. */
   synchronized Optional<Demand> awaitDemand() throws InterruptedException {
     while (!stopped) {
       Optional<Duration> hold = reserve.releaseIfLate();
-      int wanted = all - inUse + reserve.wanted();
+      int wanted = all - inUse + refill();
       if (isPaused()) {
         TimeUnit.NANOSECONDS.timedWait(this, pausedUntil - System.nanoTime());
       } else if (wanted > 0) {
@@ -63,7 +72,7 @@ final class Slots {
     if (stopped || isPaused() || demand.failures() != failures) {
       delivery.release();
     } else if (inUse == all) {
-      reserve.add(delivery);
+      reserve.add(count(delivery, 1));
     } else {
       inUse++;
       return true;
@@ -74,11 +83,11 @@ final class Slots {
   /** Ends a delivery. Returns the next message for its slot, or frees the slot. */
   synchronized Optional<Delivery> next() {
     reserve.countDelivery();
-    Optional<Delivery> next = reserve.take();
+    Optional<Delivery> next = reserve.take().map(held -> count(held, -1));
     if (next.isEmpty()) {
       inUse--;
     }
-    if (next.isEmpty() || reserve.wanted() > 0) {
+    if (next.isEmpty() || refill() > 0) {
       notifyAll();
     }
     return next;
@@ -144,6 +153,17 @@ final class Slots {
       TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
     }
     return inUse == 0;
+  }
+
+  /** Returns how many messages to lease in advance now. It waits until a receive is worth it. */
+  synchronized int refill() {
+    int target = reserve.target();
+    return reserve.size() <= target / 4 && reservedBytes < MOST_BYTES ? target - reserve.size() : 0;
+  }
+
+  private Delivery count(Delivery reserved, long sign) {
+    reservedBytes += sign * reserved.message().length;
+    return reserved;
   }
 
   private boolean isPaused() {

@@ -3,6 +3,7 @@ package io.restante.jms.bean;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.jms.spi.Delivery;
+import io.restante.prefetch.Reserve;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,8 +16,7 @@ import org.junit.jupiter.api.Timeout;
 class SlotsTest {
   private final List<String> released = new ArrayList<>();
   private long now;
-  private final Reserve reserve = new Reserve(() -> now);
-  private final Slots slots = new Slots(1, reserve);
+  private final Slots slots = new Slots(1, () -> now);
 
   @Test
   void slowBeanLeasesOnlyForItsFreeSlots() throws InterruptedException {
@@ -30,7 +30,7 @@ class SlotsTest {
     deliverInAPeriod(10);
     assertThat(demand().messages()).isEqualTo(11);
 
-    now += 2 * Reserve.PERIOD.toNanos();
+    now += 2 * Slots.PERIOD.toNanos();
 
     assertThat(demand().messages()).isOne();
   }
@@ -38,20 +38,21 @@ class SlotsTest {
   @Test
   void slotTakesTheReserveInItsOrderAndRefillsItAtAQuarter() throws InterruptedException {
     fill("a", "b", "c", "d");
-    assertThat(reserve.wanted()).isZero();
+    assertThat(slots.refill()).isZero();
 
     assertThat(slots.next().orElseThrow()).hasToString("b");
 
     assertThat(demand().messages()).isEqualTo(8);
-    assertThat(demand().patience()).contains(Reserve.HOLD);
+    assertThat(demand().patience()).contains(Slots.HOLD);
     assertThat(slots.inUse()).isOne();
   }
 
   @Test
-  void reserveIsReleasedAfterItsTime() throws InterruptedException {
-    fill("a", "b", "c");
+  void reserveIsReleasedAfterItsTime() {
+    Reserve<String> reserve = new Reserve<>(Slots.PERIOD, Slots.HOLD, () -> now, released::add);
+    List.of("b", "c").forEach(reserve::add);
 
-    now += Reserve.HOLD.toNanos() - 1;
+    now += Slots.HOLD.toNanos() - 1;
     assertThat(reserve.releaseIfLate()).isPresent();
     now++;
     assertThat(reserve.releaseIfLate()).isEmpty();
@@ -95,9 +96,11 @@ class SlotsTest {
   void largeMessagesLimitTheReserve() throws InterruptedException {
     fill("a");
 
-    slots.take(delivery("large", Reserve.MOST_BYTES), demand());
+    slots.take(delivery("large", Slots.MOST_BYTES), demand());
 
-    assertThat(reserve.wanted()).isZero();
+    assertThat(slots.refill()).isZero();
+    slots.failed();
+    assertThat(slots.refill()).isEqualTo(10);
   }
 
   /** Gives messages to a fast bean. The first one gets the slot. */
@@ -112,7 +115,7 @@ class SlotsTest {
       assertThat(slots.take(delivery("earlier", 1), demand())).isTrue();
       assertThat(slots.next()).isEmpty();
     }
-    now += Reserve.PERIOD.toNanos();
+    now += Slots.PERIOD.toNanos();
   }
 
   private Slots.Demand demand() throws InterruptedException {

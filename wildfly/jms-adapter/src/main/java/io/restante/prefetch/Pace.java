@@ -1,24 +1,24 @@
-package io.restante.amqp.link;
+package io.restante.prefetch;
 
-import io.restante.protocol.lease.Holder;
 import java.time.Duration;
+import java.util.function.LongSupplier;
 
-/** How often something has happened on a link in its last whole periods. */
-final class Pace {
-  private final Holder clock;
+/** How often something has happened in its last whole periods. */
+public final class Pace {
+  private final LongSupplier nanos;
   private final Duration period;
   private long begun;
   private int current;
   private int last;
   private int beforeLast;
 
-  Pace(Holder clock, Duration period) {
-    this.clock = clock;
+  public Pace(LongSupplier nanos, Duration period) {
+    this.nanos = nanos;
     this.period = period;
-    this.begun = clock.now();
+    this.begun = nanos.getAsLong();
   }
 
-  void count() {
+  public void count() {
     endPeriod();
     current++;
   }
@@ -30,17 +30,18 @@ final class Pace {
   }
 
   /** Returns the lower number of the last two periods, which a single burst does not raise. */
-  int steady() {
+  public int steady() {
     endPeriod();
     return Math.min(last, beforeLast);
   }
 
   private void endPeriod() {
-    if (clock.isOver(period, begun)) {
+    long passed = nanos.getAsLong() - begun;
+    if (passed >= period.toNanos()) {
       beforeLast = last;
-      last = clock.isOver(period.multipliedBy(2), begun) ? 0 : current;
+      last = passed >= 2 * period.toNanos() ? 0 : current;
       current = 0;
-      begun = clock.now();
+      begun += passed;
     }
   }
 }
