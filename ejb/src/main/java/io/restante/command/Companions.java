@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /**
  * The commands that wait a moment for the next command of their resource, to share its transaction.
  * So the acknowledgement of one message, the send of the next one and its lease need one commit
- * instead of three (ADR 51). A crash loses the waiting commands, as it loses those in a pipeline.
+ * instead of three. A crash loses the waiting commands, as it loses those in a pipeline.
  */
 final class Companions {
   /** Resources that share a counter only end each other's lulls. */
