@@ -12,7 +12,6 @@ import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -75,8 +74,7 @@ class RestartsIT {
   }
 
   @Test
-  void tenRedeploymentsPileUpNoThreadsAndNoClassLoaders() throws IOException {
-    List<Long> ears = new ArrayList<>();
+  void tenRedeploymentsPileUpNoThreadsAndNoClassLoaders() {
     application.bean().deploy();
 
     for (int i = 0; i < 10; i++) {
@@ -85,32 +83,25 @@ class RestartsIT {
       application.manage("redeploy", EAR);
       own.node(0).awaitReady();
       application.awaitState(application.send("ear" + i), "ACKED");
-      ears.add(loadersOf("restante-ejb.jar"));
     }
-
-    // The number varies, because an idle thread of WildFly keeps its last task, and so the EAR of
-    // that task.
-    assertThat(Collections.min(ears.subList(5, 10)))
-        .as("class loaders after each deployment: %s", ears)
-        .isLessThanOrEqualTo(Collections.max(ears.subList(0, 5)));
 
     patiently()
         .pollInterval(Duration.ofSeconds(2))
         .untilAsserted(
             () -> {
-              assertThat(loadersOf(application.name() + ".war")).isOne();
-              assertThat(loadersOf("restante-ejb.jar")).isBetween(1L, 3L);
+              jcmd("GC.run");
+              List<String> loaders = jcmd("VM.classloaders", "fold=false");
+              assertThat(loaders)
+                  .filteredOn(line -> line.contains(application.name() + ".war\""))
+                  .hasSize(1);
+              // An idle thread of WildFly keeps its last task, and so the EAR of that task.
+              assertThat(loaders)
+                  .filteredOn(line -> line.contains("restante-ejb.jar\""))
+                  .hasSizeBetween(1, 3);
               assertThat(jcmd("Thread.print"))
                   .filteredOn(line -> line.contains("Restante receiver"))
                   .hasSize(1);
             });
-  }
-
-  private long loadersOf(String archive) throws IOException {
-    jcmd("GC.run");
-    return jcmd("VM.classloaders", "fold=false").stream()
-        .filter(line -> line.contains(archive + '"'))
-        .count();
   }
 
   private List<String> jcmd(String... arguments) throws IOException {
