@@ -73,35 +73,47 @@ class RestartsIT {
     assertThat(application.takeReplies()).containsExactly(text);
   }
 
+  /**
+   * A thread in a pool of WildFly keeps a finished task on its stack, and so the EAR of that task.
+   * The number of EARs can therefore rise while the pools grow. With a leak, it would never stop.
+   */
   @Test
-  void tenRedeploymentsPileUpNoThreadsAndNoClassLoaders() {
+  void redeploymentsPileUpNoThreadsAndNoClassLoaders() throws IOException {
+    List<Long> ears = new ArrayList<>();
     application.bean().deploy();
 
-    for (int i = 0; i < 10; i++) {
+    for (int i = 0; i < 10 || grewInTheLastFive(ears); i++) {
+      assertThat(ears).as("class loaders after each deployment").hasSizeLessThan(20);
       application.manage("redeploy", "deployment", application.name() + ".war");
       application.awaitState(application.send("application" + i), "ACKED");
       application.manage("redeploy", EAR);
       own.node(0).awaitReady();
       application.awaitState(application.send("ear" + i), "ACKED");
+      ears.add(loadersOf("restante-ejb.jar"));
     }
 
+    assertThat(ears).doesNotContain(0L);
     patiently()
         .pollInterval(Duration.ofSeconds(2))
         .untilAsserted(
             () -> {
-              jcmd("GC.run");
-              List<String> loaders = jcmd("VM.classloaders", "fold=false");
-              assertThat(loaders)
-                  .filteredOn(line -> line.contains(application.name() + ".war\""))
-                  .hasSize(1);
-              // An idle thread of WildFly keeps its last task, and so the EAR of that task.
-              assertThat(loaders)
-                  .filteredOn(line -> line.contains("restante-ejb.jar\""))
-                  .hasSizeBetween(1, 3);
+              assertThat(loadersOf(application.name() + ".war")).isOne();
               assertThat(jcmd("Thread.print"))
                   .filteredOn(line -> line.contains("Restante receiver"))
                   .hasSize(1);
             });
+  }
+
+  private static boolean grewInTheLastFive(List<Long> counts) {
+    int last = counts.size() - 1;
+    return counts.get(last) > counts.get(last - 5);
+  }
+
+  private long loadersOf(String archive) throws IOException {
+    jcmd("GC.run");
+    return jcmd("VM.classloaders", "fold=false").stream()
+        .filter(line -> line.contains(archive + '"'))
+        .count();
   }
 
   private List<String> jcmd(String... arguments) throws IOException {
