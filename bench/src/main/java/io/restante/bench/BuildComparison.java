@@ -5,8 +5,10 @@ import io.restante.bench.queue.MessageStream;
 import io.restante.bench.queue.QueueClient;
 import io.restante.bench.queue.RestQueues;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
@@ -99,8 +101,7 @@ final class BuildComparison {
   }
 
   private void compare(List<String> cases, Build earlier, Build present) {
-    warmUp(cases, earlier);
-    warmUp(cases, present);
+    warmUp(cases, List.of(earlier, present));
     for (String scenario : cases) {
       form.alternate(() -> measure(scenario, earlier), () -> measure(scenario, present));
       for (String figure : List.of("perSecond", "cpuMicrosServer", "cpuMicrosDatabase")) {
@@ -121,18 +122,17 @@ final class BuildComparison {
     figures.add(figure + ".cpuMicrosDatabase", cpu.database().toNanos() / 1e3 / lives.count());
   }
 
-  /** Runs all cases in turn, so that the JIT compilers see all their code. */
-  private void warmUp(List<String> cases, Build build) {
-    if (!cases.isEmpty()) {
-      new WarmUp(figures, form.warmUp())
-          .rounds(
-              form.warmUp(),
-              dropped ->
-                  cases.forEach(
-                      scenario ->
-                          dropped.add(
-                              scenario + "." + build.name(),
-                              build.round().apply(scenario).perSecond())));
+  /** The builds take turns, so that neither has been idle for long when the rounds begin. */
+  private void warmUp(List<String> cases, List<Build> builds) {
+    List<Consumer<Figures>> rounds = new ArrayList<>();
+    for (String scenario : cases) {
+      for (Build build : builds) {
+        String name = scenario + "." + build.name();
+        rounds.add(dropped -> dropped.add(name, build.round().apply(scenario).perSecond()));
+      }
+    }
+    if (!rounds.isEmpty()) {
+      new WarmUp(figures, form.warmUp()).inTurn(form.warmUp().multipliedBy(builds.size()), rounds);
     }
   }
 
