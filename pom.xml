@@ -140,8 +140,11 @@
     <!-- The number of JVMs for the tests on a server. Each starts its own servers. -->
     <restante.test.jvms>2</restante.test.jvms>
     <restante.test.soak>false</restante.test.soak>
-    <!-- The tests are too short for the optimizing compiler, which would make them slower. -->
-    <restante.test.jvm.options>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</restante.test.jvm.options>
+    <!-- The tests are too short for the optimizing compiler, which would make them slower. Without nodelay, an answer
+         of the JDK's HTTP server, which the stubs use, can wait 40 ms for an acknowledgement of TCP. -->
+    <restante.test.jvm.options>
+      -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dsun.net.httpserver.nodelay=true
+    </restante.test.jvm.options>
   </properties>
 
   <dependencyManagement>

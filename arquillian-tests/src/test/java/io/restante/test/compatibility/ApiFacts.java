@@ -1,14 +1,12 @@
 package io.restante.test.compatibility;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.SortedSet;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -22,10 +20,10 @@ final class ApiFacts {
       List.of("minimum", "maximum", "minLength", "maxLength", "minItems", "maxItems", "pattern");
 
   private final JsonNode document;
-  private final SortedSet<String> offers = new TreeSet<>();
+  private final Set<String> offers = new HashSet<>();
 
   /** The requirements of requests, each with the offer to which it applies. */
-  private final Map<String, String> requirements = new TreeMap<>();
+  private final Map<String, String> requirements = new HashMap<>();
 
   private ApiFacts(JsonNode document) {
     this.document = document;
@@ -52,6 +50,7 @@ final class ApiFacts {
                 .filter(added -> !then.requirements.containsKey(added.getKey()))
                 .filter(added -> then.offers.contains(added.getValue()))
                 .map(added -> "new: " + added.getKey()))
+        .sorted()
         .toList();
   }
 
