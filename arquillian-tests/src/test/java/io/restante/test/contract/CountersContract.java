@@ -82,6 +82,7 @@ public interface CountersContract extends ResourceContract {
   }
 
   @TestFactory
+  @Tag("slow")
   default Stream<DynamicTest> inconsistentResourceRefusesWritesUntilItIsRepaired() {
     return newResource().contradictions().stream()
         .map(sql -> dynamicTest(sql, () -> requireRefusedUntilRepaired(newResource(), sql)));

@@ -77,6 +77,7 @@ public interface ListContract {
   }
 
   @Test
+  @Tag("slow")
   default void listMatchesTheSingleResourcesForEachCallerFilterAndOrder() {
     List<String> paused = new ArrayList<>();
     for (int i = 0; i < NAMES.size(); i++) {

@@ -19,6 +19,7 @@ import java.util.Map;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -310,6 +311,7 @@ class InboxRouteIT {
   }
 
   @Test
+  @Tag("slow")
   void timerDeletesOnlyMessagesWithoutFailuresAfterAWeek() {
     rows.completed("old", 8);
     rows.claimed("abandoned", 8);

@@ -271,6 +271,7 @@ class AcknowledgementEnvelopeIT {
   }
 
   @Test
+  @Tag("slow")
   void completedEventsAreDeletedAfterADay() {
     submit("m1").expect(201);
     held.acknowledge(sender.id(), "m1");

@@ -15,6 +15,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -37,6 +38,7 @@ class CursorPagingIT {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 3, 7, 100})
+  @Tag("slow")
   void readerSeesEveryEnvelopeOnceWhileSixteenWritersCommit(int limit) {
     RestMailbox mailbox = domain.mailbox();
     AtomicInteger writing = new AtomicInteger(WRITERS);

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * commits all writes of a mailbox. Here sixteen threads do, in any order, and some roll back.
  */
 @ExtendWith(ArquillianExtension.class)
+@Tag("slow")
 class SessionBeanPagingIT {
 
   private static final int WRITERS = 16;
@@ -52,19 +53,16 @@ class SessionBeanPagingIT {
   }
 
   @Test
-  @Tag("slow")
   void pagesOfOneShowEachEnvelopeOnce() {
     assertReaderSeesEachOnce(fixture.mailbox(0), 1);
   }
 
   @Test
-  @Tag("slow")
   void pagesOfThreeShowEachEnvelopeOnce() {
     assertReaderSeesEachOnce(fixture.mailbox(1), 3);
   }
 
   @Test
-  @Tag("slow")
   void pagesOfSevenShowEachEnvelopeOnce() {
     assertReaderSeesEachOnce(fixture.mailbox(2), 7);
   }

@@ -11,6 +11,7 @@ import io.restante.test.request.Refusals;
 import io.restante.test.start.Timers;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -71,6 +72,7 @@ record InconsistentQueueIT(TestDomain domain, RestQueue queue) {
   }
 
   @Test
+  @Tag("slow")
   void timerMarksInconsistentQueuesAndTheMetricCountsThem() {
     queue.enqueue("ready").expect(201);
     QueueRows.change(queue, "UPDATE queue_counter SET stored_messages = 9 WHERE queue_id = %d");

@@ -75,6 +75,7 @@ class ScheduleInterruptionIT extends ScheduleCase {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1, 2})
+  @Tag("slow")
   void policyDecidesWhichOccurrencesAreSentOldestFirst(int interruption) {
     Map<RestSchedule, Policy> schedules = new LinkedHashMap<>();
     policies()

@@ -69,6 +69,7 @@ record TopicPurgeIT(TestDomain domain, RestTopic topic) {
   }
 
   @Test
+  @Tag("slow")
   void idOfARemovedEventStaysTaken() {
     Reply first = topic.publish("e1").expect(201);
     topic.purge(1).expect(200);
@@ -107,6 +108,7 @@ record TopicPurgeIT(TestDomain domain, RestTopic topic) {
   }
 
   @Test
+  @Tag("slow")
   void idOfARetainedEventIsNeverForgotten() {
     topic.publish("e1").expect(201);
     TestServer.advanceClock(MAX_AGE.multipliedBy(2));

@@ -85,6 +85,7 @@ class WebhookDeliveryIT {
   }
 
   @Test
+  @Tag("slow")
   void failedCallIsRepeatedWithTheSameEventIdUntilItSucceeds() {
     receiver.answering(503);
     String secret = receiver.register(mailbox, "/in");

@@ -84,6 +84,7 @@ class PeerAnswersIT extends PeerCase {
 
   @ParameterizedTest
   @CsvSource({"200, 200", "86400, 3600"})
+  @Tag("slow")
   void retryAfterSetsTheBackOffUpToAnHour(String header, int seconds) {
     proxy.always(
         Fault.answer(429, "{\"code\":\"RESOURCE_EXHAUSTED\"}").withHeader("Retry-After", header));
