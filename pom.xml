@@ -139,6 +139,8 @@
     <restante.test.excluded>slow,system,soak</restante.test.excluded>
     <!-- The number of JVMs for the tests on a server. Each starts its own servers. -->
     <restante.test.jvms>2</restante.test.jvms>
+    <!-- The number of JVMs for unit tests. A second one gains time only in a module with many tests. -->
+    <restante.unit.test.jvms>1</restante.unit.test.jvms>
     <restante.test.soak>false</restante.test.soak>
     <!-- The tests are too short for the optimizing compiler, which would make them slower. Without nodelay, an answer
          of the JDK's HTTP server, which the stubs use, can wait 40 ms for an acknowledgement of TCP. -->
@@ -631,6 +633,7 @@
           <version>3.5.4</version>
           <configuration>
             <skipTests>${skip.unit.tests}</skipTests>
+            <forkCount>${restante.unit.test.jvms}</forkCount>
             <argLine>${restante.test.jvm.options}</argLine>
           </configuration>
         </plugin>

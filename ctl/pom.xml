@@ -16,6 +16,7 @@
     <version.picocli>4.7.7</version.picocli>
     <version.asm>9.9.1</version.asm>
     <version.snakeyaml-engine>2.10</version.snakeyaml-engine>
+    <restante.unit.test.jvms>2</restante.unit.test.jvms>
   </properties>
 
   <dependencies>

@@ -12,6 +12,10 @@
   <name>Restante: ejb</name>
   <description>Entities, session beans, timers and the write pipeline; one package per feature.</description>
 
+  <properties>
+    <restante.unit.test.jvms>2</restante.unit.test.jvms>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.restante</groupId>

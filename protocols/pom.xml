@@ -13,6 +13,10 @@
   <name>Restante: amqp</name>
   <description>The AMQP 1.0 endpoint and the engine of the resource adapter, a library of the module web.</description>
 
+  <properties>
+    <restante.unit.test.jvms>2</restante.unit.test.jvms>
+  </properties>
+
   <dependencies>
     <!-- WildFly's version. It is there only with 91-traces.cli. -->
     <dependency>

@@ -12,6 +12,10 @@
   <name>Restante: web</name>
   <description>JAX-RS resources, error mapping, authentication. No business rule, no SQL.</description>
 
+  <properties>
+    <restante.unit.test.jvms>2</restante.unit.test.jvms>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.restante</groupId>

@@ -19,6 +19,7 @@
     <!-- The versions of Spring Boot replace those of WildFly. -->
     <version.hibernate>7.2.0.Final</version.hibernate>
     <version.micrometer>1.18.0</version.micrometer>
+    <restante.unit.test.jvms>2</restante.unit.test.jvms>
   </properties>
 
   <dependencyManagement>

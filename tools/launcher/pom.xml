@@ -19,6 +19,7 @@
     <restante.run.step>Unpacking WildFly and MariaDB. The first start downloads them</restante.run.step>
     <restante.test.forks>2</restante.test.forks>
     <restante.ear>${maven.multiModuleProjectDirectory}/ear/target/restante.ear</restante.ear>
+    <restante.unit.test.jvms>2</restante.unit.test.jvms>
   </properties>
 
   <dependencies>
