@@ -3,7 +3,6 @@ package io.restante.server;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 
 /**
@@ -14,17 +13,6 @@ import java.util.Map;
  * use the directory, their launcher was killed. They are stopped, and new ones start on their data.
  */
 public final class RunRestante {
-
-  /**
-   * JVM options that save a fifth of the start (ADR 47). The JVM does not verify bytecode, which is
-   * acceptable only for a developer's own server. A JVM without these options ignores them.
-   */
-  private static final List<String> QUICK_START =
-      List.of(
-          "-XX:+IgnoreUnrecognizedVMOptions",
-          "-XX:+UnlockDiagnosticVMOptions",
-          "-XX:-BytecodeVerificationRemote",
-          "-XX:+UseTransparentHugePages");
 
   private static final String WEBSOCKET = "RESTANTE_AMQP_WEBSOCKET";
   private static final String DECISION_TABLE = "RESTANTE_JMS_CREATE_DECISION_TABLE";
@@ -133,7 +121,7 @@ public final class RunRestante {
         WildFlyServer.in(WildFlyHome.of(options.distribution()), file("wildfly"))
             .ear(options.ear())
             .longLived()
-            .jvmOptions(QUICK_START)
+            .jvmOptions(WildFlyHome.QUICK_START)
             .jvmOptions(JavaOptions.words(System.getenv().getOrDefault("RESTANTE_JAVA_OPTS", "")))
             .jvmOptions(options.properties())
             .database(database)

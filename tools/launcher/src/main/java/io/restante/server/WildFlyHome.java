@@ -36,6 +36,17 @@ public final class WildFlyHome {
           "-XX:+UseSerialGC",
           "-XX:MetaspaceSize=256m");
 
+  /**
+   * JVM options that save a fifth of the start (ADR 47). The JVM does not verify bytecode, which is
+   * acceptable only for development and tests. A JVM without these options ignores them.
+   */
+  static final List<String> QUICK_START =
+      List.of(
+          "-XX:+IgnoreUnrecognizedVMOptions",
+          "-XX:+UnlockDiagnosticVMOptions",
+          "-XX:-BytecodeVerificationRemote",
+          "-XX:+UseTransparentHugePages");
+
   private static final Duration CLI_LIMIT = Duration.ofMinutes(6);
 
   private final Path home;

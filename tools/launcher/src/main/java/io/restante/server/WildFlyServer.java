@@ -410,12 +410,10 @@ public final class WildFlyServer implements AutoCloseable {
 
     /**
      * Configures the JVM for a short life: the start takes half the processor time, but the server
-     * is slower. This is only for tests, because the JVM does not verify the classes. That saves
-     * another quarter.
+     * is slower. This is only for tests, because the JVM does not verify the classes.
      */
     public Builder shortLived() {
-      return jvmOptions(WildFlyHome.SHORT_LIVED)
-          .jvmOptions(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote"));
+      return jvmOptions(WildFlyHome.SHORT_LIVED).jvmOptions(WildFlyHome.QUICK_START);
     }
 
     /** Uses the JVM options of a node in production. */
