@@ -12,7 +12,6 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -34,7 +33,7 @@ class WebhookClientTest {
   private final ScheduledExecutorService timers = Executors.newSingleThreadScheduledExecutor();
   private final ExecutorService handlers = Executors.newCachedThreadPool();
   private final ConcurrentLinkedQueue<String> seen = new ConcurrentLinkedQueue<>();
-  private Duration limit = Duration.ofSeconds(10);
+  private final ConcurrentLinkedQueue<Runnable> alarms = new ConcurrentLinkedQueue<>();
   private WebhookClient client;
   private HttpServer receiver;
 
@@ -42,9 +41,10 @@ class WebhookClientTest {
   void start() throws IOException {
     client =
         new WebhookClient(
-            (task, delay) ->
-                timers.schedule(
-                    task, Math.min(delay.toMillis(), limit.toMillis()), TimeUnit.MILLISECONDS),
+            (task, delay) -> {
+              alarms.add(task);
+              return timers.schedule(task, delay.toMillis(), TimeUnit.MILLISECONDS);
+            },
             Clock.systemUTC());
     receiver = HttpServer.create(new InetSocketAddress(LOOPBACK, 0), 0);
     receiver.setExecutor(handlers);
@@ -126,7 +126,6 @@ class WebhookClientTest {
   @ParameterizedTest
   @ValueSource(strings = {"a: b\r\n", "a"})
   void endlessHeadIsCutOff(String repeated) throws IOException {
-    limit = Duration.ofSeconds(1);
     byte[] chunk = repeated.repeat(1 << 10).getBytes(UTF_8);
     try (ServerSocket endless = new ServerSocket(0, 1, LOOPBACK)) {
       handlers.execute(
@@ -151,8 +150,13 @@ class WebhookClientTest {
   @Test
   void callWithoutAnswerEndsAtTheTimeLimit() {
     CompletableFuture<Void> end = new CompletableFuture<>();
-    receiver.createContext("/", exchange -> end.join());
-    limit = Duration.ofMillis(200);
+    receiver.createContext(
+        "/",
+        exchange -> {
+          // The time is over only now. A short limit could end before the connection is open.
+          alarms.remove().run();
+          end.join();
+        });
 
     WebhookOutcome outcome = post(url());
     end.complete(null);
@@ -172,7 +176,6 @@ class WebhookClientTest {
           exchange.getResponseBody().flush();
           end.join();
         });
-    limit = Duration.ofMillis(200);
 
     WebhookOutcome outcome = post(url());
     end.complete(null);
