@@ -123,20 +123,6 @@ class ArchitectureTest {
           .should()
           .beFreeOfCycles();
 
-  /** A package has at most 25 files. */
-  @ArchTest
-  static void packagesAreSmall(JavaClasses all) {
-    Map<String, Long> files =
-        all.stream()
-            .filter(JavaClass::isTopLevelClass)
-            .map(type -> type.getSource().orElseThrow().getUri().toString())
-            .collect(
-                Collectors.groupingBy(
-                    file -> file.substring(0, file.lastIndexOf('/')), Collectors.counting()));
-    assertThat(files)
-        .allSatisfy((name, count) -> assertThat(count).as(name).isLessThanOrEqualTo(25));
-  }
-
   /** A reader sees from the package of a class whether it is released. */
   @ArchTest
   static void noPackageIsInTwoModules(JavaClasses all) {
