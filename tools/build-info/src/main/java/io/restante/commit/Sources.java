@@ -20,7 +20,8 @@ record Sources(Path directory) {
   Optional<String> commit() {
     Path dotGit = directory.resolve(".git");
     if (!Files.exists(dotGit)) {
-      return firstLine(directory.resolve("commit/archived-commit.txt")).filter(Sources::isCommit);
+      return firstLine(directory.resolve("tools/build-info/archived-commit.txt"))
+          .filter(Sources::isCommit);
     }
     // In a worktree or a submodule, .git is a file that names the directory.
     Path git = after("gitdir: ", firstLine(dotGit)).map(directory::resolve).orElse(dotGit);

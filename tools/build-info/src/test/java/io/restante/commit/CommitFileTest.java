@@ -1,15 +1,20 @@
 package io.restante.commit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The tests write the files of git themselves, because the build does not need git. */
+/** Most tests write the files of git themselves, because the build does not need git. */
 class CommitFileTest {
   private static final String FIRST = "1a".repeat(20);
   private static final String SECOND = "2b".repeat(20);
@@ -47,14 +52,32 @@ class CommitFileTest {
   @Test
   void anArchiveHasItsCommitAlsoInsideAnotherRepository() throws IOException {
     write(".git/HEAD", FIRST);
-    write("archive/commit/archived-commit.txt", SECOND);
+    write("archive/tools/build-info/archived-commit.txt", SECOND);
 
     assertThat(commitOf("archive")).isEqualTo(SECOND);
   }
 
   @Test
+  void anArchiveThatGitMakesOfThisProjectHasItsCommit() throws IOException, InterruptedException {
+    Path project = Path.of("../..");
+    Optional<String> commit = new Sources(project).commit();
+    Path zip = directory.resolve("sources.zip");
+    Process git =
+        new ProcessBuilder(
+                "env", "git", "--git-dir=.git", "archive", "-o", zip.toString(), "HEAD", "tools")
+            .directory(project.toFile())
+            .start();
+    assertThat(git.waitFor(1, TimeUnit.MINUTES)).isTrue();
+    assumeTrue(git.exitValue() == 0, "This test needs git, and a clone of the project.");
+
+    try (FileSystem archive = FileSystems.newFileSystem(zip)) {
+      assertThat(new Sources(archive.getPath("/")).commit()).isPresent().isEqualTo(commit);
+    }
+  }
+
+  @Test
   void copiedSourcesAndBrokenRepositoriesHaveNoCommit() throws IOException {
-    write("copy/commit/archived-commit.txt", "$Format:%H$");
+    write("copy/tools/build-info/archived-commit.txt", "$Format:%H$");
     write("unborn/.git/HEAD", "ref: refs/heads/main");
     write("moved/.git", "gitdir: ../gone");
 
