@@ -967,6 +967,25 @@
                   </parameter>
                 </configuration>
               </execution>
+              <execution>
+                <id>bc8a6412</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>cmp</goal>
+                </goals>
+                <configuration>
+                  <oldVersion>
+                    <file>
+                      <path>${restante.baselines}/bc8a6412/jars/${project.artifactId}.jar</path>
+                    </file>
+                  </oldVersion>
+                  <parameter>
+                    <includeModules>
+                      <includeModule>restante-(api|inbox-guard|client|sessions|testkit|messaging|spring|junit)</includeModule>
+                    </includeModules>
+                  </parameter>
+                </configuration>
+              </execution>
               <!-- The module of the server and the EAR may be of different releases. -->
               <execution>
                 <id>915ec8f3-spi</id>
@@ -978,6 +997,28 @@
                   <oldVersion>
                     <file>
                       <path>${restante.baselines}/915ec8f3/jars/${project.artifactId}.jar</path>
+                    </file>
+                  </oldVersion>
+                  <parameter>
+                    <includeModules>
+                      <includeModule>restante-adapter</includeModule>
+                    </includeModules>
+                    <includes>
+                      <include>io.restante.jms.spi</include>
+                    </includes>
+                  </parameter>
+                </configuration>
+              </execution>
+              <execution>
+                <id>bc8a6412-spi</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>cmp</goal>
+                </goals>
+                <configuration>
+                  <oldVersion>
+                    <file>
+                      <path>${restante.baselines}/bc8a6412/jars/${project.artifactId}.jar</path>
                     </file>
                   </oldVersion>
                   <parameter>

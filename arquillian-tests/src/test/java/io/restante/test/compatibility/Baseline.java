@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /** The directory of a release in {@code compatibility/}, which has the name of its commit. */
@@ -15,7 +16,13 @@ public record Baseline(String commit) {
   public static final Baseline FORMAT_2 = new Baseline("4842a87");
 
   /** The latest release. */
-  public static final Baseline PREVIOUS = new Baseline("915ec8f3");
+  public static final Baseline PREVIOUS = new Baseline("bc8a6412");
+
+  /** Returns the baseline that the command line names for a recording. */
+  public static Baseline toRecord() {
+    return new Baseline(
+        Objects.requireNonNull(System.getProperty("restante.baseline"), "Set restante.baseline"));
+  }
 
   public static List<Baseline> all() throws IOException {
     try (Stream<Path> entries = Files.list(ROOT)) {
@@ -37,7 +44,7 @@ public record Baseline(String commit) {
   }
 
   /** Returns the accepted differences of a kind from this release. */
-  List<String> exceptions(String kind) throws IOException {
+  public List<String> exceptions(String kind) throws IOException {
     String prefix = commit + " " + kind + " ";
     return Files.readAllLines(ROOT.resolve("exceptions.txt")).stream()
         .filter(line -> line.startsWith(prefix))

@@ -37,13 +37,18 @@ public final class Host implements AutoCloseable {
     this.admin = admin;
   }
 
-  static Host shared() {
+  public static Host shared() {
     return new Host(TestServer::management, kept -> {}, TestServer.rootUri(), RestClient.admin());
   }
 
   public static Host of(OwnServer own, int node) {
     return new Host(
         () -> own.management(node), Management::close, own.rootUri(node), own.admin(node));
+  }
+
+  /** Returns the same server, with another client of its administrator. */
+  public Host as(RestClient otherAdmin) {
+    return new Host(management, release, root, otherAdmin);
   }
 
   public RestClient admin() {

@@ -163,7 +163,7 @@ public final class Ledger {
     return start(steps).join();
   }
 
-  void commit(String steps) {
+  public void commit(String steps) {
     assertThat(run(steps).lines()).containsOnly(COMMITTED);
   }
 

@@ -72,7 +72,8 @@ class RollingUpgradesIT {
             .change(
                 EARLIER,
                 node ->
-                    node.alsoConfiguredBy("test-one-pool").alsoConfiguredBy("test-plain-driver"))
+                    node.alsoConfiguredBy("back-to-release-4")
+                        .alsoConfiguredBy("test-plain-driver"))
             .build();
     galera.startSingleServer(own.database().password());
     Files.createDirectories(own.keyFile().getParent());
@@ -93,7 +94,7 @@ class RollingUpgradesIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"4842a87, 015", "448516b9, 024", "915ec8f3, 029"})
+  @CsvSource({"4842a87, 015", "448516b9, 024", "915ec8f3, 029", "bc8a6412, 034"})
   void noAnsweredWriteIsLost(String commit, String lastMigration) throws Exception {
     Path release = release(commit);
     for (int round = 1; round <= ROUNDS; round++) {

@@ -44,7 +44,7 @@ class ReleasedClientsIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"4842a87", "448516b9", "915ec8f3"})
+  @ValueSource(strings = {"4842a87", "448516b9", "915ec8f3", "bc8a6412"})
   void eachClientUsesAQueueWithExpiryMovesAndReplacement(String release) throws Exception {
     TestDomain domain = TestDomain.newDomain();
     RestQueue queue = RestQueue.named(domain, "orders");
