@@ -76,6 +76,12 @@ final class DebianMachine {
     return new DebianMachine(directory, init);
   }
 
+  /** Lets later JVMs start faster. The tests are too short for the optimizing compiler. */
+  void withoutOptimizingCompiler() throws IOException, InterruptedException {
+    run("JAVA_OPTS=-XX:TieredStopAtLevel=1");
+    run("RESTANTE_JAVA_OPTS='-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m'");
+  }
+
   /** Runs a script as root, which must succeed. Returns its output. */
   String run(String script) throws IOException, InterruptedException {
     return start(script).awaitExit(0);

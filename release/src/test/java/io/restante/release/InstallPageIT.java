@@ -30,9 +30,7 @@ class InstallPageIT {
   void boot() throws Exception {
     machine = DebianMachine.boot(directory);
     page = Page.read("install.md");
-    // The tests are too short for the optimizing compiler.
-    machine.run("JAVA_OPTS=-XX:TieredStopAtLevel=1");
-    machine.run("RESTANTE_JAVA_OPTS='-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m'");
+    machine.withoutOptimizingCompiler();
   }
 
   @AfterEach

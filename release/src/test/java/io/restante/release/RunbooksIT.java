@@ -59,9 +59,7 @@ class RunbooksIT {
   private void install() throws Exception {
     Page page = Page.read("install.md");
     Files.writeString(machine.file("/usr/local/bin/systemctl"), SYSTEMCTL);
-    // The tests are too short for the optimizing compiler.
-    machine.run("JAVA_OPTS=-XX:TieredStopAtLevel=1");
-    machine.run("RESTANTE_JAVA_OPTS='-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m'");
+    machine.withoutOptimizingCompiler();
     for (String step :
         List.of(
             "Installation",

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** This EAR serves beans on a server that still has the adapter and the driver of a release. */
 @OnOwnServer
 class ReleasedModulesIT {
-  @TempDir private Path modules;
+  private static final Baseline WITH_ONE_POOL = new Baseline("915ec8f3");
 
   static Stream<Baseline> releases() throws IOException {
     return Baseline.all().stream()
@@ -28,14 +28,8 @@ class ReleasedModulesIT {
 
   @ParameterizedTest
   @MethodSource("releases")
-  void beansWork(Baseline release) throws IOException {
-    copyModules(release);
-    try (OwnServer own =
-            OwnServer.builder()
-                .script("93-default-jms")
-                .script("test-one-pool")
-                .change(0, node -> node.modules(modules))
-                .start();
+  void beansWork(Baseline release, @TempDir Path modules) throws IOException {
+    try (OwnServer own = serverOf(release, modules).script("93-default-jms").start();
         Application application = Application.on(own)) {
       application.bean("maxSession=1").deploy();
       List<String> texts = List.of(application.send("once"), application.send("next"));
@@ -46,12 +40,21 @@ class ReleasedModulesIT {
       assertThat(application.takeReplies()).isEqualTo(texts);
       assertThat(application.listed().path("slots").asInt()).isOne();
       assertThat(application.control("/send?text=t&name=other")).containsExactly("SENT");
-      assertThat(Files.readString(own.node(0).serverLog()))
-          .contains("lacks the datasource RestanteOwnDS");
+      assertThat(
+              Files.readString(own.node(0).serverLog())
+                  .contains("lacks the datasource RestanteOwnDS"))
+          .isEqualTo(release.equals(WITH_ONE_POOL));
     }
   }
 
-  private void copyModules(Baseline release) throws IOException {
+  /** Returns a server with the modules of a release, which it keeps in the directory. */
+  static OwnServer.Builder serverOf(Baseline release, Path modules) throws IOException {
+    copyModules(release, modules);
+    OwnServer.Builder server = OwnServer.builder().change(0, node -> node.modules(modules));
+    return release.equals(WITH_ONE_POOL) ? server.script("back-to-release-4") : server;
+  }
+
+  private static void copyModules(Baseline release, Path modules) throws IOException {
     // This installs the modules of this build.
     WildFlyHome.of(Distribution.current());
     Path installed = Distribution.current().directory().resolve("wildfly/modules");

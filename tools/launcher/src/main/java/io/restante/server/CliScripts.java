@@ -118,6 +118,22 @@ final class CliScripts {
     return names;
   }
 
+  /** Returns the scripts after which the zip of an earlier release can load the configuration. */
+  static List<String> backTo(String release) {
+    return switch (release) {
+      case "5" -> List.of();
+      case "4" -> List.of(LOCAL_JMS + "-undo", "back-to-release-4");
+      case "3" ->
+          Stream.concat(
+                  backTo("4").stream(),
+                  Stream.of(DEFAULT_JMS + "-undo", "72-adapter-undo", "back-to-release-3"))
+              .toList();
+      default ->
+          throw new IllegalArgumentException(
+              "--to needs the number of an earlier release with a server zip: 3, 4 or 5");
+    };
+  }
+
   /** Writes the problem document to the directory, unless it is there already. */
   static void copyProblem(Path directory) {
     copy(PROBLEM, directory);

@@ -164,7 +164,7 @@ class CliScriptsIT {
       assertThat(names).containsAll(expected);
       assertThat(names)
           .filteredOn(name -> !expected.contains(name))
-          .containsExactly("85-format-1.cli");
+          .containsExactly("85-format-1.cli", "back-to-release-3.cli", "back-to-release-4.cli");
     }
   }
 

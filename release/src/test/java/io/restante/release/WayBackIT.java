@@ -1,0 +1,84 @@
+package io.restante.release;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Installs the zip of a release, upgrades it and goes back, with the commands of
+ * docs/operations/install.md. If the release has an adapter, an MDB stays deployed all the time.
+ */
+@Tag("system")
+class WayBackIT {
+  private static final String EARLIER = "0.1.0-SNAPSHOT";
+  private static final String DOWNGRADE =
+      "/opt/restante/bin/restante downgrade --environment /etc/restante/environment --to ";
+
+  @TempDir Path directory;
+  private DebianMachine machine;
+  private Page page;
+  private boolean hasApplication;
+
+  @ParameterizedTest
+  @CsvSource({"3, 448516b9", "4, 915ec8f3", "5, bc8a6412"})
+  void messagesAndApplicationOutlastAnUpgradeAndTheWayBack(int release, String commit)
+      throws Exception {
+    Path zip = Release.PROJECT.resolve(".ci/target/released/" + commit + ".zip");
+    assumeTrue(Files.exists(zip), "Run .ci/released-zip " + commit + " first.");
+    page = Page.read("install.md");
+    machine = DebianMachine.boot(directory);
+    try {
+      install(zip, Release.PROJECT.resolve("compatibility/" + commit + "/application.war"));
+      serve(EARLIER, "restantectl create queue orders; restantectl send orders '\"lamp\"'");
+
+      machine.run("VERSION=" + Release.VERSION + "\n" + page.script("Upgrade"));
+      machine.run("RESTANTE_LOCAL_JMS=true");
+      serve(Release.VERSION, "restantectl send orders '\"desk\"'");
+
+      assertThat(machine.start(DOWNGRADE + release).awaitExit(2)).contains("as the user restante");
+      assertThat(machine.start(DOWNGRADE + "2").awaitExit(2)).contains("3, 4 or 5");
+      machine.run("RELEASE=%d VERSION=%s\n%s".formatted(release, EARLIER, page.script("Go back")));
+      assertThat(serve(EARLIER, "restantectl receive orders; restantectl receive orders"))
+          .contains("lamp", "desk");
+    } finally {
+      machine.halt();
+    }
+  }
+
+  private void install(Path zip, Path application) throws Exception {
+    Files.copy(zip, machine.file("/root/restante-server-" + EARLIER + ".zip"));
+    machine.withoutOptimizingCompiler();
+    machine.run("VERSION=" + EARLIER);
+    machine.run(page.script("Installation"));
+    machine.run(page.script("1. Create the database"));
+    machine.run(page.script("2. Unpack the zip and create the server's user"));
+    machine.run(page.commands("3. Set the environment").get(0));
+    hasApplication = Files.exists(application);
+    if (hasApplication) {
+      String deployments = "/var/lib/restante/wildfly/deployments";
+      machine.run("runuser -u restante -- mkdir -p " + deployments);
+      Files.copy(application, machine.file(deployments + "/application.war"));
+    }
+  }
+
+  /** Starts the node, checks it and its application, runs a script, and stops the node. */
+  private String serve(String version, String script) throws Exception {
+    Command node = machine.start("exec " + page.commands("5. Start").get(1));
+    node.awaitOutput("WFLYSRV0051");
+    assertThat(machine.run(page.script("6. Check"))).contains(version);
+    if (hasApplication) {
+      assertThat(machine.run("curl -sS http://localhost:8080/application/beanReplies"))
+          .isEqualTo("[reply to delivery 1]");
+    }
+    String output = machine.run(script);
+    assertThat(node.output()).doesNotContain(" ERROR ");
+    node.terminate();
+    return output;
+  }
+}
