@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.restante</groupId>
     <artifactId>restante</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.6.0</version>
   </parent>
 
   <artifactId>restante-arquillian-tests</artifactId>
@@ -359,7 +359,7 @@
                   <destFileName>restante.ear</destFileName>
                 </artifactItem>
               </artifactItems>
-              <overWriteSnapshots>true</overWriteSnapshots>
+              <overWriteReleases>true</overWriteReleases>
             </configuration>
           </execution>
         </executions>
