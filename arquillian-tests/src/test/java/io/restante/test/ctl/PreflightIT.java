@@ -97,6 +97,15 @@ class PreflightIT {
   }
 
   @Test
+  void poolThatCanReachTheLimitOfPreparedStatementsGetsAWarning() {
+    String advice = "400 times max_connections";
+
+    assertThat(ctl.ok("preflight --no-ports")).doesNotContain(advice);
+    assertThat(ctl.with("RESTANTE_DB_POOL_MAX", "200").ok("preflight --no-ports"))
+        .contains("max_prepared_stmt_count is 16382", advice);
+  }
+
+  @Test
   void portOfARunningNodeAndAMissingKeyFileFail() {
     int port = own.node(0).httpPort();
     Ctl first = ctl.with("RESTANTE_KEYS_FILE", "new/keys.json");

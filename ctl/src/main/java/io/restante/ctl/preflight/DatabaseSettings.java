@@ -16,6 +16,9 @@ final class DatabaseSettings {
   private static final long LARGEST_SKEW_MILLIS = 2_000;
   private static final long SMALLEST_PACKET = 16 << 20;
 
+  /** As measured with the demo. */
+  private static final long STATEMENTS_PER_CONNECTION = 150;
+
   private final Connection connection;
   private final Variables variables;
   private final Findings findings;
@@ -97,6 +100,14 @@ final class DatabaseSettings {
         "connections",
         "max_connections is %s, and this node uses up to %s.".formatted(most, pool),
         "Set it to more than twice the sum of RESTANTE_DB_POOL_MAX of all nodes.");
+    long statements = Long.parseLong(value("@@max_prepared_stmt_count"));
+    long needed = STATEMENTS_PER_CONNECTION * Long.parseLong(pool);
+    findings.recommend(
+        statements >= needed,
+        "statements",
+        "max_prepared_stmt_count is %d, and a full pool prepares about %d."
+            .formatted(statements, needed),
+        "Set it to 400 times max_connections. At the limit, statements are slower.");
   }
 
   private String value(String expression) throws SQLException {
