@@ -128,6 +128,7 @@ class GuestOfRestanteIT extends GuestContract {
     "DO 1, true",
     "SELECT 1; SELECT 2, true",
     "START TRANSACTION; COMMIT, true",
+    "CREATE OR REPLACE TABLE shop.staging (n INT); TRUNCATE TABLE shop.staging, true",
     "ROLLBACK, false",
     "ROLLBACK; INSERT INTO shop.booking (order_id) VALUES ('log'), false"
   })

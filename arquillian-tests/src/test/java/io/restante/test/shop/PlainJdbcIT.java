@@ -71,7 +71,6 @@ class PlainJdbcIT {
         .as("the differences, which the guide of session beans lists")
         .containsExactly(
             JdbcProgram.INSERT_SELECT
-                + ", keys 2, [1, 2]=[0, 0] instead of error 1295, state HY000",
-            "missing parameter=error 1835, state HY000 instead of error -1, state 07004");
+                + ", keys 2, [1, 2]=[0, 0] instead of error 1295, state HY000");
   }
 }

@@ -1,15 +1,15 @@
 package io.restante.driver;
 
+import java.sql.CallableStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import org.mariadb.jdbc.Configuration;
 import org.mariadb.jdbc.Statement;
 import org.mariadb.jdbc.client.Completion;
+import org.mariadb.jdbc.client.impl.StandardClient;
 import org.mariadb.jdbc.client.result.StreamingResult;
 import org.mariadb.jdbc.client.util.ClosableLock;
 import org.mariadb.jdbc.message.ClientMessage;
@@ -25,15 +25,13 @@ import org.mariadb.jdbc.util.constants.ServerStatus;
  * Shows each answer of the server to a {@link TransactionWatch}, and sends no statement after the
  * loss of a transaction.
  *
- * <p>On Galera, it also waits for the answer to a preparation. Connector/J would send the execution
- * at once, for "the last prepared statement". If Galera has refused the preparation because of an
- * abort, the server runs an earlier statement with the new parameters. And the answer to a
- * successful preparation cannot report an abort at all.
+ * <p>It also waits for the answer to a preparation. Connector/J would send the execution at once,
+ * for "the last prepared statement". If the server has refused the preparation, at its limit or
+ * after an abort by Galera, it runs an earlier statement with the new parameters.
  */
-class GuardedClient extends BatchClient {
-  private static final String ENDS =
-      "SET STATEMENT sql_select_limit = 2 FOR"
-          + " SHOW SESSION STATUS WHERE Variable_name IN ('Com_commit', 'Com_rollback')";
+class GuardedClient extends StandardClient {
+  /** Leaves {@code ROW_COUNT()} at -1, as an error or a query does. A ping would set it to 0. */
+  private static final String NEUTRAL_PING = "SHOW WARNINGS LIMIT 0";
 
   /** Null while the constructor of Connector/J logs in. */
   private final TransactionWatch transaction = new TransactionWatch();
@@ -44,13 +42,21 @@ class GuardedClient extends BatchClient {
   /** The statement for the next {@link PrepareExecutePacket}, if it is prepared already. */
   private PrepareResultPacket prepared;
 
+  /** The statement of a routine whose last answers may not have been read yet, or null. */
+  private Statement streamedRoutine;
+
   /** An exchange with the server. */
   interface Exchange {
     List<Completion> run() throws SQLException;
   }
 
+  /** A statement that checks its parameters. The server's error for a missing one is arbitrary. */
+  interface ParameterCheck {
+    void requireParameters() throws SQLException;
+  }
+
   GuardedClient(Configuration host, ClosableLock lock) throws SQLException {
-    super(host, lock);
+    super(host, host.addresses().get(0), lock, false);
   }
 
   TransactionWatch transaction() {
@@ -63,36 +69,49 @@ class GuardedClient extends BatchClient {
 
   /** Returns false if the server could lose a bulk statement, and the status would not show it. */
   boolean allowsBulk() {
-    return !isGalera || transaction.isOpen();
+    return !isGalera || transaction.isKnownOpen();
   }
 
   /** Asks the server whether the transaction is still open, if the last answer has not said so. */
   void resolveDoubt() throws SQLException {
-    ping();
-    TransactionWatch.Ends before = transaction.takeRoutine();
-    if (before != null) {
-      transaction.routineHasEnded(before, countEnds());
-    }
+    resolveDoubt("");
   }
 
-  private TransactionWatch.Ends countEnds() throws SQLException {
-    ResultSet rows = (ResultSet) execute(new QueryPacket(ENDS), false).get(0);
-    Map<String, Long> counts = new HashMap<>();
-    while (rows.next()) {
-      counts.put(rows.getString(1), rows.getLong(2));
-    }
-    return new TransactionWatch.Ends(counts.get("Com_commit"), counts.get("Com_rollback"));
-  }
-
-  private void ping() throws SQLException {
-    if (transaction.isInDoubt()) {
-      try {
-        execute(PingPacket.INSTANCE, false);
-      } catch (SQLException failure) {
-        if (!transaction.isLost()) {
-          throw failure;
-        }
+  private void resolveDoubt(String nextSql) throws SQLException {
+    try {
+      Statement unread = streamedRoutine;
+      streamedRoutine = null;
+      if (unread != null && transaction.isInDoubt()) {
+        unread.fetchRemaining();
       }
+      if (transaction.isInDoubt()) {
+        boolean isSeen =
+            transaction.effectOf(nextSql) == TransactionEffect.ROUTINE
+                || SqlText.readsDiagnostics(nextSql);
+        ask(isSeen ? new QueryPacket(NEUTRAL_PING) : PingPacket.INSTANCE);
+      }
+    } catch (SQLException failure) {
+      if (!transaction.isLost()) {
+        throw failure;
+      }
+    }
+  }
+
+  void readCounters() throws SQLException {
+    transaction.counted(
+        SessionCounters.Counts.of((ResultSet) ask(new QueryPacket(SessionCounters.QUERY))));
+  }
+
+  /** Sends a question of the guard itself. */
+  private Completion ask(ClientMessage question) throws SQLException {
+    boolean wasBusy = isBusy;
+    int warnings = getContext().getWarning();
+    isBusy = true;
+    try {
+      return execute(question, false).get(0);
+    } finally {
+      isBusy = wasBusy;
+      getContext().setWarning(warnings);
     }
   }
 
@@ -118,10 +137,10 @@ class GuardedClient extends BatchClient {
                 type,
                 closeOnCompletion,
                 canRedo);
-    if (isGalera && message instanceof PrepareExecutePacket both) {
-      return guarded(message, () -> afterPreparation(both, statement, exchange));
+    if (message instanceof PrepareExecutePacket both) {
+      return guarded(List.of(message), () -> afterPreparation(both, statement, exchange));
     }
-    return message instanceof PingPacket ? exchange.run() : guarded(message, exchange);
+    return message instanceof PingPacket ? exchange.run() : guarded(List.of(message), exchange);
   }
 
   @Override
@@ -136,12 +155,10 @@ class GuardedClient extends BatchClient {
       boolean canRedo)
       throws SQLException {
     return guarded(
-        messages[0],
+        Arrays.asList(messages),
         () ->
             super.executePipeline(
-                isGalera && messages[0] instanceof PreparePacket
-                    ? prepareFirst(messages, statement)
-                    : messages,
+                messages[0] instanceof PreparePacket ? prepareFirst(messages, statement) : messages,
                 statement,
                 fetchSize,
                 maxRows,
@@ -176,7 +193,13 @@ class GuardedClient extends BatchClient {
               statement, message, fetchSize, maxRows, concurrency, type, closeOnCompletion);
     } catch (SQLException failure) {
       if (transaction != null) {
-        transaction.failed(SqlText.of(message), failure.getErrorCode());
+        failed(message, failure.getErrorCode());
+      }
+      // Connector/J sends a callable statement as text itself, if it sees its own exception.
+      if (message instanceof PreparePacket
+          && failure.getErrorCode() == PreparationLimit.ERROR
+          && !(statement instanceof CallableStatement)) {
+        throw new PreparationLimit.ReachedException(failure);
       }
       throw failure;
     }
@@ -184,13 +207,25 @@ class GuardedClient extends BatchClient {
       return answer;
     }
     if (answer instanceof StreamingResult rows && !rows.loaded()) {
-      transaction.answeredWithoutStatus();
+      String sql = SqlText.of(message);
+      transaction.answeredWithoutStatus(sql);
+      streamedRoutine = transaction.effectOf(sql) == TransactionEffect.ROUTINE ? statement : null;
     } else if (!(answer instanceof PrepareResultPacket)) {
       answered(SqlText.of(message));
     } else if (isGalera) {
-      transaction.answeredWithoutStatus();
+      // The answer to a preparation cannot report an abort.
+      transaction.answeredWithoutStatus("");
     }
     return answer;
+  }
+
+  private void failed(ClientMessage message, int number) {
+    String sql = SqlText.of(message);
+    if (message instanceof PreparePacket) {
+      transaction.preparationFailed(sql, number);
+    } else {
+      transaction.failed(sql.equals(NEUTRAL_PING) ? "" : sql, number);
+    }
   }
 
   /** Notes an answer that has a status. */
@@ -209,18 +244,17 @@ class GuardedClient extends BatchClient {
   }
 
   /** Guards only the outermost exchange, because the others are its steps. */
-  private List<Completion> guarded(ClientMessage first, Exchange exchange) throws SQLException {
+  private List<Completion> guarded(List<ClientMessage> messages, Exchange exchange)
+      throws SQLException {
     if (transaction == null || isBusy) {
       return exchange.run();
     }
     isBusy = true;
     try {
+      ClientMessage first = messages.get(0);
       String sql = SqlText.of(first);
-      resolveDoubt();
-      transaction.admit(sql);
-      if (transaction.needsCounters(sql)) {
-        transaction.routineBegins(countEnds());
-      }
+      resolveDoubt(sql);
+      admit(sql, messages);
       List<Completion> answers = run(first, sql, exchange);
       transaction.requireNoSilentLoss();
       return answers;
@@ -229,11 +263,33 @@ class GuardedClient extends BatchClient {
     }
   }
 
+  private void admit(String firstSql, List<ClientMessage> messages) throws SQLException {
+    boolean autoCommit = hasStatus(ServerStatus.AUTOCOMMIT);
+    for (int i = 0; i < messages.size(); i++) {
+      String sql = SqlText.of(messages.get(i));
+      // A reset or a change of the schema has no text, and belongs to no transaction.
+      if (!sql.isEmpty()
+          && (!autoCommit || SqlText.isOfRestante(sql))
+          && transaction.needsCounters(sql, i > 0)) {
+        readCounters();
+      }
+    }
+    transaction.admit(firstSql);
+    for (int i = 0; i < messages.size(); i++) {
+      if (!(messages.get(i) instanceof PreparePacket)) {
+        transaction.sends(SqlText.of(messages.get(i)), i > 0, autoCommit);
+      }
+    }
+  }
+
   /** Returns the answers to both halves, as Connector/J expects them. */
   private List<Completion> afterPreparation(
       PrepareExecutePacket both, Statement statement, Exchange execution) throws SQLException {
     prepared = prepare(new PreparePacket(both.getCommand()), statement);
     try {
+      if (statement instanceof ParameterCheck checked) {
+        checked.requireParameters();
+      }
       both.setPrepareResult(prepared);
       List<Completion> answers = new ArrayList<>(List.of(prepared));
       answers.addAll(execution.run());
@@ -257,7 +313,7 @@ class GuardedClient extends BatchClient {
   private PrepareResultPacket prepare(ClientMessage preparation, Statement statement)
       throws SQLException {
     Completion result = execute(preparation, statement, false).get(0);
-    ping();
+    resolveDoubt();
     transaction.requireNotLost();
     return (PrepareResultPacket) result;
   }

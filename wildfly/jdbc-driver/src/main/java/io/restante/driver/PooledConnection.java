@@ -61,6 +61,11 @@ final class PooledConnection extends CommitCheckingConnection {
     client.readSettings();
   }
 
+  /** Notes that only Restante uses the connection. */
+  void dedicate() throws SQLException {
+    orClose(client::dedicate);
+  }
+
   /** Joins the current generation of a pool's connections. */
   void join(AtomicLong generation) {
     member = new PoolMember(generation, System::nanoTime);
@@ -86,9 +91,12 @@ final class PooledConnection extends CommitCheckingConnection {
   public PreparedStatement prepareInternal(
       String sql, int generatedKeys, int type, int concurrency, boolean onServer)
       throws SQLException {
-    return onServer && !isClosed() && !sql.startsWith("/*client prepare*/")
-        ? noted(statements.prepare(sql, generatedKeys, type, concurrency))
-        : super.prepareInternal(sql, generatedKeys, type, concurrency, onServer);
+    return isClosed()
+        ? super.prepareInternal(sql, generatedKeys, type, concurrency, onServer)
+        : noted(
+            onServer && !sql.startsWith("/*client prepare*/")
+                ? statements.prepare(sql, generatedKeys, type, concurrency)
+                : statements.prepareOnClient(sql, generatedKeys, type, concurrency));
   }
 
   @Override
@@ -219,7 +227,10 @@ final class PooledConnection extends CommitCheckingConnection {
     getLock().lock();
     try {
       client.resolveDoubt();
-      client.transaction().requireNotLost();
+      if (client.transaction().needsCountersToCommit()) {
+        client.readCounters();
+      }
+      client.transaction().admitCommit();
       client.transaction().end();
     } finally {
       getLock().unlock();

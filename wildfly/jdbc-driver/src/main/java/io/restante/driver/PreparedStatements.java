@@ -1,22 +1,33 @@
 package io.restante.driver;
 
+import java.io.InputStream;
 import java.lang.reflect.Proxy;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
+import org.mariadb.jdbc.BasePreparedStatement;
+import org.mariadb.jdbc.ClientPreparedStatement;
 import org.mariadb.jdbc.Configuration;
 import org.mariadb.jdbc.Connection;
 import org.mariadb.jdbc.ServerPreparedStatement;
+import org.mariadb.jdbc.client.Completion;
 import org.mariadb.jdbc.client.Context;
 import org.mariadb.jdbc.client.util.ClosableLock;
+import org.mariadb.jdbc.client.util.Parameters;
+import org.mariadb.jdbc.export.Prepare;
+import org.mariadb.jdbc.message.ClientMessage;
+import org.mariadb.jdbc.message.client.QueryWithParametersPacket;
+import org.mariadb.jdbc.util.ClientParser;
 import org.mariadb.jdbc.util.NativeSql;
 import org.mariadb.jdbc.util.constants.Capabilities;
+import org.mariadb.jdbc.util.constants.ServerStatus;
 
 /**
- * The statements that the server prepares for one connection. They differ from those of Connector/J
- * in two ways.
+ * The prepared statements of one connection. They differ from those of Connector/J in three ways.
  *
  * <p><b>Bulk.</b> By default, Connector/J sends only a batch of inserts in one message. Its option
  * {@code useBulkStmts} does it for all statements, and so would change the results of applications.
@@ -26,14 +37,24 @@ import org.mariadb.jdbc.util.constants.Capabilities;
  *
  * <p><b>Schema.</b> The pool keeps a statement by its text, and the server keeps the schema in
  * which it was prepared. So a statement of an application is prepared again in another schema.
+ *
+ * <p><b>Text.</b> At the {@link PreparationLimit}, a statement is sent as text. Connector/J does
+ * this for no batch, and forgets the timeout and the limit of rows. A statement that reads {@code
+ * ROW_COUNT()} or the like is always text, because a refused preparation or the ping after one
+ * would overwrite its answer.
  */
 final class PreparedStatements {
   private static final String BULK = "/* bulk */";
+
+  /** As in Connector/J. More unread answers could fill the buffers of the socket. */
+  private static final int PIPELINED_ROWS = 250;
+
   private static final Pattern INSERT_SELECT = Pattern.compile("(?is)\\s*INSERT\\b.*\\bSELECT\\b");
 
   private final Connection connection;
   private final ClosableLock lock;
   private final GuardedClient client;
+  private final PreparationLimit limit = new PreparationLimit();
   private final Context usual;
 
   /** These differ only in the options, which Connector/J reads when a batch begins. */
@@ -54,13 +75,18 @@ final class PreparedStatements {
 
   /** Returns the context that a statement of the connection must see now. */
   Context context() {
-    return current;
+    return client.allowsBulk() ? current : singly;
   }
 
   PreparedStatement prepare(String sql, int generatedKeys, int type, int concurrency)
       throws SQLException {
     int keys = sql.endsWith(BULK) ? Statement.NO_GENERATED_KEYS : generatedKeys;
     return new Prepared(sql, keys, type, concurrency);
+  }
+
+  PreparedStatement prepareOnClient(String sql, int generatedKeys, int type, int concurrency)
+      throws SQLException {
+    return new ClientPrepared(sql, generatedKeys, type, concurrency);
   }
 
   private Context ofBatches(String sql) {
@@ -93,10 +119,11 @@ final class PreparedStatements {
                 method.getName().equals("getConf") ? options : method.invoke(usual, arguments));
   }
 
-  private final class Prepared extends ServerPreparedStatement {
+  private final class Prepared extends ServerPreparedStatement
+      implements GuardedClient.ParameterCheck {
     private final Context ofBatches;
-    private final boolean isOfRestante;
-    private String schema = usual.getDatabase();
+    private final boolean readsDiagnostics;
+    private final PreparedSchema schema = new PreparedSchema();
 
     Prepared(String text, int generatedKeys, int type, int concurrency) throws SQLException {
       super(
@@ -108,19 +135,49 @@ final class PreparedStatements {
           concurrency,
           usual.getConf().defaultFetchSize());
       this.ofBatches = ofBatches(text);
-      this.isOfRestante = text.startsWith(SqlText.OF_RESTANTE);
+      this.readsDiagnostics = SqlText.readsDiagnostics(text);
     }
 
     @Override
     protected void executeInternal() throws SQLException {
-      followSchema();
-      super.executeInternal();
+      schema.follow(this, prepareResult);
+      InputStream file = localInfileInputStream;
+      try {
+        if (!isText()) {
+          super.executeInternal();
+          return;
+        }
+      } catch (SQLException failure) {
+        if (!limit.hasRefused(failure)) {
+          throw failure;
+        }
+      }
+      executeText(file);
     }
 
     @Override
     protected BatchTypeState executeInternalPreparedBatch() throws SQLException {
-      followSchema();
-      current = client.allowsBulk() ? ofBatches : singly;
+      schema.follow(this, prepareResult);
+      try {
+        if (!isText()) {
+          return executeBinaryBatch();
+        }
+      } catch (SQLException failure) {
+        if (!limit.hasRefused(failure)) {
+          throw failure;
+        }
+      }
+      executeTextBatch();
+      return BatchTypeState.Normal;
+    }
+
+    @Override
+    public void requireParameters() throws SQLException {
+      validParameters();
+    }
+
+    private BatchTypeState executeBinaryBatch() throws SQLException {
+      current = ofBatches;
       try {
         return super.executeInternalPreparedBatch();
       } catch (SQLException failure) {
@@ -135,13 +192,123 @@ final class PreparedStatements {
       }
     }
 
-    /** The cache of Connector/J keeps the preparation for each schema. */
-    private void followSchema() throws SQLException {
-      if (!isOfRestante && !Objects.equals(schema, usual.getDatabase())) {
-        schema = usual.getDatabase();
-        if (prepareResult != null) {
-          prepareResult.decrementUse(client, this);
-          prepareResult = null;
+    private boolean isText() {
+      return prepareResult == null && (readsDiagnostics || limit.isReached());
+    }
+
+    private void executeText(InputStream file) throws SQLException {
+      checkNotClosed();
+      lock.lock();
+      try {
+        results =
+            client.execute(
+                asText(parse(), parameters, file),
+                this,
+                fetchSize,
+                maxRows,
+                resultSetConcurrency,
+                resultSetType,
+                closeOnCompletion,
+                false);
+      } catch (SQLException failure) {
+        results = null;
+        currResult = null;
+        throw failure;
+      } finally {
+        localInfileInputStream = null;
+        lock.unlock();
+      }
+    }
+
+    private void executeTextBatch() throws SQLException {
+      ClientParser parts = parse();
+      List<Completion> answers = new ArrayList<>();
+      // LOAD DATA LOCAL sends its file before the next statement.
+      int step = SqlText.verb(sql).equals("LOAD") ? 1 : PIPELINED_ROWS;
+      try {
+        for (int first = 0; first < batchParameters.size(); first += step) {
+          ClientMessage[] rows = new ClientMessage[Math.min(step, batchParameters.size() - first)];
+          for (int i = 0; i < rows.length; i++) {
+            rows[i] = asText(parts, batchParameters.get(first + i), localInfileInputStream);
+          }
+          answers.addAll(
+              client.executePipeline(
+                  rows,
+                  this,
+                  0,
+                  maxRows,
+                  resultSetConcurrency,
+                  resultSetType,
+                  closeOnCompletion,
+                  false));
+        }
+      } catch (SQLException failure) {
+        throw exceptionFactory().createBatchUpdate(answers, batchParameters.size(), failure);
+      }
+      results = answers;
+    }
+
+    private ClientParser parse() throws SQLException {
+      return ClientParser.parameterParts(
+          escapeTimeout(sql), client.hasStatus(ServerStatus.NO_BACKSLASH_ESCAPES));
+    }
+
+    private ClientMessage asText(ClientParser parts, Parameters values, InputStream file)
+        throws SQLException {
+      for (int i = 0; i < parts.getParamCount(); i++) {
+        if (!values.containsKey(i)) {
+          throw exceptionFactory().create("Parameter " + (i + 1) + " is not set.", "07004");
+        }
+      }
+      return new QueryWithParametersPacket(null, parts, values, file);
+    }
+  }
+
+  /** The server prepares such a statement too, for a batch in bulk. */
+  private final class ClientPrepared extends ClientPreparedStatement {
+    private final PreparedSchema schema = new PreparedSchema();
+
+    ClientPrepared(String text, int generatedKeys, int type, int concurrency) throws SQLException {
+      super(
+          NativeSql.parse(text, usual),
+          connection,
+          PreparedStatements.this.lock,
+          generatedKeys,
+          type,
+          concurrency,
+          usual.getConf().defaultFetchSize());
+    }
+
+    @Override
+    protected BatchTypeState executeInternalPreparedBatch() throws SQLException {
+      schema.follow(this, prepareResult);
+      current = prepareResult == null && limit.isReached() ? singly : usual;
+      try {
+        return super.executeInternalPreparedBatch();
+      } catch (SQLException failure) {
+        if (!limit.hasRefused(failure)) {
+          throw failure;
+        }
+        current = singly;
+        return super.executeInternalPreparedBatch();
+      } finally {
+        current = usual;
+      }
+    }
+  }
+
+  /** The schema in which a statement was prepared. */
+  private final class PreparedSchema {
+    private String name = usual.getDatabase();
+
+    /** Gives up a preparation of another schema. The cache of Connector/J keeps it. */
+    void follow(BasePreparedStatement statement, Prepare preparation) throws SQLException {
+      if (!Objects.equals(name, usual.getDatabase())
+          && !SqlText.isOfRestante(statement.getLastSql())) {
+        name = usual.getDatabase();
+        if (preparation != null) {
+          preparation.decrementUse(client, statement);
+          statement.reset();
         }
       }
     }

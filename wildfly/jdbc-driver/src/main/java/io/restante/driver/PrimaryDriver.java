@@ -29,7 +29,8 @@ import org.mariadb.jdbc.export.HaMode;
  *
  * <p>The URL {@code jdbc:mariadb:same-as:NAME} stands for the URL, the login and the options of the
  * last connection with the option {@code poolName=NAME}. So a second pool cannot reach another
- * database than the first one, however an administrator has configured that.
+ * database than the first one, however an administrator has configured that. That pool is
+ * Restante's own, and its sessions get the variables that Restante requires.
  */
 public final class PrimaryDriver implements Driver {
 
@@ -60,7 +61,11 @@ public final class PrimaryDriver implements Driver {
   @Override
   public Connection connect(String url, Properties properties) throws SQLException {
     if (url != null && url.startsWith(SAME_AS)) {
-      return connect(ofPool(url.substring(SAME_AS.length())));
+      Connection connection = connect(ofPool(url.substring(SAME_AS.length())));
+      if (connection instanceof PooledConnection pooled) {
+        pooled.dedicate();
+      }
+      return connection;
     }
     Configuration configuration = Configuration.parse(url, properties);
     if (configuration == null) {

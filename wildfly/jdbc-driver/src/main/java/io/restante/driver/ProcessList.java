@@ -16,7 +16,8 @@ import java.util.Objects;
 final class ProcessList {
 
   private static final String QUERY =
-      """
+      SqlText.WITHOUT_LIMITS
+          + """
       SELECT ID, HOST, COMMAND = 'Sleep', STATE <=> 'Writing to net', TIME_MS
       FROM information_schema.PROCESSLIST
       """;

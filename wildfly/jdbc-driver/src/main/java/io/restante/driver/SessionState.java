@@ -1,7 +1,9 @@
 package io.restante.driver;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -31,6 +33,17 @@ final class SessionState {
           "character_set_results",
           "collation_connection");
 
+  /** Restante needs MariaDB's defaults of these, whatever the server or the datasource sets. */
+  private static final Map<String, String> REQUIRED =
+      Map.of(
+          "sql_select_limit", "18446744073709551615",
+          "sql_safe_updates", "OFF",
+          "sql_big_selects", "ON",
+          "sql_auto_is_null", "OFF",
+          "foreign_key_checks", "ON",
+          "unique_checks", "ON",
+          "check_constraint_checks", "ON");
+
   /** Gives the application its values again, after {@link #switchToRestante}. */
   static final String SWITCH_BACK =
       VARIABLES.stream()
@@ -49,17 +62,42 @@ final class SessionState {
   /** What the pool has run on the new connection, such as its {@code new-connection-sql}. */
   private final List<String> setUp = new ArrayList<>();
 
+  private final Map<String, String> ofLogin = new HashMap<>();
+
   private String switchToRestante;
+  private boolean lacksRequired;
   private boolean hasHadUser;
   private boolean changed;
 
   /** Notes the values of {@link #VARIABLES} after the login. */
   void loggedIn(Map<String, String> values) {
+    ofLogin.putAll(values);
+    lacksRequired = !values.entrySet().containsAll(REQUIRED.entrySet());
     switchToRestante =
         VARIABLES.stream()
             .map(
-                name -> "@restante_%s = @@%<s, %<s = %s".formatted(name, literal(values.get(name))))
+                name ->
+                    "@restante_%s = @@%<s, %<s = %s"
+                        .formatted(name, literal(REQUIRED.getOrDefault(name, values.get(name)))))
             .collect(Collectors.joining(", ", "SET ", ""));
+  }
+
+  /** Takes the values that Restante requires as those of the login. */
+  void dedicate() {
+    ofLogin.putAll(REQUIRED);
+    lacksRequired = false;
+  }
+
+  /** Returns the assignments that give the required variables their values of the login. */
+  String restrictions() {
+    return REQUIRED.keySet().stream()
+        .map(name -> name + " = " + literal(ofLogin.get(name)))
+        .collect(Collectors.joining(", "));
+  }
+
+  /** Returns true if a statement of Restante needs {@link #switchToRestante}. */
+  boolean needsSwitch() {
+    return changed || lacksRequired;
   }
 
   /** Notes that the pool gives the connection to a user. */
@@ -83,6 +121,7 @@ final class SessionState {
       changed = true;
     } else if (setUp.size() < LONGEST_SET_UP) {
       setUp.add(sql);
+      lacksRequired |= REQUIRED.keySet().stream().anyMatch(sql.toLowerCase(Locale.ROOT)::contains);
     }
   }
 
@@ -90,7 +129,7 @@ final class SessionState {
     return changed;
   }
 
-  /** Returns the statement that keeps the application's values, and sets those of the login. */
+  /** Returns the statement that keeps the application's values, and sets those of Restante. */
   String switchToRestante() {
     return switchToRestante;
   }

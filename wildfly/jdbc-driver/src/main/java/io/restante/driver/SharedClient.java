@@ -20,15 +20,22 @@ import org.mariadb.jdbc.util.constants.ServerStatus;
 
 /**
  * A session that applications share with Restante, and with each other. The statements of Restante
- * run in the schema and with the variables of the login, whatever the application has set. The
- * application's statements see no difference. An unchanged session costs nothing.
+ * run in the schema and with the variables of the login, whatever the application has set, and
+ * without the server's restrictions of queries. The application's statements see no difference. An
+ * unchanged session costs nothing.
  */
 class SharedClient extends GuardedClient {
   private static final String TRACK = "SET session_track_state_change = ON";
 
-  /** A server that was built without Galera does not know {@code wsrep_on}. */
+  /**
+   * A server that was built without Galera does not know {@code wsrep_on}. The limit overrides
+   * {@code sql_select_limit}.
+   */
   private static final String VALUES =
-      "SHOW VARIABLES WHERE Variable_name IN ('wsrep_on', 'innodb_rollback_on_timeout', '%s')"
+      """
+      SELECT LOWER(VARIABLE_NAME), VARIABLE_VALUE FROM information_schema.SESSION_VARIABLES
+      WHERE VARIABLE_NAME IN ('wsrep_on', 'innodb_rollback_on_timeout', '%s') LIMIT 100
+      """
           .formatted(String.join("', '", SessionState.VARIABLES));
 
   private final SessionState state = new SessionState();
@@ -61,7 +68,16 @@ class SharedClient extends GuardedClient {
     if ("ON".equals(values.get("innodb_rollback_on_timeout"))) {
       transaction().timeoutRollsBack();
     }
+    readCounters();
     send(TRACK);
+  }
+
+  /** Gives a session that only Restante uses its variables for good. */
+  void dedicate() throws SQLException {
+    if (state.needsSwitch()) {
+      state.dedicate();
+      send("SET " + state.restrictions());
+    }
   }
 
   /** Runs statements whose changes need no reset, because their sender undoes them. */
@@ -85,7 +101,7 @@ class SharedClient extends GuardedClient {
    * forgets variables, temporary tables and prepared statements.
    */
   void resetSession() throws SQLException {
-    transaction().end();
+    transaction().reset();
     quietly(() -> execute(ResetPacket.INSTANCE, false));
     getContext().resetPrepareCache();
     getContext().setCharset(null);
@@ -95,7 +111,8 @@ class SharedClient extends GuardedClient {
     statements.add(createSessionVariableQuery(getContext()));
     String initSql = getContext().getConf().initSql();
     statements.addAll(List.of(Objects.toString(initSql, "").split(";", 0)));
-    statements.add(TRACK);
+    // The reset takes the global values, which may have changed since the login.
+    statements.add(TRACK + ", " + state.restrictions());
     statements.addAll(state.reset());
     for (String sql : statements) {
       if (sql != null && !sql.isBlank()) {
@@ -116,14 +133,14 @@ class SharedClient extends GuardedClient {
   @Override
   List<Completion> run(ClientMessage first, String sql, Exchange exchange) throws SQLException {
     boolean isParsed = !(first instanceof ExecutePacket || first instanceof BulkExecutePacket);
-    if (!sql.startsWith(SqlText.OF_RESTANTE)) {
+    if (!SqlText.isOfRestante(sql)) {
       if (isParsed) {
         state.parsed(sql);
       }
       return exchange.run();
     }
     String schema = getContext().getDatabase();
-    boolean switches = state.isChanged();
+    boolean switches = state.needsSwitch();
     if (switches) {
       // An application that has switched auto-commit on by SQL has committed its own part.
       boolean commitsEach = hasStatus(ServerStatus.AUTOCOMMIT);

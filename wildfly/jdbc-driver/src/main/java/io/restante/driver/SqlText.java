@@ -5,6 +5,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.mariadb.jdbc.message.ClientMessage;
 import org.mariadb.jdbc.message.client.PreparePacket;
+import org.mariadb.jdbc.message.client.QueryWithParametersRewritePacket;
 import org.mariadb.jdbc.message.client.RedoableWithPrepareClientMessage;
 
 /** What the driver reads from the text of a statement. */
@@ -15,11 +16,23 @@ final class SqlText {
   /** Connector/J begins a statement so if it has a timeout, or a limit of rows. */
   static final String WITH_LIMITS = "SET STATEMENT ";
 
+  /** Begins a query of the driver, which needs all rows whatever the session has set. */
+  static final String WITHOUT_LIMITS =
+      WITH_LIMITS + "sql_select_limit = 1000000, sql_big_selects = 1 FOR ";
+
   private static final String PREPARE = "PREPARE ";
+  private static final Pattern REWRITE = Pattern.compile("^REWRITE: (?:null)?");
+
+  /** The server runs the text of a comment that begins with an exclamation mark. */
+  private static final String SPACE = "(?:[\\s({]++|/\\*M?!\\d*+|/\\*.*?\\*/|(?:--|#)[^\\n]*+)*+";
 
   private static final Pattern VERB =
+      Pattern.compile("(?is)" + SPACE + "(?:SET\\s+STATEMENT\\s.*?\\sFOR\\s" + SPACE + ")*+(\\w*)");
+
+  private static final Pattern DIAGNOSTICS =
       Pattern.compile(
-          "(?s)(?:SET STATEMENT .*? FOR )?(?:[\\s({]++|/\\*.*?\\*/|(?:--|#)[^\\n]*+)*+(\\w*)");
+          "(?i)\\b(?:(?:ROW_COUNT|FOUND_ROWS)\\s*\\(|SHOW\\s+(?:WARNINGS|ERRORS|COUNT)"
+              + "|GET\\s+(?:CURRENT\\s+)?DIAGNOSTICS)|@@(?:\\w+\\.)?(?:warning|error)_count");
 
   private SqlText() {}
 
@@ -32,7 +45,21 @@ final class SqlText {
     if (text == null) {
       return "";
     }
+    if (message instanceof QueryWithParametersRewritePacket) {
+      return REWRITE.matcher(text).replaceFirst("");
+    }
     return message instanceof PreparePacket ? text.substring(PREPARE.length()) : text;
+  }
+
+  /** Returns true for a statement of Restante, also if the pool has given it a timeout. */
+  static boolean isOfRestante(String sql) {
+    int start = sql.startsWith(WITH_LIMITS) ? sql.indexOf(" FOR ") + " FOR ".length() : 0;
+    return sql.startsWith(OF_RESTANTE, start);
+  }
+
+  /** Returns true if a statement asks for the counts or the warnings of the one before it. */
+  static boolean readsDiagnostics(String sql) {
+    return DIAGNOSTICS.matcher(sql).find();
   }
 
   /** Returns the first word of a statement after its comments, in capitals. */

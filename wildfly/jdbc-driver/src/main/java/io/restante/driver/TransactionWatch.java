@@ -1,9 +1,10 @@
 package io.restante.driver;
 
+import java.lang.System.Logger.Level;
 import java.sql.SQLException;
+import java.sql.SQLNonTransientConnectionException;
 import java.sql.SQLTransactionRollbackException;
 import java.util.Set;
-import java.util.regex.Pattern;
 
 /**
  * Notices that the server has rolled the transaction of a session back, and remembers this until
@@ -19,48 +20,46 @@ import java.util.regex.Pattern;
  *       with statements of Restante, because plain JDBC allows it.
  * </ul>
  *
+ * <p>SQL can also commit a part of a transaction, as DDL does. A repetition would store that part
+ * again. So such a transaction goes on with a warning, unless a statement of Restante may be lost.
+ *
  * <p>With auto-commit, no transaction counts as open. Not thread-safe.
  */
 final class TransactionWatch {
+  private static final System.Logger LOG = System.getLogger(TransactionWatch.class.getName());
+
   private static final int DEADLOCK = 1213;
   private static final int LOCK_WAIT_TIMEOUT = 1205;
 
   /** A deadlock, a changed record with {@code innodb_snapshot_isolation}, a full lock table. */
   private static final Set<Integer> ROLL_BACK = Set.of(DEADLOCK, 1020, 1206);
 
-  /** These never end a transaction by themselves. The empty word stands for a ping. */
-  private static final Set<String> KEEP_OPEN =
-      Set.of("", "INSERT", "UPDATE", "DELETE", "REPLACE", "SELECT", "WITH", "DO", "SHOW");
-
-  /** These run other statements, which may commit, roll back, or hide an error in a handler. */
-  private static final Set<String> ROUTINES = Set.of("CALL", "BEGIN", "EXECUTE");
-
-  private static final Pattern CHAINED_ROLLBACK =
-      Pattern.compile("(?i)\\s*ROLLBACK(?:\\s+WORK)?\\s+AND\\s+CHAIN\\b");
-
   private static final String BY_SQL =
       "A statement of the application has ended the transaction, by ROLLBACK or in a routine.";
 
+  private final SessionCounters counters = new SessionCounters();
+
   private boolean timeoutRollsBack;
+  private boolean hasWarned;
   private boolean open;
-  private boolean inDoubt;
-  private int lastError;
   private boolean hasStatementOfRestante;
-  private boolean endedBySql;
+  private boolean rolledBackBySql;
+  private boolean committedBySql;
+  private boolean endedInRoutine;
   private Loss loss;
 
-  /** Whether the statement that has left the doubt may have committed, as a schema change does. */
-  private boolean mayHaveCommitted;
+  /** The effect of the statement whose answer had no status, or null. */
+  private TransactionEffect doubt;
 
-  /** The counters before a routine whose effect is not known yet, or null. */
-  private Ends beforeRoutine;
+  private int lastError;
 
-  private boolean endedInRoutine;
+  /** A loss after a routine without a status, unless the counters show what the routine did. */
+  private Loss suspected;
 
-  /**
-   * How many statements {@code COMMIT} and {@code ROLLBACK} a session has run, also in routines.
-   */
-  record Ends(long commits, long rollbacks) {}
+  /** The rows of a batch and the answers to a statement share one text, which is parsed once. */
+  private String lastSql = "";
+
+  private TransactionEffect lastEffect = TransactionEffect.NONE;
 
   /**
    * @param isReported whether a caller has got an error for it
@@ -76,81 +75,128 @@ final class TransactionWatch {
     return open;
   }
 
-  /** Returns true if only a ping can show whether the transaction is still open. */
+  /** Returns true if the transaction is open, and no statement in doubt can have committed it. */
+  boolean isKnownOpen() {
+    return open && (doubt == null || doubt == TransactionEffect.NONE);
+  }
+
+  /** Returns true if only another answer can show whether the transaction is still open. */
   boolean isInDoubt() {
-    return inDoubt && loss == null;
+    return doubt != null && loss == null;
   }
 
   /** Notes an answer without a status: that of a preparation, or the start of a streamed result. */
-  void answeredWithoutStatus() {
-    inDoubt = open;
+  void answeredWithoutStatus(String sql) {
+    doubt = open ? effectOf(sql) : null;
   }
 
   /** Notes the status in an answer. */
   void answered(String sql, boolean isOpen) {
-    if (open && !mayHaveCommitted && (!isOpen || CHAINED_ROLLBACK.matcher(sql).lookingAt())) {
-      endedBy(SqlText.verb(sql));
+    TransactionEffect effect = effectOf(sql);
+    if (open && effect == TransactionEffect.COMMIT) {
+      committedBySql = true;
+    } else if (open && effect == TransactionEffect.ROLLBACK) {
+      noteRollbackBySql();
+    } else if (open && !isOpen) {
+      endedBy(effect);
     }
-    mayHaveCommitted = false;
     open = isOpen;
-    inDoubt = false;
+    doubt = null;
     lastError = 0;
   }
 
   /** Notes an error. It has no status, so most errors leave a doubt. */
   void failed(String sql, int number) {
+    noteError(sql, number, effectOf(sql));
+  }
+
+  /** Notes the error of a statement that has not run, and so has committed nothing. */
+  void preparationFailed(String sql, int number) {
+    noteError(sql, number, TransactionEffect.NONE);
+  }
+
+  private void noteError(String sql, int number, TransactionEffect effect) {
+    if (effectOf(sql) == TransactionEffect.COMMIT || effectOf(sql) == TransactionEffect.ROLLBACK) {
+      counters.outdate();
+    }
     if (!open) {
       return;
     }
-    String verb = SqlText.verb(sql);
     if (ROLL_BACK.contains(number) || (number == LOCK_WAIT_TIMEOUT && timeoutRollsBack)) {
       // The caller of a ping sees no error.
-      lose(new Loss(rolledBackBy(number), number, !verb.isEmpty()));
+      lose(new Loss(rolledBackBy(number), number, !sql.isEmpty()));
     } else {
-      inDoubt = true;
+      // In a batch, an earlier error can still be in doubt.
+      doubt = doubt == null || effect != TransactionEffect.NONE ? effect : doubt;
       lastError = number;
-      mayHaveCommitted =
-          !KEEP_OPEN.contains(verb) && !ROUTINES.contains(verb) && !verb.equals("ROLLBACK");
     }
   }
 
-  /** Returns true if only the counters of the session can show what a statement does. */
-  boolean needsCounters(String sql) {
-    return open && !sql.startsWith(SqlText.OF_RESTANTE) && ROUTINES.contains(SqlText.verb(sql));
+  /**
+   * Returns true if {@link #counted} must come before a statement without auto-commit.
+   *
+   * @param followsAnother whether an earlier statement of its batch may begin a transaction
+   */
+  boolean needsCounters(String sql, boolean followsAnother) {
+    return loss == null
+        && (counters.hasUncheckedRoutine()
+            ? SqlText.isOfRestante(sql)
+            : counters.needsBaseline(sql, effectOf(sql), open || followsAnother));
   }
 
-  void routineBegins(Ends before) {
-    beforeRoutine = before;
+  /** Returns true if {@link #counted} must come before the commit. */
+  boolean needsCountersToCommit() {
+    return loss == null
+        && counters.hasUncheckedRoutine()
+        && (hasStatementOfRestante || suspected != null);
+  }
+
+  /** Notes the counters of the session, and with them what the last routines have done. */
+  void counted(SessionCounters.Counts now) {
+    boolean followsRoutine = counters.hasUncheckedRoutine();
+    SessionCounters.Counts added = counters.renew(now);
+    if (followsRoutine) {
+      committedBySql |= added.commits() > 0;
+      if (added.rollbacks() > 0) {
+        noteRollbackBySql();
+      } else if (endedInRoutine && added.commits() <= 0) {
+        endedWithoutStatement(added.engineRollbacks() > 0);
+      }
+    }
     endedInRoutine = false;
+    suspected = null;
   }
 
-  /** Returns the counters before the last routine once, or null if its effect is known. */
-  Ends takeRoutine() {
-    Ends before = beforeRoutine;
-    beforeRoutine = null;
-    return loss == null ? before : null;
-  }
-
-  /** A routine that ends the transaction without a commit has hidden an error. */
-  void routineHasEnded(Ends before, Ends after) {
-    if (after.rollbacks() > before.rollbacks()
-        || (endedInRoutine && after.commits() == before.commits())) {
-      rolledBackBySql();
+  /** Notes a statement before it is sent to run. */
+  void sends(String sql, boolean followsAnother, boolean autoCommit) {
+    counters.count(effectOf(sql), !autoCommit && (open || followsAnother));
+    if (autoCommit && !counters.hasUncheckedRoutine()) {
+      counters.transactionEnded();
     }
   }
 
   /** Requires that a statement may run. */
   void admit(String sql) throws SQLException {
-    if (sql.startsWith(SqlText.OF_RESTANTE)) {
+    if (SqlText.isOfRestante(sql)) {
       hasStatementOfRestante = true;
-      if (endedBySql) {
+      if (rolledBackBySql && !committedBySql) {
         lose(new Loss(BY_SQL, 0, true));
       }
     } else if (loss != null
         && !hasStatementOfRestante
         && sql.matches("(?i)\\s*ROLLBACK(\\s+WORK)?[\\s;]*")) {
       end();
-      endedBySql = true;
+      rolledBackBySql = true;
+    }
+    requireNotLost();
+  }
+
+  /** Requires that a commit would complete the work. Does not call a stored part rolled back. */
+  void admitCommit() throws SQLException {
+    if (loss != null && committedBySql && hasStatementOfRestante) {
+      throw new SQLNonTransientConnectionException(
+          loss.why() + " But SQL of the application has also committed, so a part may be stored.",
+          CommitCheckingConnection.UNKNOWN);
     }
     requireNotLost();
   }
@@ -180,30 +226,66 @@ final class TransactionWatch {
 
   /** Forgets the transaction, because its commit or rollback follows. */
   void end() {
+    if (committedBySql && hasStatementOfRestante && !hasWarned) {
+      hasWarned = true;
+      LOG.log(
+          Level.WARNING,
+          "A transaction with messages is not atomic: SQL of the application has committed a part of it. After a failure, that part can be stored twice. Move COMMIT, START TRANSACTION and DDL such as TRUNCATE out of the transaction and its routines.");
+    }
     open = false;
-    inDoubt = false;
+    doubt = null;
     hasStatementOfRestante = false;
-    endedBySql = false;
-    mayHaveCommitted = false;
-    beforeRoutine = null;
+    rolledBackBySql = false;
+    committedBySql = false;
+    endedInRoutine = false;
+    suspected = null;
     loss = null;
+    counters.transactionEnded();
   }
 
-  private void endedBy(String verb) {
-    if (KEEP_OPEN.contains(verb)) {
-      lose(
-          lastError == 0
-              ? new Loss("The database has rolled the transaction back.", DEADLOCK, false)
-              : new Loss(rolledBackBy(lastError), lastError, true));
-    } else if (ROUTINES.contains(verb)) {
-      endedInRoutine = true;
-    } else if (verb.equals("ROLLBACK")) {
-      rolledBackBySql();
+  /** Notes a reset of the session, which rolls back and clears the counters. */
+  void reset() {
+    counters.outdate();
+    end();
+  }
+
+  TransactionEffect effectOf(String sql) {
+    if (!sql.equals(lastSql)) {
+      lastSql = sql;
+      lastEffect = TransactionEffect.of(sql);
+    }
+    return lastEffect;
+  }
+
+  private void endedBy(TransactionEffect answered) {
+    boolean isOfEarlier = answered == TransactionEffect.NONE && doubt != null;
+    Loss byServer =
+        lastError == 0
+            ? new Loss("The database has rolled the transaction back.", DEADLOCK, false)
+            : new Loss(rolledBackBy(lastError), lastError, true);
+    switch (isOfEarlier ? doubt : answered) {
+      case NONE, ROLLBACK -> lose(byServer);
+      case SET, COMMIT, OTHER -> committedBySql = true;
+      case ROUTINE -> {
+        endedInRoutine = true;
+        suspected = isOfEarlier ? byServer : suspected;
+      }
     }
   }
 
-  private void rolledBackBySql() {
-    endedBySql = true;
+  /** Only an error or a switch of auto-commit ends a transaction without a counted statement. */
+  private void endedWithoutStatement(boolean mayHaveFailed) {
+    if (suspected != null) {
+      lose(suspected);
+    } else if (mayHaveFailed) {
+      noteRollbackBySql();
+    } else {
+      committedBySql = true;
+    }
+  }
+
+  private void noteRollbackBySql() {
+    rolledBackBySql = true;
     if (hasStatementOfRestante) {
       lose(new Loss(BY_SQL, 0, true));
     }
