@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jboss.dmr.ModelNode;
 import org.jboss.shrinkwrap.api.Archive;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.asset.StringAsset;
@@ -28,6 +29,7 @@ public final class Host implements AutoCloseable {
   private final URI root;
   private final RestClient admin;
   private final Deque<String> deployed = new ArrayDeque<>();
+  private final Deque<ModelNode> removals = new ArrayDeque<>();
 
   private Host(
       Supplier<Management> management, Consumer<Management> release, URI root, RestClient admin) {
@@ -71,6 +73,14 @@ public final class Host implements AutoCloseable {
   void deploy(Archive<?> archive) {
     manage(server -> server.deploy(archive));
     deployed.push(archive.getName());
+  }
+
+  /** Adds a resource of the management model, until this object is closed. */
+  void add(ModelNode operation) {
+    manage(server -> server.execute(operation));
+    ModelNode removal = Management.operation("remove");
+    removal.get("address").set(operation.get("address"));
+    removals.push(removal);
   }
 
   void remove(String name) {
@@ -175,5 +185,8 @@ public final class Host implements AutoCloseable {
   @Override
   public void close() {
     List.copyOf(deployed).forEach(this::remove);
+    while (!removals.isEmpty()) {
+      manage(server -> server.execute(removals.pop()));
+    }
   }
 }

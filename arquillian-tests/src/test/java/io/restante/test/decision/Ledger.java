@@ -10,7 +10,6 @@ import io.restante.test.jms.Application;
 import io.restante.test.jms.scripted.Gates;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.topic.RestTopic;
-import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URLEncoder;
@@ -50,6 +49,19 @@ public final class Ledger {
       </activation-config-property>
       """;
 
+  /** The server chooses the {@link Broker}, so that both run the same archive. */
+  private static final String ADAPTER =
+      """
+      <jboss:ejb-jar xmlns:jboss="urn:jboss:jakartaee:1.0" xmlns="https://jakarta.ee/xml/ns/jakartaee"
+                     xmlns:r="urn:resource-adapter-binding:2.0" version="4.0">
+        <assembly-descriptor>
+          <r:resource-adapter-binding>
+            <ejb-name>*</ejb-name><r:resource-adapter-name>${ledger.adapter:restante}</r:resource-adapter-name>
+          </r:resource-adapter-binding>
+        </assembly-descriptor>
+      </jboss:ejb-jar>
+      """;
+
   private final RestClient servlet;
 
   /**
@@ -85,8 +97,7 @@ public final class Ledger {
                     PROPERTY.formatted("maxSession", number))));
     if (!beans.isEmpty()) {
       archive
-          .addAsWebInfResource(
-              new File("../example/src/main/webapp/WEB-INF/jboss-ejb3.xml"), "jboss-ejb3.xml")
+          .addAsWebInfResource(new StringAsset(ADAPTER), "jboss-ejb3.xml")
           .addAsWebInfResource(
               new StringAsset(
                   "<ejb-jar xmlns=\"https://jakarta.ee/xml/ns/jakartaee\" version=\"4.0\"><enterprise-beans>%s</enterprise-beans></ejb-jar>"
@@ -156,6 +167,16 @@ public final class Ledger {
     patiently()
         .ignoreExceptions()
         .untilAsserted(() -> assertThat(queue.counter("storedMessages")).isZero());
+  }
+
+  /** Sends a text through JMS, so with either broker. */
+  void send(String queue, String text) {
+    call("/send", queue + " " + text).join();
+  }
+
+  /** Returns the texts in a queue through JMS, and leaves them there. */
+  List<String> browse(String queue) {
+    return call("/browse", queue).join().lines().toList();
   }
 
   /** Runs each line in a transaction. Returns a line for each: COMMITTED, or its failure. */

@@ -3,6 +3,10 @@ package io.restante.test.decision.ledger;
 import io.restante.test.jms.scripted.Gates;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.concurrent.ManagedThreadFactory;
+import jakarta.jms.JMSContext;
+import jakarta.jms.JMSException;
+import jakarta.jms.Message;
+import jakarta.jms.QueueBrowser;
 import jakarta.servlet.AsyncContext;
 import jakarta.servlet.annotation.WebServlet;
 import jakarta.servlet.http.HttpServlet;
@@ -13,11 +17,14 @@ import jakarta.transaction.SystemException;
 import jakarta.transaction.UserTransaction;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.util.Collections;
+import java.util.Enumeration;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javax.naming.NamingException;
 
 /** Runs scripts, each in its own transaction, and opens their gates. */
 @WebServlet(value = "/*", asyncSupported = true)
@@ -40,7 +47,29 @@ public class LedgerServlet extends HttpServlet {
       case "/waiting" -> answer.print(String.join("\n", Gates.waiting()));
       case "/open" -> Gates.open(value);
       case "/abort" -> ABORTED.add(value);
+      case "/send" -> send(value.split(" ", 2));
+      case "/browse" -> browse(value, answer);
       default -> runApart(request.startAsync(), value, answer);
+    }
+  }
+
+  private static void send(String[] queueAndText) {
+    try (JMSContext jms = Script.factory().createContext()) {
+      jms.createProducer().send(jms.createQueue(queueAndText[0]), queueAndText[1]);
+    } catch (NamingException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  private static void browse(String queue, PrintWriter answer) {
+    try (JMSContext jms = Script.factory().createContext();
+        QueueBrowser browser = jms.createBrowser(jms.createQueue(queue))) {
+      Enumeration<?> messages = browser.getEnumeration();
+      for (Object message : Collections.list(messages)) {
+        answer.println(((Message) message).getBody(String.class));
+      }
+    } catch (NamingException | JMSException e) {
+      throw new IllegalStateException(e);
     }
   }
 

@@ -37,7 +37,7 @@ final class Script {
 
   /** Returns the texts that it has received. */
   static List<String> run(String steps) throws NamingException, SQLException, JMSException {
-    ConnectionFactory factory = InitialContext.doLookup("java:/restante/ConnectionFactory");
+    ConnectionFactory factory = factory();
     try (JMSContext jms =
         steps.startsWith("as ")
             ? factory.createContext(steps.split("[ ;]", 3)[1], "")
@@ -46,6 +46,11 @@ final class Script {
       script.runAll(steps);
       return script.received;
     }
+  }
+
+  static ConnectionFactory factory() throws NamingException {
+    return InitialContext.doLookup(
+        System.getProperty("ledger.factory", "java:/restante/ConnectionFactory"));
   }
 
   private void runAll(String steps) throws NamingException, SQLException, JMSException {
@@ -60,6 +65,9 @@ final class Script {
         case "showId" -> showId(words[1]);
         case "receive" -> receive(words[1]);
         case "handle" -> runAll(receive(words[1]));
+        case "apart" ->
+            InitialContext.<NewTransaction>doLookup("java:module/NewTransaction")
+                .run(step.split(" ", 2)[1].replace('|', ';'));
         case "open" -> Gates.pass(words[1]);
         case "prepared" -> last(() -> Gates.pass(words[1]), () -> {});
         case "ended" -> last(() -> {}, () -> Gates.pass(words[1]));
