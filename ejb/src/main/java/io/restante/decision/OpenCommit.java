@@ -24,6 +24,9 @@ import org.jboss.logging.Logger;
  * <p>No method waits. After a timeout, the report can come before the end of the preparation.
  */
 public final class OpenCommit {
+  /** The attempt counts, because the message would otherwise come again without end. */
+  public static final Ending SILENT_ROLLBACK = new Ending(Ending.Kind.NACK, Deciding.CONTINUED);
+
   private static final Logger LOG = Logger.getLogger(OpenCommit.class);
 
   private final PreparedCommit commit;
@@ -103,6 +106,9 @@ public final class OpenCommit {
       return Ending.FINISH;
     }
     Throwable failure = reported.failure();
+    if (failure == null && reported.isCommitted() && reported.mayBeAborted()) {
+      return SILENT_ROLLBACK;
+    }
     if (failure == null) {
       return reported.isCommitted()
           ? Ending.RELEASE

@@ -176,6 +176,9 @@ final class HeldMessage implements Delivery {
               true));
     }
     Waits.decision(commit.end(), deadline);
+    if (ending.equals(OpenCommit.SILENT_ROLLBACK)) {
+      return Optional.of(new Delivery.Failure(ending.detail(), false));
+    }
     return Optional.of(
         ending.kind() == Ending.Kind.RELEASE
             ? new Delivery.Failure(

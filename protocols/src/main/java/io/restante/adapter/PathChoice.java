@@ -136,7 +136,8 @@ final class PathChoice implements Detour {
           new Deciding.Report(
               report.isCommitted(),
               report.isCertain() && connection.isCommitted(status),
-              report.failure()));
+              report.failure(),
+              report.mayBeAborted()));
     }
   }
 

@@ -23,7 +23,8 @@ public final class ShopDatabase implements AutoCloseable {
   private final SystemPostgres postgres;
   private final EmbeddedMariaDb mariadb;
 
-  private ShopDatabase(SystemPostgres postgres, EmbeddedMariaDb mariadb) throws IOException {
+  /** Takes one of two running servers. The other is null. */
+  ShopDatabase(SystemPostgres postgres, EmbeddedMariaDb mariadb) throws IOException {
     this.postgres = postgres;
     this.mariadb = mariadb;
     relay.redirect(postgres == null ? mariadb.port() : postgres.port());

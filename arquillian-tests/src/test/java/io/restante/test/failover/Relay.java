@@ -83,7 +83,7 @@ public final class Relay implements AutoCloseable {
   }
 
   /** Drops all that the open connections carry, also their end. New connections work. */
-  void silence() {
+  public void silence() {
     links.forEach(link -> link.silent = true);
   }
 

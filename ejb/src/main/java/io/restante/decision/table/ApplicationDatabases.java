@@ -160,6 +160,13 @@ public class ApplicationDatabases {
         });
   }
 
+  /** Returns a warning for each database that does not flush its commits. */
+  public List<String> flushWarnings() {
+    return databases.values().stream()
+        .flatMap(each -> each.check().flushWarning().stream())
+        .toList();
+  }
+
   @PreDestroy
   void stop() {
     databases.values().forEach(ApplicationDatabase::close);

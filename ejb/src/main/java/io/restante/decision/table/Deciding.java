@@ -1,5 +1,6 @@
 package io.restante.decision.table;
 
+import io.restante.command.DeferredCommands;
 import io.restante.error.ErrorCode;
 import io.restante.prepared.CommitId;
 import io.restante.prepared.PreparedCommit;
@@ -12,6 +13,10 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /** The transaction of an application whose commit is the decision. */
 public final class Deciding {
+  /** Explains a transaction that the database has aborted before its commit. */
+  public static final String CONTINUED =
+      "The database had rolled the transaction back, and the application has continued. It may have caught an SQL error.";
+
   /** A transaction with an older snapshot than its table cannot see the id of the database. */
   private static final Duration NEW_TABLE = Duration.ofMinutes(5);
 
@@ -23,6 +28,7 @@ public final class Deciding {
   private final PoolConnection connection;
   private final TableCheck.Result table;
   private volatile Connection physical;
+  private volatile boolean mayBeAborted;
   private volatile Runnable retirement = () -> {};
 
   /**
@@ -38,8 +44,15 @@ public final class Deciding {
    * What the server has reported about a commit. It can be wrong either way, unless it is certain.
    *
    * @param failure the error of the commit itself, or null
+   * @param mayBeAborted whether the application could run SQL after the decision. If it has caught
+   *     an error there, the database may answer the commit with a silent rollback
    */
-  public record Report(boolean isCommitted, boolean isCertain, Throwable failure) {}
+  public record Report(
+      boolean isCommitted, boolean isCertain, Throwable failure, boolean mayBeAborted) {
+    public Report(boolean isCommitted, boolean isCertain, Throwable failure) {
+      this(isCommitted, isCertain, failure, false);
+    }
+  }
 
   Deciding(
       ServerInternals server,
@@ -74,17 +87,24 @@ public final class Deciding {
   public void record(CommitId id) {
     ApplicationDatabase database = connection.database();
     try (Connection handle = database.datasource().ofTransaction()) {
-
-      DecisionTable decisions = new DecisionTable(handle, table.table(), 0);
+      DecisionTable decisions =
+          new DecisionTable(new SqlSession(handle, table.dialect(), 0), table.table());
       if (database.datasource() instanceof ServerInternals.Pooled pooled) {
         requireSameDatabase(decisions, id.time());
         physical = server.underlying(handle);
+        physical.clearWarnings();
+        mayBeAborted = !server.hasLastSynchronizationOf(DeferredCommands.class);
         if (connection.isXa()) {
           retirement = pooled.retirement();
         }
       }
       decisions.commitWith(id, database.installation());
     } catch (SQLException failure) {
+      Optional<DecisionFailure> rollback =
+          DecisionFailure.ofRollback(database.datasource().name(), failure);
+      if (rollback.isPresent()) {
+        throw rollback.get();
+      }
       database.check().forget();
       if (!DecisionFailure.isOutage(failure)) {
         // This throws if the whole database has the fault, as a read-only one has in a failover.
@@ -110,17 +130,28 @@ public final class Deciding {
         // After a refused commit in one phase, an XA connection of PostgreSQL's driver begins no
         // further transaction.
         retirement.run();
+      } else if (isCommitted && physical != null) {
+        failure = doubt().orElse(null);
       }
       return new Report(
           isCommitted,
-          isCommitted
-              && failure == null
-              && !connection.isXa()
-              && (physical == null || !physical.isClosed()),
-          failure);
+          isCommitted && failure == null && !connection.isXa() && !mayBeAborted,
+          failure,
+          mayBeAborted);
     } catch (SQLException | ServerInternals.Missing unknown) {
       return new Report(isCommitted, false, null);
     }
+  }
+
+  /** Returns why a commit needs a probe. Its row may be visible, and yet be lost in a failover. */
+  private Optional<SQLException> doubt() throws SQLException {
+    if (physical.isClosed()) {
+      return Optional.of(
+          new SQLException("The connection is lost", DecisionFailure.UNKNOWN_OUTCOME));
+    }
+    return table.dialect() == Dialect.POSTGRESQL
+        ? PostgresCommits.doubt(physical.getWarnings())
+        : Optional.empty();
   }
 
   private void requireSameDatabase(DecisionTable decisions, Instant now) throws SQLException {
@@ -139,7 +170,13 @@ public final class Deciding {
     found.ifPresent(connection.databaseId()::set);
   }
 
-  private static Optional<String> visibleId(DecisionTable decisions) throws SQLException {
+  private Optional<String> visibleId(DecisionTable decisions) throws SQLException {
+    if (decisions.takesPredicateLocks()) {
+      Optional<String> id = connection.database().check().databaseIdAt(decisions.location());
+      if (id.isPresent()) {
+        return id;
+      }
+    }
     try {
       return decisions.databaseId();
     } catch (SQLException failure) {

@@ -7,28 +7,25 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
 /**
- * The statements on the table {@code restante_decision}, in SQL that each database understands.
+ * The statements on the table {@code restante_decision}.
  *
  * <p>A row is the decision about one commit. Its key lets only one of two inserts succeed: that of
  * the application's transaction, or that of a probe. One more row has the id of the database.
  *
  * @param name the name of the table, usually with its schema
- * @param seconds the time limit of each statement, or 0 for that of the caller's transaction
  */
-record DecisionTable(Connection connection, String name, int seconds) {
+record DecisionTable(SqlSession session, String name) {
   static final String NAME = "restante_decision";
 
   private static final String COMMITTED = "committed";
@@ -40,50 +37,34 @@ record DecisionTable(Connection connection, String name, int seconds) {
   /** The class of SQL states for a key that exists. */
   private static final String DUPLICATE = "23";
 
-  private static final Map<String, String> PRODUCTS =
-      Map.of(
-          "MariaDB",
-          "mariadb",
-          "MySQL",
-          "mysql",
-          "PostgreSQL",
-          "postgresql",
-          "H2",
-          "h2",
-          "Oracle",
-          "oracle",
-          "Microsoft SQL Server",
-          "sqlserver",
-          "DB2",
-          "db2");
+  private static final String INSERT =
+      "INSERT INTO %s (id, installation, outcome, probes) VALUES (?, ?, ?, 0)";
 
-  /** Returns the name in the schema of a new connection, which an application may leave later. */
-  static String nameIn(Connection connection) throws SQLException {
+  /** Returns the table in the schema of a new connection, which an application may leave later. */
+  static DecisionTable of(SqlSession session) throws SQLException {
+    Connection connection = session.connection();
     DatabaseMetaData database = connection.getMetaData();
-    String schema = connection.getSchema();
-    if (schema == null && database.supportsCatalogsInDataManipulation()) {
-      schema = connection.getCatalog();
-    }
-    String quote = database.getIdentifierQuoteString().strip();
-    return schema == null || schema.isEmpty()
-        ? NAME
-        : quote + schema.replace(quote, quote + quote) + quote + "." + NAME;
+    return new DecisionTable(
+        session,
+        session
+            .dialect()
+            .tableName(
+                database.getIdentifierQuoteString().strip(),
+                database.supportsCatalogsInDataManipulation() ? connection.getCatalog() : null,
+                connection.getSchema()));
   }
 
-  /** Returns the word for this database in {@code restantectl decision-table}. */
-  Optional<String> dialect() throws SQLException {
-    String product = connection.getMetaData().getDatabaseProductName();
-    return PRODUCTS.keySet().stream().filter(product::startsWith).findAny().map(PRODUCTS::get);
+  Connection connection() {
+    return session.connection();
   }
 
   boolean isInMemory() throws SQLException {
-    return Objects.toString(connection.getMetaData().getURL(), "")
+    return Objects.toString(connection().getMetaData().getURL(), "")
         .matches("(?i)jdbc:(h2|hsqldb|derby):mem.*");
   }
 
-  void create(String dialect) throws SQLException {
-    try (InputStream script =
-        DecisionTable.class.getResourceAsStream("/db/decision/" + dialect + ".sql")) {
+  void create(String resource) throws SQLException {
+    try (InputStream script = DecisionTable.class.getResourceAsStream(resource)) {
       update(
           new String(script.readAllBytes(), StandardCharsets.UTF_8)
               .replace(";", "")
@@ -105,22 +86,57 @@ record DecisionTable(Connection connection, String name, int seconds) {
     return databaseId().orElseThrow(() -> new SQLException("Its rows cannot be read"));
   }
 
-  /** Runs each kind of write, and rolls it back. */
-  void requireRights(CommitId unused) throws SQLException {
-    connection.setAutoCommit(false);
-    try {
-      insert(unused.text(), DATABASE, ABORTED);
-      touch(unused);
-      update("DELETE FROM %s WHERE id = ?", unused.text());
-    } finally {
-      connection.rollback();
-      connection.setAutoCommit(true);
+  /** Returns true if a read of this table can make PostgreSQL fail the transaction. */
+  boolean takesPredicateLocks() throws SQLException {
+    return isPostgres() && column("SHOW transaction_isolation", 0).contains("serializable");
+  }
+
+  /** Identifies a database of a running PostgreSQL, without a read of a table. */
+  List<String> location() throws SQLException {
+    return column(
+        "SELECT concat(extract(epoch FROM pg_postmaster_start_time()), ' ', current_database())",
+        0);
+  }
+
+  /**
+   * Requires the rights, and a table whose rows prove a commit. It locks only the unused key, and
+   * rolls each write back.
+   */
+  void requireUsable(CommitId unused) throws SQLException {
+    boolean hasKey = hasPrimaryKey();
+    String defect =
+        session.rolledBack(
+            () -> {
+              delete(unused);
+              insert(unused.text(), DATABASE, COMMITTED);
+              if (!confirm(unused).orElse(false)) {
+                return "It does not return a row as it was written";
+              }
+              // A refused insert is an error in the database's log, so it is the last resort.
+              return !hasKey && insertUnlessPresent(unused.text(), DATABASE, ABORTED)
+                  ? "It takes two rows with one id. Make id its primary key"
+                  : null;
+            });
+    if (!committed(List.of(unused)).isEmpty()) {
+      delete(unused);
+      defect =
+          "It keeps a row after a rollback. Give it an engine with transactions, such as InnoDB";
+    } else if (isUnlogged()) {
+      defect = "It is unlogged, so a crash empties it. Alter it with SET LOGGED";
+    }
+    if (defect != null) {
+      throw new SQLException(defect);
     }
   }
 
   /** Inserts the decision, which counts only if the transaction of the connection commits. */
   void commitWith(CommitId id, String installation) throws SQLException {
-    insert(id.text(), installation, COMMITTED);
+    if (isPostgres()) {
+      column(
+          INSERT + " RETURNING " + PostgresCommits.SETTINGS, 0, id.text(), installation, COMMITTED);
+    } else {
+      insert(id.text(), installation, COMMITTED);
+    }
   }
 
   /**
@@ -133,8 +149,8 @@ record DecisionTable(Connection connection, String name, int seconds) {
   }
 
   /**
-   * Returns a stored decision. It changes the row first, because InnoDB shows a commit before it is
-   * durable.
+   * Returns a stored decision. It changes the row first, because a database can show a commit
+   * before it is durable, or before a replica has it.
    */
   Optional<Boolean> confirm(CommitId id) throws SQLException {
     return touch(id) == 0
@@ -167,8 +183,37 @@ record DecisionTable(Connection connection, String name, int seconds) {
             ids.get(0), ids.get(ids.size() - 1), installation);
   }
 
+  private boolean isPostgres() {
+    return session.dialect() == Dialect.POSTGRESQL;
+  }
+
+  private boolean hasPrimaryKey() throws SQLException {
+    Connection connection = session.connection();
+    DatabaseMetaData database = connection.getMetaData();
+    String table = database.storesUpperCaseIdentifiers() ? NAME.toUpperCase(Locale.ROOT) : NAME;
+    try (ResultSet key =
+        database.getPrimaryKeys(connection.getCatalog(), connection.getSchema(), table)) {
+      return key.next() && key.getString("COLUMN_NAME").equalsIgnoreCase("id") && !key.next();
+    }
+  }
+
+  private boolean isUnlogged() throws SQLException {
+    return isPostgres()
+        && column("SELECT relpersistence FROM pg_class WHERE oid = to_regclass(?)", 0, name)
+            .contains("u");
+  }
+
+  private void delete(CommitId id) throws SQLException {
+    update("DELETE FROM %s WHERE id = ?", id.text());
+  }
+
   private int touch(CommitId id) throws SQLException {
-    return update("UPDATE %s SET probes = probes + 1 WHERE id = ?", id.text());
+    String sql = "UPDATE %s SET probes = probes + 1 WHERE id = ?";
+    return isPostgres()
+        ? session
+            .committed(() -> column(sql + " RETURNING " + PostgresCommits.REPLICATED, 0, id.text()))
+            .size()
+        : update(sql, id.text());
   }
 
   private boolean insertUnlessPresent(String id, String installation, String outcome)
@@ -185,41 +230,14 @@ record DecisionTable(Connection connection, String name, int seconds) {
   }
 
   private void insert(String id, String installation, String outcome) throws SQLException {
-    update(
-        "INSERT INTO %s (id, installation, outcome, probes) VALUES (?, ?, ?, 0)",
-        id, installation, outcome);
+    update(INSERT, id, installation, outcome);
   }
 
   private int update(String sql, String... values) throws SQLException {
-    try (PreparedStatement statement = connection.prepareStatement(sql.replace("%s", name))) {
-      return bound(statement, values).executeUpdate();
-    }
+    return session.update(sql.replace("%s", name), values);
   }
 
-  /**
-   * @param limit 0 for all rows
-   */
   private List<String> column(String sql, int limit, String... values) throws SQLException {
-    try (PreparedStatement statement = connection.prepareStatement(sql.replace("%s", name))) {
-      statement.setMaxRows(limit);
-      try (ResultSet rows = bound(statement, values).executeQuery()) {
-        List<String> texts = new ArrayList<>();
-        while (rows.next()) {
-          texts.add(rows.getString(1));
-        }
-        return texts;
-      }
-    }
-  }
-
-  private PreparedStatement bound(PreparedStatement statement, String... values)
-      throws SQLException {
-    if (seconds > 0) {
-      statement.setQueryTimeout(seconds);
-    }
-    for (int i = 0; i < values.length; i++) {
-      statement.setString(i + 1, values[i]);
-    }
-    return statement;
+    return session.column(sql.replace("%s", name), limit, values);
   }
 }

@@ -134,16 +134,17 @@ final class Line {
     opened = logIn();
     Connection connection = opened.connection();
     if (datasource instanceof Datasource.OfRestante) {
-      return new DecisionTable(connection, DecisionTable.NAME, STATEMENT_SECONDS);
+      // The finish follows the decision in the same log, so no crash or failover keeps only the
+      // finish.
+      return new DecisionTable(
+          new SqlSession(connection, Dialect.GENERIC, STATEMENT_SECONDS), DecisionTable.NAME);
     }
     try {
       connection.setNetworkTimeout(Runnable::run, (int) SILENCE.toMillis());
     } catch (SQLFeatureNotSupportedException embedded) {
       LOG.debugf("The driver of %s limits only statements.", datasource.name());
     }
-    connection.setAutoCommit(true);
-    connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
-    table = new DecisionTable(connection, DecisionTable.nameIn(connection), STATEMENT_SECONDS);
+    table = DecisionTable.of(SqlSession.committing(connection, STATEMENT_SECONDS));
     return table;
   }
 

@@ -6,6 +6,7 @@ import jakarta.resource.spi.ManagedConnectionFactory;
 import jakarta.transaction.SystemException;
 import jakarta.transaction.TransactionManager;
 import jakarta.transaction.TransactionSynchronizationRegistry;
+import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -70,6 +71,25 @@ final class ServerInternals {
   List<Throwable> failures(Object transaction) {
     return ((List<?>) call(transaction, "getDeferredThrowables"))
         .stream().map(Throwable.class::cast).toList();
+  }
+
+  /**
+   * Returns true if the last synchronization of the thread's transaction, apart from those of the
+   * pools, is nested in a class. Returns false if that is unknown.
+   */
+  boolean hasLastSynchronizationOf(Class<?> owner) {
+    try {
+      List<?> all = (List<?>) field(registry.getResource(field(registry, "key")), "preJcaSyncs");
+      return all.get(all.size() - 1).getClass().getNestHost() == owner;
+    } catch (ReflectiveOperationException | RuntimeException unknown) {
+      return false;
+    }
+  }
+
+  private static Object field(Object target, String name) throws ReflectiveOperationException {
+    Field field = target.getClass().getDeclaredField(name);
+    field.setAccessible(true);
+    return field.get(target);
   }
 
   /** Returns the JNDI name of a resource, or else the name of its class. */

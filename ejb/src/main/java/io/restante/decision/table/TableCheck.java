@@ -8,6 +8,8 @@ import io.restante.time.Deadline;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -21,12 +23,12 @@ final class TableCheck {
   private static final Logger LOG = Logger.getLogger(TableCheck.class);
   private static final Duration FRESH = Duration.ofSeconds(10);
   private static final Duration WAIT = Duration.ofSeconds(15);
-  private static final String READ_ONLY = "25006";
 
   /** The SQL states of rollbacks and of waits for locks. */
   private static final String CONFLICTS = "(40|55)...";
 
-  private static final Result OF_RESTANTE = new Result(DecisionTable.NAME, "restante", false, null);
+  private static final Result OF_RESTANTE =
+      new Result(DecisionTable.NAME, Dialect.GENERIC, "restante", false, null);
 
   private final Datasource datasource;
   private final Line line;
@@ -35,6 +37,7 @@ final class TableCheck {
   private volatile Result last;
   private volatile Deadline fresh = Deadline.in(Duration.ZERO);
   private volatile boolean wasUsable;
+  private volatile String flushWarning;
   private CompletableFuture<Result> running = CompletableFuture.completedFuture(null);
 
   /**
@@ -42,7 +45,8 @@ final class TableCheck {
    *
    * @param obstacle why the table cannot be used, and the cure; or null
    */
-  record Result(String table, String databaseId, boolean isInMemory, String obstacle) {}
+  record Result(
+      String table, Dialect dialect, String databaseId, boolean isInMemory, String obstacle) {}
 
   TableCheck(Datasource datasource, Line line, Clock clock, boolean createsTable) {
     this.datasource = datasource;
@@ -69,11 +73,19 @@ final class TableCheck {
       }
       return known;
     }
-    try {
-      return renew().copy().orTimeout(WAIT.toMillis(), TimeUnit.MILLISECONDS).join();
-    } catch (CompletionException failure) {
-      throw DecisionFailure.unavailable(datasource.name(), failure.getCause());
-    }
+    return await(renew());
+  }
+
+  /** Returns the id of the database, if it has this {@link DecisionTable#location}. */
+  Optional<String> databaseIdAt(List<String> location) {
+    return await(
+        line.run(
+            table -> table.location().equals(location) ? table.databaseId() : Optional.empty()));
+  }
+
+  /** Returns a warning if a crash of the database could lose commits at the last check. */
+  Optional<String> flushWarning() {
+    return Optional.ofNullable(flushWarning);
   }
 
   /** Lets the next transaction wait for a new result. */
@@ -90,6 +102,14 @@ final class TableCheck {
     return datasource instanceof Datasource.OfRestante
         ? OF_RESTANTE.databaseId()
         : table.databaseId().orElse(null);
+  }
+
+  private <T> T await(CompletableFuture<T> task) {
+    try {
+      return task.copy().orTimeout(WAIT.toMillis(), TimeUnit.MILLISECONDS).join();
+    } catch (CompletionException failure) {
+      throw DecisionFailure.unavailable(datasource.name(), failure.getCause());
+    }
   }
 
   private synchronized CompletableFuture<Result> renew() {
@@ -111,14 +131,34 @@ final class TableCheck {
       createIfMissing(table);
     }
     String id = table.ensureDatabaseId(CommitId.at(clock.instant()));
-    table.requireRights(CommitId.at(clock.instant()));
-    return new Result(table.name(), id, table.isInMemory(), null);
+    table.requireUsable(CommitId.at(clock.instant()));
+    if (!table.isInMemory()) {
+      checkFlush(table.session());
+    }
+    return new Result(table.name(), table.session().dialect(), id, table.isInMemory(), null);
+  }
+
+  /** A compatible product may lack these settings, and can still decide. */
+  private void checkFlush(SqlSession session) {
+    Optional<String> query = session.dialect().missingFlushSettings();
+    try {
+      List<String> missing = query.isEmpty() ? List.of() : session.column(query.get(), 0);
+      flushWarning =
+          missing.isEmpty()
+              ? null
+              : "The database of %s does not flush each commit, so a crash can lose rows whose messages are acknowledged and sent. Set %s there."
+                  .formatted(datasource.name(), String.join(" and ", missing));
+      flushWarning().ifPresent(WarningOnce::log);
+    } catch (SQLException unknown) {
+      LOG.debugf(unknown, "The settings of %s are not read.", datasource.name());
+    }
   }
 
   private Result obstacle(Throwable failure) {
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
     if (cause instanceof DecisionFailure refusal && lasts(refusal)) {
       return new Result(
+          null,
           null,
           null,
           false,
@@ -139,7 +179,7 @@ final class TableCheck {
         throw missing;
       }
       try {
-        table.create(table.dialect().orElseThrow(() -> missing));
+        table.create(table.session().dialect().script().orElseThrow(() -> missing));
         LOG.infof("The table %s of %s is created.", table.name(), datasource.name());
       } catch (SQLException refused) {
         WarningOnce.log(
@@ -154,7 +194,7 @@ final class TableCheck {
    * failover.
    */
   private boolean lasts(DecisionFailure refusal) {
-    if (hasState(refusal, READ_ONLY) || DatabaseErrors.isReadOnly(refusal)) {
+    if (DecisionFailure.isReadOnly(refusal)) {
       return !wasUsable;
     }
     return refusal.code() != ErrorCode.UNAVAILABLE && !hasState(refusal, CONFLICTS);

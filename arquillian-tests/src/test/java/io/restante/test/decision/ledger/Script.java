@@ -60,6 +60,8 @@ final class Script {
         case "as" -> {}
         case "row" -> sql(words[1], "INSERT INTO entry (text) VALUES ('" + words[2] + "')");
         case "sql" -> sql(words[1], words[2]);
+        case "caught" -> caught(words[1], words[2]);
+        case "caughtLate" -> last(() -> caught(words[1], words[2]), () -> {});
         case "user" -> datasource(words[1]).getConnection(words[2], "other").close();
         case "send" -> send(words[1], words[2].split(" ", -1));
         case "showId" -> showId(words[1]);
@@ -91,6 +93,15 @@ final class Script {
   private static DataSource datasource(String name) throws NamingException {
     return InitialContext.doLookup(
         name.startsWith("java:") ? name : "java:jboss/datasources/" + name);
+  }
+
+  private static void caught(String datasource, String failingSql) {
+    try {
+      sql(datasource, failingSql);
+    } catch (NamingException | SQLException expected) {
+      return;
+    }
+    throw new IllegalStateException("The statement has not failed.");
   }
 
   private static void sql(String datasource, String sql) throws NamingException, SQLException {
