@@ -313,7 +313,7 @@ class DatabaseSetupsIT {
 
   @ParameterizedTest
   @CsvSource({
-    "MariaXa, caught, has continued",
+    "MariaXa, caught, RollbackException",
     "Guarded, caught, has continued",
     "Maria, caughtLate, COMMITTED"
   })
