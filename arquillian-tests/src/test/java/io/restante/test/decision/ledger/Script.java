@@ -74,11 +74,19 @@ final class Script {
         case "prepared" -> last(() -> Gates.pass(words[1]), () -> {});
         case "ended" -> last(() -> {}, () -> Gates.pass(words[1]));
         case "work" ->
-            last(() -> LockSupport.parkNanos(Long.parseLong(words[1]) * 1_000_000), () -> {});
+            last(() -> work(words[1]), () -> {});
+        case "idle" -> work(words[1]);
         case "fail" -> last(registry::setRollbackOnly, () -> {});
         case "decide" -> last(() -> decide(words[1]), () -> {});
         default -> throw new IllegalArgumentException(step);
       }
+    }
+  }
+
+  private static void work(String millis) {
+    long end = System.nanoTime() + Long.parseLong(millis) * 1_000_000;
+    while (end - System.nanoTime() > 0) {
+      LockSupport.parkNanos(end - System.nanoTime());
     }
   }
 
