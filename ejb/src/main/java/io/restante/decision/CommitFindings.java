@@ -3,6 +3,7 @@ package io.restante.decision;
 import io.micrometer.core.instrument.Counter;
 import io.restante.access.service.AccessControl;
 import io.restante.config.WarningOnce;
+import io.restante.decision.table.ApplicationDatabases;
 import io.restante.metrics.Meters;
 import io.restante.metrics.Metric;
 import io.restante.node.ThisNode;
@@ -42,6 +43,7 @@ public class CommitFindings implements OverviewPart {
 
   @Inject private PreparedCommits commits;
   @Inject private SharedBatches batches;
+  @Inject private ApplicationDatabases databases;
   @Inject private AccessControl access;
   @Inject private ThisNode node;
   @Inject private Meters meters;
@@ -93,6 +95,9 @@ public class CommitFindings implements OverviewPart {
                         own.get(0).id().time(),
                         "COMMITS_IN_DOUBT")));
     addCauses(survey);
+    for (String warning : databases.duplicateIds()) {
+      survey.add(new OverviewFinding("DUPLICATE_DATABASE_ID", "nodes/" + node.name(), null, null, null, warning));
+    }
     if (lastTwoPhases.plus(TWO_PHASES_SHOWN).isAfter(clock.instant())) {
       survey.add(
           new Attention(

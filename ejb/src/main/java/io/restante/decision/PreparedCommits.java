@@ -192,6 +192,7 @@ public class PreparedCommits {
   /** A commit that is prepared after this read is at most five minutes old. */
   private synchronized void prune() {
     readFeature();
+    databases.compareIds();
     Instant now = clock.instant();
     List<PreparedCommit> prepared = batches.commits(Instant.EPOCH);
     if (prepared.size() < SharedBatches.MOST_COMMITS) {

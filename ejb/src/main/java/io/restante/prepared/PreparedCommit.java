@@ -11,6 +11,7 @@ import java.sql.SQLException;
  * @param node the name of the node that has prepared the commit
  * @param process null, unless the database is in the memory of a process
  * @param isRestored whether it was prepared before a restore of Restante's database
+ * @param marker the id of a row that tells its database from earlier copies. Null on {@code RestanteDS}, and for a commit of release 5
  */
 public record PreparedCommit(
     CommitId id,
@@ -18,7 +19,16 @@ public record PreparedCommit(
     String database,
     String node,
     ServerProcess process,
-    boolean isRestored) {
+    boolean isRestored,
+    CommitId marker) {
+
+  public PreparedCommit(CommitId id, String datasource, String database, String node, ServerProcess process, boolean isRestored) {
+    this(id, datasource, database, node, process, isRestored, null);
+  }
+
+  public PreparedCommit withMarker(CommitId row) {
+    return new PreparedCommit(id, datasource, database, node, process, isRestored, row);
+  }
 
   /** One run of a server. */
   public record ServerProcess(String server, String run) {
@@ -37,12 +47,10 @@ public record PreparedCommit(
         origin.text(1),
         origin.text(2),
         origin.text(3) == null ? null : new ServerProcess(origin.text(3), origin.text(4)),
-        row.flag());
+        row.flag(), origin.get(5, text -> CommitId.parse(text).orElse(null)));
   }
 
   Facts origin() {
-    return process == null
-        ? Facts.of(datasource, database, node)
-        : Facts.of(datasource, database, node, process.server(), process.run());
+    return Facts.of(datasource, database, node, process == null ? null : process.server(), process == null ? null : process.run(), marker == null ? null : marker.text());
   }
 }

@@ -10,8 +10,10 @@ import io.restante.decision.PreparedCommits;
 import io.restante.decision.table.ApplicationDatabases;
 import io.restante.decision.table.Deciding;
 import io.restante.decision.table.Enlisted;
+import io.restante.decision.table.OnePhaseCheck;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
+import io.restante.prepared.CommitId;
 import io.restante.prepared.PreparedCommit;
 import io.restante.resource.ResourceId;
 import io.restante.time.Deadline;
@@ -40,6 +42,7 @@ final class PathChoice implements Detour {
   private volatile CommitPath path;
   private volatile boolean isPrepared;
   private volatile boolean hasMetOutage;
+  private volatile OnePhaseCheck check;
   private Deciding transaction;
   private OpenCommit open;
   private boolean hasEnded;
@@ -130,6 +133,9 @@ final class PathChoice implements Detour {
   /** Notes the end of the transaction. After a timeout, another thread does this. */
   synchronized void end(int status) {
     hasEnded = true;
+    if (check != null) {
+      check.remove();
+    }
     if (open != null) {
       Deciding.Report report = transaction.report(status == Status.STATUS_COMMITTED);
       open.report(
@@ -145,14 +151,15 @@ final class PathChoice implements Detour {
     String refusal = refusalOfAnyDatasource();
     Enlisted enlisted = protocol.databases().enlisted(refusal);
     if (enlisted instanceof Enlisted.OfApplication own) {
-      prepare(own.transaction());
+      check = own.check();
+      prepare(own.transaction(), own.marker());
       return CommitPath.OWN_DATASOURCE;
     }
     if (enlisted instanceof Enlisted.Unfit unfit) {
       return unfit(unfit);
     }
     if (refusal == null && gainsByPreparation()) {
-      prepare(((Enlisted.OfRestante) enlisted).transaction());
+      prepare(((Enlisted.OfRestante) enlisted).transaction(), null);
       return CommitPath.RESTANTE_DS_PREPARED;
     }
     protocol.awaitEarlierCommits(writes, null);
@@ -188,8 +195,8 @@ final class PathChoice implements Detour {
     return CommitPath.TWO_PHASES;
   }
 
-  private void prepare(Deciding deciding) {
-    PreparedCommit commit = protocol.commits().newCommit(deciding);
+  private void prepare(Deciding deciding, CommitId marker) {
+    PreparedCommit commit = protocol.commits().newCommit(deciding).withMarker(marker);
     protocol.awaitEarlierCommits(writes, commit.database());
     deciding.record(commit.id());
     OpenCommit begun = begin(deciding, commit);
@@ -212,6 +219,9 @@ final class PathChoice implements Detour {
       throw new IllegalStateException("The transaction has timed out, or is marked for rollback.");
     }
     transaction = deciding;
+    if (check != null) {
+      check.install(() -> deciding.decisions().probe(commit));
+    }
     open =
         protocol
             .commits()

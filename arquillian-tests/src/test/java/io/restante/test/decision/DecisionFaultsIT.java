@@ -180,7 +180,7 @@ class DecisionFaultsIT {
         Held held = ledger.hold(Ledger.step(datasource, replies, text));
 
         database(datasource).relay().loseRequest(commitOf(datasource), isDelivered);
-        System.out.printf("%s, committed %b: %.60s%n", datasource, isDelivered, held.proceed());
+        assertThat(held.proceed()).as(text).contains(isDelivered && datasource.endsWith("Xa") ? COMMITTED : "Exception");
 
         patiently().until(() -> prepared() == 0);
         assertThat(Ledger.take(replies))
@@ -254,12 +254,13 @@ class DecisionFaultsIT {
   }
 
   @Test
-  void twoXaDatasourcesCommitWithAWarningAndAFinding() {
+  void xaDatasourcesThatCannotDecideCommitWithAWarningAndAFinding() {
     ServerLog log = ServerLog.fromNow(own, 0);
     hosts.get(0).datasource("SecondXa", "jdbc:h2:mem:second", "sa", "sa");
+    hosts.get(0).datasource("ThirdXa", "jdbc:h2:mem:third", "sa", "sa");
 
     new Ledger(hosts.get(0), Map.of())
-        .commit("sql SecondXa SELECT 1;" + Ledger.step("MariaXa", replies, prefix));
+        .commit("sql SecondXa SELECT 1;sql ThirdXa SELECT 1;send " + replies.name() + " " + prefix);
 
     assertThat(Ledger.take(replies)).containsExactly(prefix);
     assertThat(log.lines())

@@ -197,7 +197,7 @@ record ServerConfiguration(Expressions values, Destinations destinations, Report
       report.note(
           where,
           subject,
-          "OWN_DATASOURCE: its local commit decides about the messages, also with XA. A transaction with a second resource has TWO_PHASES with XA, and fails without it. Add the table: restantectl decision-table "
+          "OWN_DATASOURCE: its local commit decides about the messages, also with XA. Beside a second resource, it needs XA. Add the table: restantectl decision-table "
               + database);
     }
   }

@@ -5,14 +5,18 @@ import io.restante.prepared.CommitId;
 import io.restante.prepared.PreparedCommit;
 import java.sql.SQLException;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -27,15 +31,18 @@ import java.util.stream.Stream;
 public final class ApplicationDatabase implements Decisions {
   private static final int READ_AT_ONCE = 200;
   private static final int DELETED_AT_ONCE = 2_000;
+  private static final Duration WAIT = Duration.ofSeconds(15);
 
   private final Datasource datasource;
   private final Supplier<String> installation;
   private final Line foreground;
   private final Line background;
   private final TableCheck check;
+  private final DatabaseMarkers markers;
   private final Queue<Read> unread = new ConcurrentLinkedQueue<>();
   private final AtomicBoolean isReading = new AtomicBoolean();
   private CompletableFuture<?> pruning = CompletableFuture.completedFuture(null);
+  private volatile String lastId;
 
   private record Read(CommitId id, CompletableFuture<Boolean> isSeen) {}
 
@@ -49,6 +56,7 @@ public final class ApplicationDatabase implements Decisions {
     this.foreground = new Line(datasource, shared.threads());
     this.background = new Line(datasource, shared.threads());
     this.check = new TableCheck(datasource, foreground, shared.clock(), shared.createsTable());
+    this.markers = new DatabaseMarkers(id -> foreground.run(table -> table.probe(id, installation.get())));
   }
 
   Datasource datasource() {
@@ -63,9 +71,43 @@ public final class ApplicationDatabase implements Decisions {
     return installation.get();
   }
 
+  /** Returns the id that the database had at its last use, or null. */
+  String lastId() {
+    return lastId;
+  }
+
+  /**
+   * Returns the marker for a new commit. Waits only after a time without commits.
+   *
+   * @throws DecisionFailure if no marker can be stored
+   */
+  CommitId marker(String databaseId, Instant now) {
+    lastId = databaseId;
+    DatabaseMarkers.Marker marker = markers.forCommit(databaseId, now);
+    try {
+      marker.stored().copy().orTimeout(WAIT.toMillis(), TimeUnit.MILLISECONDS).join();
+      return marker.id();
+    } catch (CompletionException failure) {
+      // The next check tells a lasting fault of the table from an outage.
+      check.forget();
+      throw DecisionFailure.unavailable(datasource.name(), failure.getCause());
+    }
+  }
+
+  Optional<DatabaseMarkers.Marker> lastMarker() {
+    return markers.lastStored();
+  }
+
+  /** Returns whether the database has a marker, or nothing if it has another id. */
+  CompletableFuture<Optional<Boolean>> has(DatabaseMarkers.Marker marker) {
+    return background.run(table -> marker.databaseId().equals(check.databaseId(table))
+        ? Optional.of(table.confirm(marker.id()).isPresent()) : Optional.empty());
+  }
+
+  /** Needs no marker, because the transaction has just used this datasource. */
   @Override
   public CompletableFuture<Boolean> probe(PreparedCommit commit) {
-    return foreground.run(table -> decide(commit, table));
+    return foreground.run(table -> decide(commit.withMarker(null), table));
   }
 
   /**
@@ -84,19 +126,23 @@ public final class ApplicationDatabase implements Decisions {
   }
 
   private boolean decide(PreparedCommit commit, DecisionTable table) throws SQLException {
-    if (!commit.database().equals(check.databaseId(table))) {
-      throw DecisionFailure.outage(
+    String id = check.databaseId(table);
+    lastId = id;
+    if (!commit.database().equals(id)) {
+      throw new MissingDecision(
           "On this node, %s leads to another database than the one that decides the commit."
               .formatted(datasource.name()));
     }
-    return commit.isRestored()
-        ? table
-            .confirm(commit.id())
-            .orElseThrow(
-                () ->
-                    DecisionFailure.outage(
-                        "The commit is from before a restore, and has no decision. That may have been deleted."))
-        : table.probe(commit.id(), installation.get());
+    // Release 5 has also marked the commits on RestanteDS, whose decisions are restored with them.
+    if (commit.isRestored() && !(datasource instanceof Datasource.OfRestante)) {
+      return table.confirm(commit.id()).orElseThrow(() -> new MissingDecision(
+          "The commit is from before a restore, and has no decision. That may have been deleted."));
+    }
+    if (commit.marker() != null && table.confirm(commit.marker()).isEmpty()) {
+      return table.confirm(commit.id()).filter(isCommitted -> isCommitted).orElseThrow(() -> new MissingDecision(
+          "On this node, %s leads to a copy or an earlier state of the database that decides the commit.".formatted(datasource.name())));
+    }
+    return table.probe(commit.id(), installation.get());
   }
 
   @Override

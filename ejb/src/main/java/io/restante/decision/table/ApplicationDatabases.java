@@ -4,6 +4,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.restante.config.Settings;
 import io.restante.config.WarningOnce;
+import io.restante.database.pool.Pools;
 import io.restante.decision.table.Deciding.PoolConnection;
 import io.restante.prepared.CommitId;
 import jakarta.annotation.PostConstruct;
@@ -14,8 +15,11 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.TransactionManager;
 import jakarta.transaction.TransactionSynchronizationRegistry;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,6 +54,7 @@ public class ApplicationDatabases {
   private final Cache<Object, Optional<PoolConnection>> connections =
       Caffeine.newBuilder().weakKeys().executor(Runnable::run).build();
 
+  private final DuplicateIds duplicates = new DuplicateIds();
   private ServerInternals server;
   private ApplicationDatabase.Shared shared;
   private ApplicationDatabase own;
@@ -95,17 +100,18 @@ public class ApplicationDatabases {
                 own.check().result(true)));
       }
       boolean isXa = others.stream().allMatch(server::isXa);
-      if (obstacle != null || all.size() > 1) {
-        return new Enlisted.Unfit(
-            "The transaction uses %s. %s"
-                .formatted(
-                    all.stream().map(server::nameOf).sorted().collect(Collectors.joining(" and ")),
-                    obstacle == null
-                        ? "Only a single datasource can decide about its messages."
-                        : obstacle),
-            isXa);
+      if (obstacle != null) {
+        return unfit(all, obstacle, isXa);
       }
-      return ofApplication(transaction, others.get(0), isXa);
+      if (all.size() == 1) {
+        return ofApplication(transaction, others.get(0), isXa);
+      }
+      if (others.size() < all.size() && !Pools.hasOwn()) {
+        // The preparation would wait for a second connection of the same pool.
+        return unfit(all, "Apply the server's scripts of this release, which add RestanteOwnDS.", isXa);
+      }
+      return ofSeveral(transaction, others, isXa).orElseGet(() -> unfit(all,
+          "Beside other resources, only an XA datasource that can write the table restante_decision can decide about its messages. Its database must not be in memory.", isXa));
     } catch (ServerInternals.Missing missing) {
       LOG.debug("The datasource of a transaction is not found.", missing);
       WarningOnce.log(missing.getMessage() + " Only RestanteDS commits together with messages.");
@@ -117,26 +123,23 @@ public class ApplicationDatabases {
    * Returns the databases behind a JNDI name. Of several, only the right one can decide a commit.
    */
   public Decisions named(String name, Predicate<CommitId> exists) {
-    List<ApplicationDatabase> found;
     try {
-      found =
-          name.equals(Datasource.OfRestante.NAME)
-              ? List.of(own)
-              : server.datasources(name).stream()
-                  .map(pooled -> database(pooled.key(), pooled))
-                  .toList();
+      return new CandidateDatabases(name, behind(name).stream()
+          .map(each -> new CandidateDatabases.Candidate(commit -> each.recover(commit, exists), each::lastId))
+          .toList());
     } catch (ServerInternals.Missing missing) {
       return commit -> CompletableFuture.failedFuture(missing);
     }
-    return commit -> {
-      CompletableFuture<Boolean> decision =
-          CompletableFuture.failedFuture(
-              DecisionFailure.outage("This node has no datasource %s.".formatted(name)));
-      for (ApplicationDatabase database : found) {
-        decision = decision.exceptionallyCompose(other -> database.recover(commit, exists));
-      }
-      return decision;
-    };
+  }
+
+  /** Begins to look for databases with one id. Only one thread may call this. */
+  public void compareIds() {
+    duplicates.compare(databases.values(), clock.instant());
+  }
+
+  /** Returns a warning for each id that different databases have. */
+  public List<String> duplicateIds() {
+    return duplicates.warnings();
   }
 
   /** Does {@link ApplicationDatabase#prune} for each database that this node has used. */
@@ -172,29 +175,83 @@ public class ApplicationDatabases {
     databases.values().forEach(ApplicationDatabase::close);
   }
 
+  private Enlisted unfit(List<Object> resources, String obstacle, boolean isXa) {
+    return new Enlisted.Unfit("The transaction uses %s. %s".formatted(
+        resources.stream().map(server::nameOf).sorted().collect(Collectors.joining(" and ")), obstacle), isXa);
+  }
+
   private Enlisted ofApplication(Object transaction, Object resource, boolean isXa) {
-    String name = server.nameOf(resource);
-    Optional<PoolConnection> connection =
-        connections.get(
-            resource,
-            same ->
-                server.datasources(name).stream()
-                    .filter(ServerInternals.Pooled::isEnlisted)
-                    .findAny()
-                    .map(
-                        pooled ->
-                            new PoolConnection(
-                                database(pooled.key(), pooled), isXa, new AtomicReference<>())));
+    Optional<PoolConnection> connection = connectionOf(resource);
     if (connection.isEmpty()) {
       return new Enlisted.Unfit(
           "The transaction uses %s. Only a datasource with its configured user can decide about its messages."
-              .formatted(name),
+              .formatted(server.nameOf(resource)),
           isXa);
     }
     TableCheck.Result table = connection.get().database().check().result(!isXa);
     return table.obstacle() == null
-        ? new Enlisted.OfApplication(new Deciding(server, transaction, connection.get(), table))
+        ? deciding(transaction, resource, connection.get(), table)
         : new Enlisted.Unfit(table.obstacle(), isXa);
+  }
+
+  /**
+   * Chooses the first XA datasource by name that can decide. The server commits it together with the
+   * other resources. A database in memory would lose the decision in a crash that they survive.
+   */
+  private Optional<Enlisted> ofSeveral(Object transaction, List<Object> resources, boolean areXa) {
+    DecisionFailure unknown = null;
+    for (Object resource : resources.stream().filter(server::isXa).sorted(Comparator.comparing(server::nameOf)).toList()) {
+      try {
+        Optional<PoolConnection> connection = connectionOf(resource).filter(ApplicationDatabases::isWritable);
+        Optional<TableCheck.Result> table = connection.map(usable -> usable.database().check().result(!areXa))
+            .filter(result -> result.obstacle() == null && !result.isInMemory());
+        if (table.isPresent()) {
+          return Optional.of(deciding(transaction, resource, connection.get(), table.get()));
+        }
+      } catch (DecisionFailure outage) {
+        unknown = outage;
+      }
+    }
+    if (unknown != null) {
+      throw unknown;
+    }
+    return Optional.empty();
+  }
+
+  private static boolean isWritable(PoolConnection connection) {
+    Datasource datasource = connection.database().datasource();
+    try (Connection handle = datasource.ofTransaction()) {
+      return !handle.isReadOnly();
+    } catch (SQLException failure) {
+      throw DecisionFailure.of(datasource.name(), failure);
+    }
+  }
+
+  private Enlisted deciding(Object transaction, Object resource, PoolConnection connection, TableCheck.Result table) {
+    ApplicationDatabase database = connection.database();
+    return new Enlisted.OfApplication(
+        new Deciding(server, transaction, connection, table),
+        database.marker(table.databaseId(), clock.instant()),
+        connection.isXa() && database.datasource() instanceof ServerInternals.Pooled pooled
+            ? new OnePhaseCheck(server.delegateOf(resource), pooled.retirement())
+            : null);
+  }
+
+  private Optional<PoolConnection> connectionOf(Object resource) {
+    if (!server.isOfPool(resource)) {
+      return Optional.empty();
+    }
+    return connections.get(resource, same ->
+        server.datasources(server.nameOf(resource)).stream()
+            .filter(pooled -> pooled.isEnlistedAs(resource))
+            .findAny()
+            .map(pooled -> new PoolConnection(database(pooled.key(), pooled), server.isXa(resource), new AtomicReference<>())));
+  }
+
+  private List<ApplicationDatabase> behind(String name) {
+    return name.equals(Datasource.OfRestante.NAME)
+        ? List.of(own)
+        : server.datasources(name).stream().map(pooled -> database(pooled.key(), pooled)).toList();
   }
 
   private ApplicationDatabase database(Object key, Datasource datasource) {

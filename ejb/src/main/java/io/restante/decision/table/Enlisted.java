@@ -1,5 +1,7 @@
 package io.restante.decision.table;
 
+import io.restante.prepared.CommitId;
+
 /** The resources of the thread's transaction, just before its commit. */
 public sealed interface Enlisted {
 
@@ -14,6 +16,11 @@ public sealed interface Enlisted {
   /** Only {@code RestanteDS}, or nothing. */
   record OfRestante(Deciding transaction) implements Enlisted {}
 
-  /** One datasource of the application, which has the table. */
-  record OfApplication(Deciding transaction) implements Enlisted {}
+  /**
+   * A datasource of the application that has the table. Beside other resources, it is XA.
+   *
+   * @param marker see {@link DatabaseMarkers}
+   * @param check null without XA
+   */
+  record OfApplication(Deciding transaction, CommitId marker, OnePhaseCheck check) implements Enlisted {}
 }

@@ -21,6 +21,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import javax.security.auth.Subject;
 import javax.sql.DataSource;
+import javax.transaction.xa.XAResource;
 
 /**
  * All that the protocol needs of the internals of WildFly, Narayana and IronJacamar. The EAR does
@@ -34,6 +35,7 @@ final class ServerInternals {
   private final TransactionManager transactions;
   private final TransactionSynchronizationRegistry registry;
   private final Map<Signature, Optional<Method>> methods = new ConcurrentHashMap<>();
+  private final Map<Class<?>, Field> delegates = new ConcurrentHashMap<>();
 
   private record Signature(Class<?> type, String name, int parameters) {}
 
@@ -94,12 +96,49 @@ final class ServerInternals {
 
   /** Returns the JNDI name of a resource, or else the name of its class. */
   String nameOf(Object resource) {
-    String type = resource.getClass().getName();
-    return type.startsWith("org.jboss.jca.") ? String.valueOf(call(resource, "getJndiName")) : type;
+    return isOfPool(resource) ? String.valueOf(call(resource, "getJndiName")) : resource.getClass().getName();
+  }
+
+  boolean isOfPool(Object resource) {
+    return resource.getClass().getName().startsWith("org.jboss.jca.");
   }
 
   boolean isXa(Object resource) {
     return !resource.getClass().getName().startsWith("org.jboss.jca.core.tx.jbossts.Local");
+  }
+
+  /** Returns the field through which an enlisted XA resource of a pool calls its connection. */
+  XaDelegate delegateOf(Object resource) {
+    return new XaDelegate(
+        resource,
+        delegates.computeIfAbsent(resource.getClass(),
+            type -> Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
+                .flatMap(each -> Stream.of(each.getDeclaredFields()))
+                .filter(field -> field.getName().equals("xaResource") && field.trySetAccessible())
+                .findFirst()
+                .orElseThrow(() -> new Missing("xaResource", null))));
+  }
+
+  record XaDelegate(Object resource, Field field) {
+    XAResource get() {
+      try {
+        return (XAResource) field.get(resource);
+      } catch (IllegalAccessException failure) {
+        throw new Missing(field.getName(), failure);
+      }
+    }
+
+    /** Has no effect if the field has another object than the expected one. */
+    @SuppressWarnings("ReferenceEquality")
+    void replace(XAResource expected, XAResource next) {
+      try {
+        if (get() == expected) {
+          field.set(resource, next);
+        }
+      } catch (IllegalAccessException failure) {
+        throw new Missing(field.getName(), failure);
+      }
+    }
   }
 
   /** Returns the connection of the driver behind a handle of a pool. */
@@ -149,10 +188,11 @@ final class ServerInternals {
     }
 
     /**
-     * Returns true if the thread's transaction has a connection with the usual login of this pool.
+     * Returns true if a resource of the thread's transaction has the usual login of this pool.
      */
-    boolean isEnlisted() {
+    boolean isEnlistedAs(Object resource) {
       return listener()
+          .filter(listener -> resource.equals(call(listener, "getXAResource")))
           .map(listener -> call(call(listener, "getManagedConnection"), "getProperties"))
           .filter(
               login ->
