@@ -113,6 +113,6 @@ export function endCommit({ id, datasource }, how) {
         ]}
       />
     `,
-    call: () => ({ method: "POST", path: `/admin/commits/${encodeURIComponent(id)}/${how}` }),
+    call: () => ({ method: "POST", path: `/admin/commits/${encodeURIComponent(id)}/${how}?probe=true` }),
   };
 }

@@ -6,6 +6,7 @@ import { Loaded } from "../components/loaded.js";
 import { Page } from "../components/page.js";
 import { Panel } from "../components/panel.js";
 import { actionColumn, numberColumn, Table, textColumn, timeColumn } from "../components/table.js";
+import { UserText } from "../components/user-text.js";
 import { SLOWLY, useData } from "../data.js";
 import { commitText, NONE } from "../format.js";
 import { fill, html } from "../html.js";
@@ -76,6 +77,7 @@ const COMMIT_COLUMNS = [
   textColumn(T.node, "node"),
   numberColumn(T.acknowledgements, "acknowledgements"),
   numberColumn(T.sends, "sends"),
+  { label: T.messages, style: "wide", cell: messagesOf },
   { ...textColumn(T.reason, "reason"), style: "wide" },
   actionColumn((commit) => [endCommit(commit, "finish"), endCommit(commit, "abort")]),
 ];
@@ -207,6 +209,14 @@ function CommitsInDoubt() {
       <//>
     <//>
   `;
+}
+
+/** @param {Item} commit */
+function messagesOf({ messages = [] }) {
+  return messages.map(
+    (/** @type {Item} */ { address, messageId }) =>
+      html`<div><${UserText} text=${[address ?? NONE, messageId ?? NONE].join(" ")} /></div>`,
+  );
 }
 
 /** @param {Item} node */

@@ -6,6 +6,8 @@ import io.restante.audit.AuditEntry;
 import io.restante.command.CommandTransaction;
 import io.restante.command.prepared.EndCommand;
 import io.restante.command.prepared.Ending;
+import io.restante.decision.table.ApplicationDatabases;
+import io.restante.decision.table.MissingDecision;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
@@ -17,9 +19,13 @@ import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Lists the commits in doubt, and ends one as an administrator decides. That locks its resources as
@@ -28,10 +34,13 @@ import java.util.List;
 @Stateless
 public class CommitAdministration {
   private static final int LISTED = 1_000;
+  private static final int LISTED_MESSAGES = 10;
+  private static final Duration PROBE = Duration.ofSeconds(10);
 
   @Inject private PreparedStore store;
   @Inject private PreparedReader reader;
   @Inject private PreparedCommits commits;
+  @Inject private ApplicationDatabases databases;
   @Inject private SharedBatches batches;
   @Inject private CommandTransaction transaction;
   @Inject private AccessControl access;
@@ -48,7 +57,7 @@ public class CommitAdministration {
       int acknowledgements,
       int sends,
       boolean restored,
-      String reason) {}
+      String reason, List<PreparedStore.CommitMessage> messages) {}
 
   /**
    * Returns the commits that are a minute old, or that this node has failed to end. The oldest is
@@ -73,10 +82,33 @@ public class CommitAdministration {
                 parts.acknowledgements(),
                 parts.sends(),
                 commit.isRestored(),
-                reason));
+reason, store.messages(id, LISTED_MESSAGES)));
       }
     }
     return found;
+  }
+
+  /** Returns the number of commits from before a restore that another database decides. */
+  public int countRestored(Caller caller) {
+    access.requireAdministrator(caller, "commit.list");
+    return store.countRestored();
+  }
+
+  /**
+   * Probes a commit before an administrator ends it. It holds no lock of Restante. A decision never
+   * changes, so the answer is still true at the end.
+   *
+   * @throws RestanteException CONFLICT if the database has decided otherwise, or does not answer
+   */
+  @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
+  public void requireNoOtherDecision(Caller caller, String id, boolean finishes) {
+    access.requireAdministrator(caller, finishes ? "commit.finish" : "commit.abort");
+    PreparedCommit commit = CommitId.parse(id).flatMap(store::commit).orElseThrow(NotFoundException::new);
+    if (probe(commit).orElse(finishes) != finishes) {
+      throw new RestanteException(ErrorCode.CONFLICT, finishes
+          ? "The transaction is rolled back, so the commit is not finished. Abort it, or let the recovery do that."
+          : "The transaction is committed, so the commit is not aborted. Finish it, or let the recovery do that.");
+    }
   }
 
   /**
@@ -103,6 +135,19 @@ public class CommitAdministration {
     }
     if (!result.isApplied()) {
       throw new NotFoundException();
+    }
+  }
+
+  private Optional<Boolean> probe(PreparedCommit commit) {
+    try {
+      return Optional.of(databases.named(commit.datasource(), same -> true).probe(commit).orTimeout(PROBE.toMillis(), TimeUnit.MILLISECONDS).join());
+    } catch (CompletionException failure) {
+      if (failure.getCause() instanceof MissingDecision) {
+        return Optional.empty();
+      }
+      throw new RestanteException(ErrorCode.CONFLICT,
+          (failure.getCause() instanceof RestanteException reason ? reason.getMessage() : "The database does not answer.")
+              + " Nothing was changed. If the database is lost for good, end the commit without the probe.");
     }
   }
 }

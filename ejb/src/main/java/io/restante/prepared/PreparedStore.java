@@ -19,6 +19,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -76,8 +77,35 @@ public class PreparedStore {
   private static final Sql PINNING =
       new Sql(
           "SELECT DISTINCT millis, nonce FROM prepared_part WHERE kind = ? AND resource_id = ? AND pinned IS NOT NULL LOCK IN SHARE MODE");
+
+  /** A datasource may also lead to Restante's own table, which then has the id of its database. */
   private static final Sql RESTORED =
-      new Sql("UPDATE prepared_part SET restored = TRUE WHERE part = 0");
+      new Sql(
+          """
+          UPDATE prepared_part SET restored = TRUE
+          WHERE part = 0 AND JSON_VALUE(origin, '$[1]') NOT IN
+            ('restante', COALESCE((SELECT installation FROM restante_decision WHERE id = '0'), ''))
+          """);
+  private static final Sql COUNT_RESTORED = new Sql("SELECT COUNT(*) FROM prepared_part WHERE restored");
+  private static final Sql COMMIT = new Sql("SELECT millis, nonce, origin, restored" + OF_ONE + " AND part = 0");
+
+  /** Each join is by a primary key. The item of a mailbox is its sender, a space, and its id. */
+  private static final Sql MESSAGES =
+      new Sql(
+          """
+          SELECT CONCAT('/domains/', d.name, COALESCE(CONCAT('/queues/', q.name), CONCAT('/mailboxes/', b.name),
+              CONCAT('/topics/', t.name, '/groups/', g.name), CONCAT('/topics/', t.name))),
+            COALESCE(SUBSTRING_INDEX(p.item_id, ' ', -1), m.message_id, e.event_id), p.pinned IS NOT NULL
+          FROM prepared_part p
+          LEFT JOIN queue q ON p.kind = 'QUEUE' AND q.id = p.resource_id
+          LEFT JOIN mailbox b ON p.kind = 'MAILBOX' AND b.id = p.resource_id
+          LEFT JOIN topic_group g ON p.kind = 'GROUP' AND g.id = p.resource_id
+          LEFT JOIN topic t ON t.id = IF(p.kind = 'TOPIC', p.resource_id, g.topic_id)
+          LEFT JOIN domain d ON d.id = COALESCE(q.domain_id, b.domain_id, t.domain_id)
+          LEFT JOIN queue_message m FORCE INDEX (PRIMARY) ON m.queue_id = q.id AND m.sequence = p.pinned
+          LEFT JOIN topic_event e FORCE INDEX (PRIMARY) ON e.topic_id = t.id AND e.position = p.pinned
+          WHERE p.millis = ? AND p.nonce = ? ORDER BY p.pinned IS NULL, p.part LIMIT ?
+          """);
 
   @PersistenceContext private EntityManager entities;
   @Inject private Keys keys;
@@ -86,6 +114,14 @@ public class PreparedStore {
 
   /** The numbers of the parts of a commit. */
   public record Counts(int acknowledgements, int sends) {}
+
+  /**
+   * A message that a commit acknowledges or sends.
+   *
+   * @param address null if its resource is deleted
+   * @param messageId null if the received message is deleted
+   */
+  public record CommitMessage(String address, String messageId, boolean received) {}
 
   /** A part with its key. */
   record Numbered(PreparedCommit commit, int number, PartRow part) {
@@ -110,6 +146,19 @@ public class PreparedStore {
   /** Returns the commits from a time on, the oldest first. Takes no lock. */
   public List<PreparedCommit> commits(Instant from, int limit) {
     return COMMITS.list(entities, PreparedCommit::read, from.toEpochMilli(), limit);
+  }
+
+  public Optional<PreparedCommit> commit(CommitId id) {
+    return COMMIT.list(entities, PreparedCommit::read, id.millis(), id.nonce()).stream().findAny();
+  }
+
+  /** Returns the first messages of a commit, the received ones first. Takes no lock. */
+  public List<CommitMessage> messages(CommitId id, int limit) {
+    return MESSAGES.list(entities, row -> new CommitMessage(row.text(), row.text(), row.flag()), id.millis(), id.nonce(), limit);
+  }
+
+  public int countRestored() {
+    return COUNT_RESTORED.list(entities, Row::integer).get(0);
   }
 
   public Counts counts(CommitId id) {
@@ -152,7 +201,7 @@ public class PreparedStore {
             EXISTING.list(entities, PreparedStore::id, JsonList.of(ids, CommitId::writeTo)));
   }
 
-  /** Notes that all present commits were prepared before a restore. */
+  /** Notes that the current commits were prepared before a restore. It skips those that this schema decides, because their decisions are in the same snapshot. */
   public void markRestored() {
     RESTORED.execute(entities);
   }

@@ -325,6 +325,7 @@ class DecisionFaultsIT {
     List<String> ids =
         patiently()
             .until(() -> hosts.get(0).commits().findValuesAsText("id"), all -> all.size() == 2);
+    assertThat(hosts.get(0).commits().at("/0/messages/0").toString()).contains(group.path(), "\"messageId\":\"e\"");
     postgres.execute(
         "INSERT INTO restante_decision VALUES ('%s', 'any', 'committed', 0) ON CONFLICT (id) DO UPDATE SET outcome = 'committed'"
             .formatted(ids.get(0)));

@@ -14,7 +14,7 @@ import picocli.CommandLine.Parameters;
     subcommands = {CommitCommand.Finish.class, CommitCommand.Abort.class},
     footer = {
       "  restantectl list commits",
-      "  restantectl commit abort " + CommitCommand.EXAMPLE + " --yes"
+      "  restantectl commit abort " + CommitCommand.EXAMPLE + " --probe --yes"
     })
 public final class CommitCommand {
   static final String EXAMPLE = "017987148000005f0c2a91d47be683";
@@ -25,31 +25,39 @@ public final class CommitCommand {
 
     @Option(names = "--yes", description = "Confirm it.")
     boolean yes;
+
+    @Option(names = "--probe", description = "Refuse if its database disagrees, or does not answer.")
+    boolean probe;
+
+    /** Sends the option only if it is set, because an earlier release refuses it. */
+    Request request(String path) {
+      return Request.post(path, id).query("probe", probe ? true : null);
+    }
   }
 
   @Command(
       name = "finish",
       description = "Store its sends and acknowledgements.",
-      footer = "  restantectl commit finish " + EXAMPLE + " --yes")
+      footer = "  restantectl commit finish " + EXAMPLE + " --probe --yes")
   static final class Finish extends Ending {
     @Override
     public ExitCode run(Session session) {
       Session.requireYes(yes, "If the transaction was rolled back, its work is lost.");
       return session.done(
-          Request.post("/admin/commits/{}/finish", id), "The commit " + id + " is finished.");
+          request("/admin/commits/{}/finish"), "The commit " + id + " is finished.");
     }
   }
 
   @Command(
       name = "abort",
       description = "Drop its sends, and deliver its messages again.",
-      footer = "  restantectl commit abort " + EXAMPLE + " --yes")
+      footer = "  restantectl commit abort " + EXAMPLE + " --probe --yes")
   static final class Abort extends Ending {
     @Override
     public ExitCode run(Session session) {
       Session.requireYes(yes, "If the transaction was committed, its work is done twice.");
       return session.done(
-          Request.post("/admin/commits/{}/abort", id), "The commit " + id + " is aborted.");
+          request("/admin/commits/{}/abort"), "The commit " + id + " is aborted.");
     }
   }
 }

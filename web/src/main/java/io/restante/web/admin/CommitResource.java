@@ -4,22 +4,26 @@ import io.restante.access.service.Authorization;
 import io.restante.decision.CommitAdministration;
 import io.restante.decision.CommitAdministration.CommitInDoubt;
 import io.restante.ratelimit.RateLimit;
+import io.restante.web.idempotency.Responses;
 import io.restante.web.idempotency.Writes;
 import io.restante.web.request.Limited;
 import io.restante.web.request.RequestFacts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
@@ -30,11 +34,15 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Produces(MediaType.APPLICATION_JSON)
 @Tag(name = "Administration")
 public class CommitResource {
+  private static final String PROBE = "Ask the application's database first. If it has decided otherwise or does not answer, the request fails with `CONFLICT`";
+
   @Inject private CommitAdministration commits;
   @Inject private Writes writes;
 
   /** The oldest commits in doubt. */
   public record CommitList(List<CommitInDoubt> commits) {}
+
+  private record Probed(boolean probe) {}
 
   @GET
   @Operation(operationId = "listCommits", summary = "List the commits that are in doubt")
@@ -51,12 +59,8 @@ public class CommitResource {
           "Stores its sends and acknowledgements. Only for a transaction whose rows are committed.")
   @Produces(MediaType.WILDCARD)
   @APIResponse(responseCode = "204", description = "The commit has ended")
-  public Response finish(@Context HttpServletRequest http, @PathParam("commit") String commit) {
-    RequestFacts facts = RequestFacts.of(http);
-    return writes.run(
-        facts,
-        Authorization.administrator("commit.finish"),
-        () -> commits.end(facts.caller(), commit, true));
+  public Response finish(@Context HttpServletRequest http, @PathParam("commit") String commit, @Parameter(description = PROBE) @QueryParam("probe") @DefaultValue("false") boolean probe) {
+    return end(RequestFacts.of(http), commit, true, probe);
   }
 
   @POST
@@ -68,11 +72,23 @@ public class CommitResource {
           "Drops its sends, and delivers its messages again. Only for a transaction that is rolled back.")
   @Produces(MediaType.WILDCARD)
   @APIResponse(responseCode = "204", description = "The commit has ended")
-  public Response abort(@Context HttpServletRequest http, @PathParam("commit") String commit) {
-    RequestFacts facts = RequestFacts.of(http);
-    return writes.run(
-        facts,
-        Authorization.administrator("commit.abort"),
-        () -> commits.end(facts.caller(), commit, false));
+  public Response abort(@Context HttpServletRequest http, @PathParam("commit") String commit, @Parameter(description = PROBE) @QueryParam("probe") @DefaultValue("false") boolean probe) {
+    return end(RequestFacts.of(http), commit, false, probe);
+  }
+
+  private Response end(RequestFacts facts, String commit, boolean finishes, boolean probes) {
+    Authorization authorization = Authorization.administrator(finishes ? "commit.finish" : "commit.abort");
+    if (!probes) {
+      return writes.run(facts, authorization, () -> commits.end(facts.caller(), commit, finishes));
+    }
+    return writes.runInBatches(facts, new Probed(true), authorization,
+        () -> {
+          commits.requireNoOtherDecision(facts.caller(), commit, finishes);
+          return null;
+        },
+        nothing -> {
+          commits.end(facts.caller(), commit, finishes);
+          return Responses.NO_CONTENT;
+        });
   }
 }

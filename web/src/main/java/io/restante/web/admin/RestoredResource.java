@@ -1,6 +1,7 @@
 package io.restante.web.admin;
 
 import io.restante.access.service.Authorization;
+import io.restante.decision.CommitAdministration;
 import io.restante.error.ValidationFailedException;
 import io.restante.installation.InstallationService;
 import io.restante.ratelimit.RateLimit;
@@ -38,6 +39,7 @@ public class RestoredResource {
   private static final long MAX_SKIP = 1_000_000_000_000L;
 
   @Inject private InstallationService installation;
+  @Inject private CommitAdministration commits;
   @Inject private Writes writes;
 
   /**
@@ -50,10 +52,10 @@ public class RestoredResource {
   @Schema(name = "RestoreRequest")
   public record Restored(Long skip, Boolean resume) {}
 
-  /** The numbers of resources whose sequences were raised. */
+  /** The numbers of resources whose sequences were raised, and of commits that may be in doubt. */
   @Schema(name = "RestoreResult")
   public record Raised(
-      int mailboxes, int queues, int topics, int collections, int sagas, long skip) {}
+      int mailboxes, int queues, int topics, int collections, int sagas, long skip, int preparedCommits) {}
 
   @POST
   @Operation(
@@ -88,7 +90,7 @@ public class RestoredResource {
                   raised.get(ResourceKind.TOPIC),
                   raised.get(ResourceKind.COLLECTION),
                   raised.get(ResourceKind.SAGA),
-                  skip));
+skip, commits.countRestored(facts.caller())));
         });
   }
 }

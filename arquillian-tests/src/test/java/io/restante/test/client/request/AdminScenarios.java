@@ -63,6 +63,8 @@ record AdminScenarios(RestanteClient client, TestDomain fixture) {
     assertThat(admin.audit().pageSize(1).page().items()).hasSize(1);
     admin.finishCommit(StuckCommit.store());
     admin.abortCommit(StuckCommit.store());
+    admin.probeAndFinishCommit(StuckCommit.store());
+    admin.probeAndAbortCommit(StuckCommit.store());
     assertThat(admin.commits().objects("commits")).isEmpty();
     admin.enableFeature("event-ranges");
     assertThat(admin.features().objects("features").get(0).instant("enabledAt")).isNotNull();
