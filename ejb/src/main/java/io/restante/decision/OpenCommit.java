@@ -27,6 +27,10 @@ public final class OpenCommit {
   /** The attempt counts, because the message would otherwise come again without end. */
   public static final Ending SILENT_ROLLBACK = new Ending(Ending.Kind.NACK, Deciding.CONTINUED);
 
+  /** The end of a transaction whose messages make their connection fail: see {@link DatabaseOutages}. */
+  public static final Ending REPEATED_LOSS = new Ending(Ending.Kind.NACK,
+      "The message has lost its database connection again, although a new connection works. Its transaction may exceed a time limit of the database.");
+
   private static final Logger LOG = Logger.getLogger(OpenCommit.class);
 
   private final PreparedCommit commit;
@@ -35,6 +39,7 @@ public final class OpenCommit {
   private final CompletableFuture<Ending> decision;
   private final CompletableFuture<Void> end;
   private volatile boolean isAbandoned;
+  private volatile Ending afterOutage = Ending.RELEASE;
 
   /**
    * @param isAwaited whether the application waits for the end
@@ -61,6 +66,11 @@ public final class OpenCommit {
   /** Notes that the transaction rolls back, because the preparation did not end in time. */
   public void abandon() {
     isAbandoned = true;
+  }
+
+  /** Lets a lost connection count as an attempt, if the probe gets an answer. Precedes the report. */
+  public void countLoss() {
+    afterOutage = REPEATED_LOSS;
   }
 
   /** Notes the end of the transaction. */
@@ -115,7 +125,7 @@ public final class OpenCommit {
           : new Ending(Ending.Kind.NACK, "The transaction was rolled back just before its commit.");
     }
     return DecisionFailure.isOutage(failure)
-        ? Ending.RELEASE
+        ? afterOutage
         : new Ending(
             Ending.Kind.NACK,
             DatabaseErrors.rootCause(failure).map(Object::toString).orElseGet(failure::toString));

@@ -6,6 +6,7 @@ import io.restante.config.HeapShare;
 import io.restante.database.pool.CallersConnection;
 import io.restante.database.pool.Pools;
 import io.restante.decision.CommitFindings;
+import io.restante.decision.DatabaseOutages;
 import io.restante.decision.PreparedCommits;
 import io.restante.decision.table.ApplicationDatabases;
 import io.restante.error.ErrorCode;
@@ -78,17 +79,29 @@ class CallersTransaction {
   @Inject private PreparedCommits commits;
   @Inject private ApplicationDatabases databases;
   @Inject private CommitFindings findings;
+  @Inject private DatabaseOutages outages;
 
   @Resource(lookup = "java:comp/TransactionSynchronizationRegistry")
   private TransactionSynchronizationRegistry registry;
 
   private final Budget memory = HeapShare.waitingWrites();
   private volatile PathChoice.Protocol protocol;
+  private volatile boolean pausesBeans;
 
   /** Creates this bean, and those that it calls. */
   void prepare() {
     queues.prepare();
-    protocol = new PathChoice.Protocol(commits, databases, findings, () -> state() == State.ACTIVE);
+    protocol = new PathChoice.Protocol(commits, databases, findings, outages, () -> state() == State.ACTIVE);
+    pausesBeans = outages.pausesBeans();
+  }
+
+  DatabaseOutages outages() {
+    return outages;
+  }
+
+  /** Returns a pause for one bean, or null if beans do not pause. */
+  OutagePause newPause() {
+    return pausesBeans ? new OutagePause(databases, outages) : null;
   }
 
   /** Waits until a send without a transaction cannot overtake the earlier commits of its thread. */
@@ -125,8 +138,11 @@ class CallersTransaction {
   }
 
   /** Adds an acknowledgement, as {@link #send} adds a send. */
-  boolean acknowledge(OneItem command, PathChoice.Owner owner, Completion then) {
-    return add(command, owner, (work, choice) -> work.add(choice, then));
+  boolean acknowledge(OneItem command, DatabaseOutages.Message message, PathChoice.Owner owner, Completion then) {
+    return add(command, owner, (work, choice) -> {
+      choice.noteReceived(message);
+      return work.add(choice, then);
+    });
   }
 
   private boolean add(

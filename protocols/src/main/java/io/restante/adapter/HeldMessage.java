@@ -2,6 +2,7 @@ package io.restante.adapter;
 
 import io.restante.command.prepared.Ending;
 import io.restante.decision.CommitPath;
+import io.restante.decision.DatabaseOutages;
 import io.restante.decision.OpenCommit;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
@@ -10,11 +11,13 @@ import io.restante.identifier.Address;
 import io.restante.jms.spi.Delivery;
 import io.restante.pipeline.Decision;
 import io.restante.protocol.lease.Leases;
+import io.restante.protocol.resource.Outgoing;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.Settlement;
 import io.restante.resource.Amount;
 import io.restante.time.Deadline;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -34,18 +37,22 @@ final class HeldMessage implements Delivery {
   private final CallersTransaction transaction;
   private final Leases.Lease lease;
   private final byte[] message;
+  private final DatabaseOutages.Message identity;
   private final AtomicBoolean settled = new AtomicBoolean();
   private final CompletableFuture<Void> done = new CompletableFuture<>();
   private volatile boolean joined;
+  private volatile Optional<OutagePause> pause = Optional.empty();
+  private volatile Supplier<List<String>> datasources = List::of;
   private volatile CallersTransaction.End end;
   private volatile OneItem acknowledgement;
 
   HeldMessage(
-      OpenSource source, CallersTransaction transaction, Leases.Lease lease, byte[] message) {
+      OpenSource source, CallersTransaction transaction, Leases.Lease lease, Outgoing message) {
     this.source = source;
     this.transaction = transaction;
     this.lease = lease;
-    this.message = message;
+    this.message = message.sections().array();
+    this.identity = source.identify(message);
   }
 
   /** Returns a stage that completes when the message is settled, or that has failed. */
@@ -90,8 +97,10 @@ final class HeldMessage implements Delivery {
       throw Refusals.of(Applications.stopping());
     }
     Writers.beginDelivery(source.address(), source.hasOneSlot());
+    pause = source.pause();
     if (transaction.state() != CallersTransaction.State.NONE) {
       joined = true;
+      pause.ifPresent(own -> datasources = own.watch());
       Thread ofBean = Thread.currentThread();
       Refusals.translated(
           () ->
@@ -121,6 +130,9 @@ final class HeldMessage implements Delivery {
   private Optional<Delivery.Failure> finish(
       Throwable ofBean, Throwable ofCommit, boolean mayPostpone) {
     Writers.endDelivery();
+    if (end != null && end.isCommitted()) {
+      pause.ifPresent(own -> own.noteSuccess(datasources.get()));
+    }
     OpenCommit prepared = end == null ? null : end.choice().prepared();
     if (prepared != null) {
       return finishPrepared(prepared, ofCommit);
@@ -146,7 +158,25 @@ final class HeldMessage implements Delivery {
             ofBean,
             ofCommit,
             target -> !sent.containsKey(target) || source.couldTake(target, sent.get(target)));
-    return Optional.of(settleFailed(failure, mayPostpone));
+    return Optional.of(settleFailed(judged(failure, ofBean == null ? ofCommit : ofBean), mayPostpone));
+  }
+
+  /** Corrects the fault by the state of the databases, which an error alone does not show. */
+  private FailedDelivery judged(FailedDelivery failure, Throwable error) {
+    if (settled.get()) {
+      // The transaction has timed out, or Restante has stopped.
+      return failure;
+    }
+    if (failure.fault() == FailedDelivery.Fault.DELIVERY) {
+      return pause
+          .flatMap(own -> own.excuse(identity, error, datasources.get()))
+          .map(text -> new FailedDelivery(failure.reason(), text, text, FailedDelivery.Fault.OUTAGE))
+          .orElse(failure);
+    }
+    String text = OpenCommit.REPEATED_LOSS.detail();
+    return transaction.outages().costsAttempt(identity, error, end == null ? null : end.choice().datasource())
+        ? new FailedDelivery(failure.reason(), text, text, FailedDelivery.Fault.DELIVERY)
+        : failure;
   }
 
   @Override
@@ -191,7 +221,8 @@ final class HeldMessage implements Delivery {
     if (ended.isCommitted() || ended.choice().prepared() != null) {
       return forget();
     }
-    return ended.choice().hasMetOutage()
+    PathChoice choice = ended.choice();
+    return choice.hasMetOutage() && !transaction.outages().costsAttempt(identity, choice.outage(), choice.datasource())
         ? settle(Settlement.RELEASE, DeliverySettlement.of(lease.token()))
         : nack(Ending.ROLLBACK, null);
   }
@@ -229,7 +260,7 @@ final class HeldMessage implements Delivery {
       OneItem command =
           acknowledgement == null ? source.acknowledgement(lease.token()) : acknowledgement;
       source.finishesIn(command.resources().iterator().next());
-      if (!transaction.acknowledge(command, owner, then)) {
+      if (!transaction.acknowledge(command, identity, owner, then)) {
         throw Refusals.rolledBack();
       }
       return null;

@@ -2,6 +2,7 @@ package io.restante.adapter;
 
 import io.restante.access.Caller;
 import io.restante.body.LargeMessages;
+import io.restante.decision.DatabaseOutages;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.identifier.Address;
@@ -58,6 +59,7 @@ final class OpenSource implements Source, Holder {
   private final EarlierPins pins;
   private volatile Boolean hasOneSlot;
   private volatile ResourceId resource;
+  private volatile OutagePause pause;
   private volatile Receive receive;
   private volatile boolean closed;
 
@@ -138,6 +140,9 @@ final class OpenSource implements Source, Holder {
     if (state == CallersTransaction.State.MARKED || state == CallersTransaction.State.ENDED) {
       throw Refusals.rolledBack();
     }
+    if (pause != null && !pause.awaitEnd()) {
+      return List.of();
+    }
     if (hasOneSlot()) {
       Refusals.translated(
           () -> {
@@ -212,6 +217,18 @@ final class OpenSource implements Source, Holder {
                   .anyMatch(bean -> bean.slots() == 1 && address().equals(bean.source()));
     }
     return hasOneSlot;
+  }
+
+  /** Returns the pause of the bean that has this source, if beans pause. */
+  synchronized Optional<OutagePause> pause() {
+    if (pause == null) {
+      pause = services.transaction().newPause();
+    }
+    return Optional.ofNullable(pause);
+  }
+
+  DatabaseOutages.Message identify(Outgoing message) {
+    return new DatabaseOutages.Message(feed.address(), message.id());
   }
 
   /** Notes the resource of this source, whose finishes should join its receives. */
@@ -357,7 +374,7 @@ final class OpenSource implements Source, Holder {
               this,
               services.transaction(),
               leases.add(message.token()),
-              message.sections().array());
+message);
       threads.watch(held);
       deliveries.add(held);
     }

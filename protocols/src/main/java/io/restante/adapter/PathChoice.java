@@ -5,6 +5,7 @@ import io.restante.database.pool.CallersConnection;
 import io.restante.database.pool.Pools;
 import io.restante.decision.CommitFindings;
 import io.restante.decision.CommitPath;
+import io.restante.decision.DatabaseOutages;
 import io.restante.decision.OpenCommit;
 import io.restante.decision.PreparedCommits;
 import io.restante.decision.table.ApplicationDatabases;
@@ -37,11 +38,13 @@ final class PathChoice implements Detour {
   private final Protocol protocol;
   private final CallersConnection connection;
   private final List<OneItem> writes = new ArrayList<>();
+  private final List<DatabaseOutages.Message> received = new ArrayList<>();
   private volatile Owner owner = Owner.NO_BEAN;
   private String obstacle;
   private volatile CommitPath path;
   private volatile boolean isPrepared;
-  private volatile boolean hasMetOutage;
+  private volatile RestanteException outage;
+  private volatile String datasource;
   private volatile OnePhaseCheck check;
   private Deciding transaction;
   private OpenCommit open;
@@ -63,6 +66,7 @@ final class PathChoice implements Detour {
       PreparedCommits commits,
       ApplicationDatabases databases,
       CommitFindings findings,
+      DatabaseOutages outages,
       BooleanSupplier isActive) {
     /** Waits until some writes cannot overtake earlier sends of this thread. */
     void awaitEarlierCommits(List<OneItem> writes, String database) {
@@ -93,12 +97,16 @@ final class PathChoice implements Detour {
     owner = of == Owner.NO_BEAN ? owner : of;
   }
 
+  synchronized void noteReceived(DatabaseOutages.Message message) {
+    received.add(message);
+  }
+
   @Override
   public boolean take() {
     try {
       path = choose();
     } catch (RestanteException refusal) {
-      hasMetOutage = refusal.code() == ErrorCode.UNAVAILABLE;
+      outage = refusal.code() == ErrorCode.UNAVAILABLE ? refusal : null;
       throw refusal;
     }
     if (path != null) {
@@ -122,7 +130,17 @@ final class PathChoice implements Detour {
   }
 
   boolean hasMetOutage() {
-    return hasMetOutage;
+    return outage != null;
+  }
+
+  /** Returns the outage that has stopped the preparation, or null. */
+  RestanteException outage() {
+    return outage;
+  }
+
+  /** Returns the JNDI name of the datasource that decides, or null. */
+  String datasource() {
+    return datasource;
   }
 
   /** Returns the commit if it is known to be prepared, or null. */
@@ -138,6 +156,9 @@ final class PathChoice implements Detour {
     }
     if (open != null) {
       Deciding.Report report = transaction.report(status == Status.STATUS_COMMITTED);
+      if (isPrepared && report.failure() != null && DatabaseOutages.isLostConnection(report.failure()) && protocol.outages().noteLoss(received)) {
+        open.countLoss();
+      }
       open.report(
           new Deciding.Report(
               report.isCommitted(),
@@ -198,6 +219,7 @@ final class PathChoice implements Detour {
   private void prepare(Deciding deciding, CommitId marker) {
     PreparedCommit commit = protocol.commits().newCommit(deciding).withMarker(marker);
     protocol.awaitEarlierCommits(writes, commit.database());
+    datasource = commit.datasource();
     deciding.record(commit.id());
     OpenCommit begun = begin(deciding, commit);
     RestanteException refusal =

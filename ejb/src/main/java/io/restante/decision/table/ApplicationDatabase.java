@@ -1,6 +1,8 @@
 package io.restante.decision.table;
 
 import io.restante.config.WarningOnce;
+import io.restante.database.DatabaseErrors;
+import io.restante.error.ErrorCode;
 import io.restante.prepared.CommitId;
 import io.restante.prepared.PreparedCommit;
 import java.sql.SQLException;
@@ -91,6 +93,18 @@ public final class ApplicationDatabase implements Decisions {
       // The next check tells a lasting fault of the table from an outage.
       check.forget();
       throw DecisionFailure.unavailable(datasource.name(), failure.getCause());
+    }
+  }
+
+  /** Returns why the database does not answer now. A missing table or a refused user is an answer. */
+  Optional<String> outage() {
+    try {
+      foreground.run(DecisionTable::databaseId).orTimeout(WAIT.toMillis(), TimeUnit.MILLISECONDS).join();
+      return Optional.empty();
+    } catch (CompletionException late) {
+      DecisionFailure failure = late.getCause() instanceof DecisionFailure known ? known : DecisionFailure.unavailable(datasource.name(), late.getCause());
+      boolean isUserRefused = DatabaseErrors.rootCause(failure).map(SQLException::getSQLState).filter(state -> state.startsWith("28")).isPresent();
+      return failure.code() == ErrorCode.UNAVAILABLE && !isUserRefused ? Optional.of(failure.getMessage()) : Optional.empty();
     }
   }
 

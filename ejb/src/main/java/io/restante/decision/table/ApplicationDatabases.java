@@ -28,12 +28,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jboss.logging.Logger;
 
 /** The databases that decide commits on this node. It finds them by a transaction, or by a name. */
 @ApplicationScoped
 public class ApplicationDatabases {
+  public static final String RESTANTE_DS = Datasource.OfRestante.NAME;
+
   private static final Logger LOG = Logger.getLogger(ApplicationDatabases.class);
 
   @Inject private Settings settings;
@@ -129,6 +132,33 @@ public class ApplicationDatabases {
           .toList());
     } catch (ServerInternals.Missing missing) {
       return commit -> CompletableFuture.failedFuture(missing);
+    }
+  }
+
+  /** Returns a view of the JNDI names of the pools in the thread's transaction. It outlasts the transaction. */
+  public Supplier<List<String>> enlistedNames() {
+    try {
+      Object transaction = server.transaction();
+      // This fails now, and not later, on a server that hides its resources.
+      var unused = server.resources(transaction);
+      return () -> server.resources(transaction).stream().filter(server::isOfPool).map(server::nameOf).toList();
+    } catch (ServerInternals.Missing missing) {
+      return List::of;
+    }
+  }
+
+  /**
+   * Asks the database behind a JNDI name, and returns its outage.
+   *
+   * @param asksSeveral whether any database counts if several deployments have this name. Otherwise none does
+   */
+  public Optional<String> outageOf(String name, boolean asksSeveral) {
+    try {
+      List<ApplicationDatabase> found = behind(name);
+      return asksSeveral || found.size() == 1 ? found.stream().flatMap(each -> each.outage().stream()).findFirst() : Optional.empty();
+    } catch (ServerInternals.Missing missing) {
+      WarningOnce.log(missing.getMessage() + " No bean pauses in an outage of its database.");
+      return Optional.empty();
     }
   }
 

@@ -1,0 +1,80 @@
+package io.restante.adapter;
+
+import io.restante.database.DatabaseErrors;
+import io.restante.decision.DatabaseOutages;
+import io.restante.decision.table.ApplicationDatabases;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Pauses one bean while a database that it uses is down, with {@code restante.jms.pause-on-outage}.
+ * After each failed delivery it asks these databases, because a bean may hide their errors.
+ */
+final class OutagePause {
+  private static final Duration NEXT_CHECK = Duration.ofSeconds(1);
+
+  /** A pool that has no connection joins no transaction. Only this error names its datasource. */
+  private static final Pattern NO_CONNECTION = Pattern.compile("IJ000453: .*?(java:\\S+)");
+
+  private final ApplicationDatabases databases;
+  private final DatabaseOutages outages;
+  private volatile List<String> ofLastSuccess = List.of();
+  private volatile String unavailable;
+
+  OutagePause(ApplicationDatabases databases, DatabaseOutages outages) {
+    this.databases = databases;
+    this.outages = outages;
+  }
+
+  /** Returns a view of the datasources of the thread's transaction. */
+  Supplier<List<String>> watch() {
+    return databases.enlistedNames();
+  }
+
+  void noteSuccess(List<String> datasources) {
+    ofLastSuccess = datasources;
+  }
+
+  /**
+   * Returns why a failed delivery costs no attempt. If a database is down, begins the pause.
+   *
+   * @param failure null if the bean has only asked for a rollback
+   */
+  Optional<String> excuse(DatabaseOutages.Message message, Throwable failure, List<String> datasources) {
+    boolean isLoss = DatabaseOutages.isLostConnection(failure);
+    List<String> refusing = DatabaseErrors.causes(failure)
+        .map(cause -> NO_CONNECTION.matcher(String.valueOf(cause.getMessage())))
+        .filter(Matcher::lookingAt)
+        .map(match -> match.group(1)).toList();
+    for (String name : Stream.of(refusing, datasources, ofLastSuccess).flatMap(List::stream).distinct().toList()) {
+      Optional<String> outage = databases.outageOf(name, isLoss);
+      if (outage.isPresent()) {
+        unavailable = name;
+        return Optional.of("The bean pauses. " + outage.get());
+      }
+    }
+    return isLoss && !outages.noteLoss(List.of(message))
+        ? Optional.of("The bean has lost a database connection. The attempt does not count.")
+        : Optional.empty();
+  }
+
+  /** Returns true if the bean may receive. Otherwise returns after a second. */
+  boolean awaitEnd() {
+    String name = unavailable;
+    if (name == null) {
+      return true;
+    }
+    if (databases.outageOf(name, true).isEmpty()) {
+      unavailable = null;
+      return true;
+    }
+    LockSupport.parkNanos(NEXT_CHECK.toNanos());
+    return false;
+  }
+}
