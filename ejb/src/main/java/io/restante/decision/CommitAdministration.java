@@ -57,7 +57,8 @@ public class CommitAdministration {
       int acknowledgements,
       int sends,
       boolean restored,
-      String reason, List<PreparedStore.CommitMessage> messages) {}
+      String reason,
+      List<PreparedStore.CommitMessage> messages) {}
 
   /**
    * Returns the commits that are a minute old, or that this node has failed to end. The oldest is
@@ -82,7 +83,8 @@ public class CommitAdministration {
                 parts.acknowledgements(),
                 parts.sends(),
                 commit.isRestored(),
-reason, store.messages(id, LISTED_MESSAGES)));
+                reason,
+                store.messages(id, LISTED_MESSAGES)));
       }
     }
     return found;
@@ -103,11 +105,14 @@ reason, store.messages(id, LISTED_MESSAGES)));
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
   public void requireNoOtherDecision(Caller caller, String id, boolean finishes) {
     access.requireAdministrator(caller, finishes ? "commit.finish" : "commit.abort");
-    PreparedCommit commit = CommitId.parse(id).flatMap(store::commit).orElseThrow(NotFoundException::new);
+    PreparedCommit commit =
+        CommitId.parse(id).flatMap(store::commit).orElseThrow(NotFoundException::new);
     if (probe(commit).orElse(finishes) != finishes) {
-      throw new RestanteException(ErrorCode.CONFLICT, finishes
-          ? "The transaction is rolled back, so the commit is not finished. Abort it, or let the recovery do that."
-          : "The transaction is committed, so the commit is not aborted. Finish it, or let the recovery do that.");
+      throw new RestanteException(
+          ErrorCode.CONFLICT,
+          finishes
+              ? "The transaction is rolled back, so the commit is not finished. Abort it, or let the recovery do that."
+              : "The transaction is committed, so the commit is not aborted. Finish it, or let the recovery do that.");
     }
   }
 
@@ -140,13 +145,21 @@ reason, store.messages(id, LISTED_MESSAGES)));
 
   private Optional<Boolean> probe(PreparedCommit commit) {
     try {
-      return Optional.of(databases.named(commit.datasource(), same -> true).probe(commit).orTimeout(PROBE.toMillis(), TimeUnit.MILLISECONDS).join());
+      return Optional.of(
+          databases
+              .named(commit.datasource(), same -> true)
+              .probe(commit)
+              .orTimeout(PROBE.toMillis(), TimeUnit.MILLISECONDS)
+              .join());
     } catch (CompletionException failure) {
       if (failure.getCause() instanceof MissingDecision) {
         return Optional.empty();
       }
-      throw new RestanteException(ErrorCode.CONFLICT,
-          (failure.getCause() instanceof RestanteException reason ? reason.getMessage() : "The database does not answer.")
+      throw new RestanteException(
+          ErrorCode.CONFLICT,
+          (failure.getCause() instanceof RestanteException reason
+                  ? reason.getMessage()
+                  : "The database does not answer.")
               + " Nothing was changed. If the database is lost for good, end the commit without the probe.");
     }
   }

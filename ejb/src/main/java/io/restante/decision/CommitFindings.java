@@ -96,7 +96,9 @@ public class CommitFindings implements OverviewPart {
                         "COMMITS_IN_DOUBT")));
     addCauses(survey);
     for (String warning : databases.duplicateIds()) {
-      survey.add(new OverviewFinding("DUPLICATE_DATABASE_ID", "nodes/" + node.name(), null, null, null, warning));
+      survey.add(
+          new OverviewFinding(
+              "DUPLICATE_DATABASE_ID", "nodes/" + node.name(), null, null, null, warning));
     }
     if (lastTwoPhases.plus(TWO_PHASES_SHOWN).isAfter(clock.instant())) {
       survey.add(

@@ -22,21 +22,27 @@ import java.util.regex.Pattern;
  * Tells an outage of a database, which costs no attempt, from a message that makes its own
  * connection fail. Such a message would otherwise come again without end.
  *
- * <p>A new connection also works right after a failover. So the first lost connection of a message is
- * free, and a further one on this node counts if the database answers.
+ * <p>A new connection also works right after a failover. So the first lost connection of a message
+ * is free, and a further one on this node counts if the database answers.
  */
 @ApplicationScoped
 public class DatabaseOutages {
   private static final int REMEMBERED_MESSAGES = 10_000;
 
-  /** The SQL states of a connection that is refused, closed or killed, and of a cancelled commit. */
+  /**
+   * The SQL states of a connection that is refused, closed or killed, and of a cancelled commit.
+   */
   private static final Pattern LOST = Pattern.compile("0800[1346]|08S01|57P0.|57014|70100");
 
   @Inject private ApplicationDatabases databases;
   @Inject private Settings settings;
 
   private final Cache<Message, Boolean> losses =
-      Caffeine.newBuilder().maximumSize(REMEMBERED_MESSAGES).expireAfterWrite(Duration.ofHours(1)).executor(Runnable::run).build();
+      Caffeine.newBuilder()
+          .maximumSize(REMEMBERED_MESSAGES)
+          .expireAfterWrite(Duration.ofHours(1))
+          .executor(Runnable::run)
+          .build();
   private boolean pausesBeans;
 
   /** Identifies a received message in all its deliveries. */
@@ -51,16 +57,25 @@ public class DatabaseOutages {
     return pausesBeans;
   }
 
-  /** Returns false for a database that is full or read-only, because a new connection works there. */
+  /**
+   * Returns false for a database that is full or read-only, because a new connection works there.
+   */
   public static boolean isLostConnection(Throwable failure) {
-    return !DatabaseErrors.isReadOnly(failure) && DatabaseErrors.causes(failure).anyMatch(cause -> cause instanceof SQLException error
-        && (error.getCause() instanceof IOException
-            || error instanceof SQLRecoverableException
-            || error instanceof SQLNonTransientConnectionException
-            || LOST.matcher(String.valueOf(error.getSQLState())).matches()));
+    return !DatabaseErrors.isReadOnly(failure)
+        && DatabaseErrors.causes(failure)
+            .anyMatch(
+                cause ->
+                    cause instanceof SQLException error
+                        && (error.getCause() instanceof IOException
+                            || error instanceof SQLRecoverableException
+                            || error instanceof SQLNonTransientConnectionException
+                            || LOST.matcher(String.valueOf(error.getSQLState())).matches()));
   }
 
-  /** Notes that a transaction has lost its connection. Returns true if each of its messages has lost one before. */
+  /**
+   * Notes that a transaction has lost its connection. Returns true if each of its messages has lost
+   * one before.
+   */
   public boolean noteLoss(List<Message> received) {
     boolean isRepeated = !received.isEmpty();
     for (Message message : received) {
@@ -70,12 +85,14 @@ public class DatabaseOutages {
   }
 
   /**
-   * Returns true if an error that looks like an outage counts as an attempt. May wait for the database.
+   * Returns true if an error that looks like an outage counts as an attempt. May wait for the
+   * database.
    *
    * @param deciding the JNDI name of the datasource that has the decision, or null
    */
   public boolean costsAttempt(Message message, Throwable failure, String deciding) {
-    boolean isOfDeciding = DatabaseErrors.causes(failure).anyMatch(DecisionFailure.class::isInstance);
+    boolean isOfDeciding =
+        DatabaseErrors.causes(failure).anyMatch(DecisionFailure.class::isInstance);
     String datasource = isOfDeciding ? deciding : ApplicationDatabases.RESTANTE_DS;
     if (datasource == null || !isLostConnection(failure) || !noteLoss(List.of(message))) {
       return false;

@@ -27,9 +27,14 @@ public final class OpenCommit {
   /** The attempt counts, because the message would otherwise come again without end. */
   public static final Ending SILENT_ROLLBACK = new Ending(Ending.Kind.NACK, Deciding.CONTINUED);
 
-  /** The end of a transaction whose messages make their connection fail: see {@link DatabaseOutages}. */
-  public static final Ending REPEATED_LOSS = new Ending(Ending.Kind.NACK,
-      "The message has lost its database connection again, although a new connection works. Its transaction may exceed a time limit of the database.");
+  /**
+   * The end of a transaction whose messages make their connection fail: see {@link
+   * DatabaseOutages}.
+   */
+  public static final Ending REPEATED_LOSS =
+      new Ending(
+          Ending.Kind.NACK,
+          "The message has lost its database connection again, although a new connection works. Its transaction may exceed a time limit of the database.");
 
   private static final Logger LOG = Logger.getLogger(OpenCommit.class);
 
@@ -68,7 +73,9 @@ public final class OpenCommit {
     isAbandoned = true;
   }
 
-  /** Lets a lost connection count as an attempt, if the probe gets an answer. Precedes the report. */
+  /**
+   * Lets a lost connection count as an attempt, if the probe gets an answer. Precedes the report.
+   */
   public void countLoss() {
     afterOutage = REPEATED_LOSS;
   }

@@ -11,7 +11,8 @@ import java.sql.SQLException;
  * @param node the name of the node that has prepared the commit
  * @param process null, unless the database is in the memory of a process
  * @param isRestored whether it was prepared before a restore of Restante's database
- * @param marker the id of a row that tells its database from earlier copies. Null on {@code RestanteDS}, and for a commit of release 5
+ * @param marker the id of a row that tells its database from earlier copies. Null on {@code
+ *     RestanteDS}, and for a commit of release 5
  */
 public record PreparedCommit(
     CommitId id,
@@ -22,7 +23,13 @@ public record PreparedCommit(
     boolean isRestored,
     CommitId marker) {
 
-  public PreparedCommit(CommitId id, String datasource, String database, String node, ServerProcess process, boolean isRestored) {
+  public PreparedCommit(
+      CommitId id,
+      String datasource,
+      String database,
+      String node,
+      ServerProcess process,
+      boolean isRestored) {
     this(id, datasource, database, node, process, isRestored, null);
   }
 
@@ -47,10 +54,17 @@ public record PreparedCommit(
         origin.text(1),
         origin.text(2),
         origin.text(3) == null ? null : new ServerProcess(origin.text(3), origin.text(4)),
-        row.flag(), origin.get(5, text -> CommitId.parse(text).orElse(null)));
+        row.flag(),
+        origin.get(5, text -> CommitId.parse(text).orElse(null)));
   }
 
   Facts origin() {
-    return Facts.of(datasource, database, node, process == null ? null : process.server(), process == null ? null : process.run(), marker == null ? null : marker.text());
+    return Facts.of(
+        datasource,
+        database,
+        node,
+        process == null ? null : process.server(),
+        process == null ? null : process.run(),
+        marker == null ? null : marker.text());
   }
 }

@@ -86,8 +86,11 @@ public class PreparedStore {
           WHERE part = 0 AND JSON_VALUE(origin, '$[1]') NOT IN
             ('restante', COALESCE((SELECT installation FROM restante_decision WHERE id = '0'), ''))
           """);
-  private static final Sql COUNT_RESTORED = new Sql("SELECT COUNT(*) FROM prepared_part WHERE restored");
-  private static final Sql COMMIT = new Sql("SELECT millis, nonce, origin, restored" + OF_ONE + " AND part = 0");
+
+  private static final Sql COUNT_RESTORED =
+      new Sql("SELECT COUNT(*) FROM prepared_part WHERE restored");
+  private static final Sql COMMIT =
+      new Sql("SELECT millis, nonce, origin, restored" + OF_ONE + " AND part = 0");
 
   /** Each join is by a primary key. The item of a mailbox is its sender, a space, and its id. */
   private static final Sql MESSAGES =
@@ -154,7 +157,12 @@ public class PreparedStore {
 
   /** Returns the first messages of a commit, the received ones first. Takes no lock. */
   public List<CommitMessage> messages(CommitId id, int limit) {
-    return MESSAGES.list(entities, row -> new CommitMessage(row.text(), row.text(), row.flag()), id.millis(), id.nonce(), limit);
+    return MESSAGES.list(
+        entities,
+        row -> new CommitMessage(row.text(), row.text(), row.flag()),
+        id.millis(),
+        id.nonce(),
+        limit);
   }
 
   public int countRestored() {
@@ -201,7 +209,10 @@ public class PreparedStore {
             EXISTING.list(entities, PreparedStore::id, JsonList.of(ids, CommitId::writeTo)));
   }
 
-  /** Notes that the current commits were prepared before a restore. It skips those that this schema decides, because their decisions are in the same snapshot. */
+  /**
+   * Notes that the current commits were prepared before a restore. It skips those that this schema
+   * decides, because their decisions are in the same snapshot.
+   */
   public void markRestored() {
     RESTORED.execute(entities);
   }

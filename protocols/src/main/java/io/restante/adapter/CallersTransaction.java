@@ -91,7 +91,9 @@ class CallersTransaction {
   /** Creates this bean, and those that it calls. */
   void prepare() {
     queues.prepare();
-    protocol = new PathChoice.Protocol(commits, databases, findings, outages, () -> state() == State.ACTIVE);
+    protocol =
+        new PathChoice.Protocol(
+            commits, databases, findings, outages, () -> state() == State.ACTIVE);
     pausesBeans = outages.pausesBeans();
   }
 
@@ -138,11 +140,15 @@ class CallersTransaction {
   }
 
   /** Adds an acknowledgement, as {@link #send} adds a send. */
-  boolean acknowledge(OneItem command, DatabaseOutages.Message message, PathChoice.Owner owner, Completion then) {
-    return add(command, owner, (work, choice) -> {
-      choice.noteReceived(message);
-      return work.add(choice, then);
-    });
+  boolean acknowledge(
+      OneItem command, DatabaseOutages.Message message, PathChoice.Owner owner, Completion then) {
+    return add(
+        command,
+        owner,
+        (work, choice) -> {
+          choice.noteReceived(message);
+          return work.add(choice, then);
+        });
   }
 
   private boolean add(

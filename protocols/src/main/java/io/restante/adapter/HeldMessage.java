@@ -158,7 +158,8 @@ final class HeldMessage implements Delivery {
             ofBean,
             ofCommit,
             target -> !sent.containsKey(target) || source.couldTake(target, sent.get(target)));
-    return Optional.of(settleFailed(judged(failure, ofBean == null ? ofCommit : ofBean), mayPostpone));
+    return Optional.of(
+        settleFailed(judged(failure, ofBean == null ? ofCommit : ofBean), mayPostpone));
   }
 
   /** Corrects the fault by the state of the databases, which an error alone does not show. */
@@ -170,11 +171,14 @@ final class HeldMessage implements Delivery {
     if (failure.fault() == FailedDelivery.Fault.DELIVERY) {
       return pause
           .flatMap(own -> own.excuse(identity, error, datasources.get()))
-          .map(text -> new FailedDelivery(failure.reason(), text, text, FailedDelivery.Fault.OUTAGE))
+          .map(
+              text -> new FailedDelivery(failure.reason(), text, text, FailedDelivery.Fault.OUTAGE))
           .orElse(failure);
     }
     String text = OpenCommit.REPEATED_LOSS.detail();
-    return transaction.outages().costsAttempt(identity, error, end == null ? null : end.choice().datasource())
+    return transaction
+            .outages()
+            .costsAttempt(identity, error, end == null ? null : end.choice().datasource())
         ? new FailedDelivery(failure.reason(), text, text, FailedDelivery.Fault.DELIVERY)
         : failure;
   }
@@ -206,7 +210,7 @@ final class HeldMessage implements Delivery {
               true));
     }
     Waits.decision(commit.end(), deadline);
-    if (ending.equals(OpenCommit.SILENT_ROLLBACK)) {
+    if (ending.equals(OpenCommit.SILENT_ROLLBACK) || ending.equals(OpenCommit.REPEATED_LOSS)) {
       return Optional.of(new Delivery.Failure(ending.detail(), false));
     }
     return Optional.of(
@@ -222,7 +226,8 @@ final class HeldMessage implements Delivery {
       return forget();
     }
     PathChoice choice = ended.choice();
-    return choice.hasMetOutage() && !transaction.outages().costsAttempt(identity, choice.outage(), choice.datasource())
+    return choice.hasMetOutage()
+            && !transaction.outages().costsAttempt(identity, choice.outage(), choice.datasource())
         ? settle(Settlement.RELEASE, DeliverySettlement.of(lease.token()))
         : nack(Ending.ROLLBACK, null);
   }

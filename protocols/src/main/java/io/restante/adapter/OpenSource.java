@@ -370,11 +370,7 @@ final class OpenSource implements Source, Holder {
     List<HeldMessage> deliveries = new ArrayList<>();
     for (Outgoing message : page) {
       HeldMessage held =
-          new HeldMessage(
-              this,
-              services.transaction(),
-              leases.add(message.token()),
-message);
+          new HeldMessage(this, services.transaction(), leases.add(message.token()), message);
       threads.watch(held);
       deliveries.add(held);
     }

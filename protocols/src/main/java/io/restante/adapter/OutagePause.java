@@ -46,13 +46,17 @@ final class OutagePause {
    *
    * @param failure null if the bean has only asked for a rollback
    */
-  Optional<String> excuse(DatabaseOutages.Message message, Throwable failure, List<String> datasources) {
+  Optional<String> excuse(
+      DatabaseOutages.Message message, Throwable failure, List<String> datasources) {
     boolean isLoss = DatabaseOutages.isLostConnection(failure);
-    List<String> refusing = DatabaseErrors.causes(failure)
-        .map(cause -> NO_CONNECTION.matcher(String.valueOf(cause.getMessage())))
-        .filter(Matcher::lookingAt)
-        .map(match -> match.group(1)).toList();
-    for (String name : Stream.of(refusing, datasources, ofLastSuccess).flatMap(List::stream).distinct().toList()) {
+    List<String> refusing =
+        DatabaseErrors.causes(failure)
+            .map(cause -> NO_CONNECTION.matcher(String.valueOf(cause.getMessage())))
+            .filter(Matcher::lookingAt)
+            .map(match -> match.group(1))
+            .toList();
+    for (String name :
+        Stream.of(refusing, datasources, ofLastSuccess).flatMap(List::stream).distinct().toList()) {
       Optional<String> outage = databases.outageOf(name, isLoss);
       if (outage.isPresent()) {
         unavailable = name;

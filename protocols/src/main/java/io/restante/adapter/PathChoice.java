@@ -156,7 +156,10 @@ final class PathChoice implements Detour {
     }
     if (open != null) {
       Deciding.Report report = transaction.report(status == Status.STATUS_COMMITTED);
-      if (isPrepared && report.failure() != null && DatabaseOutages.isLostConnection(report.failure()) && protocol.outages().noteLoss(received)) {
+      if (isPrepared
+          && report.failure() != null
+          && DatabaseOutages.isLostConnection(report.failure())
+          && protocol.outages().noteLoss(received)) {
         open.countLoss();
       }
       open.report(

@@ -180,7 +180,9 @@ class DecisionFaultsIT {
         Held held = ledger.hold(Ledger.step(datasource, replies, text));
 
         database(datasource).relay().loseRequest(commitOf(datasource), isDelivered);
-        assertThat(held.proceed()).as(text).contains(isDelivered && datasource.endsWith("Xa") ? COMMITTED : "Exception");
+        assertThat(held.proceed())
+            .as(text)
+            .contains(isDelivered && datasource.endsWith("Xa") ? COMMITTED : "Exception");
 
         patiently().until(() -> prepared() == 0);
         assertThat(Ledger.take(replies))
@@ -325,7 +327,8 @@ class DecisionFaultsIT {
     List<String> ids =
         patiently()
             .until(() -> hosts.get(0).commits().findValuesAsText("id"), all -> all.size() == 2);
-    assertThat(hosts.get(0).commits().at("/0/messages/0").toString()).contains(group.path(), "\"messageId\":\"e\"");
+    assertThat(hosts.get(0).commits().at("/0/messages/0").toString())
+        .contains(group.path(), "\"messageId\":\"e\"");
     postgres.execute(
         "INSERT INTO restante_decision VALUES ('%s', 'any', 'committed', 0) ON CONFLICT (id) DO UPDATE SET outcome = 'committed'"
             .formatted(ids.get(0)));

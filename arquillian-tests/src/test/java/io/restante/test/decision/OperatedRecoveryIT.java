@@ -23,7 +23,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What operators do about the database of an application: a restore, a move, an outage, a decision. */
+/**
+ * What operators do about the database of an application: a restore, a move, an outage, a decision.
+ */
 @OnOwnServer
 @Tag("system")
 class OperatedRecoveryIT {
@@ -62,10 +64,12 @@ class OperatedRecoveryIT {
   void copyOfTheDatabaseDoesNotAnswerForTheOriginal() {
     Ledger ledger = new Ledger(host, Map.of());
     ledger.commit(Ledger.step("Pg", replies, "before"));
-    postgres.execute("CREATE SCHEMA copy; CREATE TABLE copy.restante_decision (LIKE restante_decision INCLUDING ALL);"
-        + " INSERT INTO copy.restante_decision SELECT * FROM restante_decision");
+    postgres.execute(
+        "CREATE SCHEMA copy; CREATE TABLE copy.restante_decision (LIKE restante_decision INCLUDING ALL);"
+            + " INSERT INTO copy.restante_decision SELECT * FROM restante_decision");
     postgres.addTo(lasting, "MovedXa");
-    CompletableFuture<String> result = ledger.start(Ledger.step("MovedXa", replies, text) + ";ended gate");
+    CompletableFuture<String> result =
+        ledger.start(Ledger.step("MovedXa", replies, text) + ";ended gate");
     ledger.awaitGate("gate");
     postgres.setReachable(false);
     ledger.open("gate");
@@ -84,9 +88,11 @@ class OperatedRecoveryIT {
 
   @ParameterizedTest
   @CsvSource({"'', abort, finish, is committed, 1", ";fail, finish, abort, is rolled back, 0"})
-  void probeRefusesAnEndAgainstTheDecision(String last, String wrong, String right, String reason, int sent) {
+  void probeRefusesAnEndAgainstTheDecision(
+      String last, String wrong, String right, String reason, int sent) {
     Ledger ledger = new Ledger(host, Map.of());
-    CompletableFuture<String> result = ledger.start(Ledger.step("Pg", replies, text) + ";prepared open;ended gate" + last);
+    CompletableFuture<String> result =
+        ledger.start(Ledger.step("Pg", replies, text) + ";prepared open;ended gate" + last);
     try {
       ledger.awaitGate("open");
       String id = prepared().get(0);
@@ -107,12 +113,17 @@ class OperatedRecoveryIT {
   /** A kill leaves what a dump would have: prepared commits without their decisions. */
   @Test
   void restoreLeavesOnlyTheCommitsOfOtherDatabasesToTheOperator() {
-    host.datasource("SameSchema", own.database().jdbcUrl().replaceFirst("[?].*", ""), own.database().user(), own.database().password());
+    host.datasource(
+        "SameSchema",
+        own.database().jdbcUrl().replaceFirst("[?].*", ""),
+        own.database().user(),
+        own.database().password());
     RestQueue source = Ledger.queue(host, Map.of());
     Ledger ledger = new Ledger(host, Map.of(source.name(), 4));
     String topic = "/domains/main/topics/" + text;
     for (String name : List.of("RestanteDS", "SameSchema", "Pg")) {
-      Ledger.enqueue(source, name, "sql %s SELECT 1;send %s x;prepared %1$s".formatted(name, topic));
+      Ledger.enqueue(
+          source, name, "sql %s SELECT 1;send %s x;prepared %1$s".formatted(name, topic));
       ledger.awaitGate(name);
     }
 
@@ -141,14 +152,22 @@ class OperatedRecoveryIT {
     new Ledger(host, Map.of(source.name(), slots, other.name(), 1));
     List<String> texts = IntStream.range(0, 20).mapToObj(i -> text + i).toList();
 
-    postgres.killDuring(() -> {
-      Ledger.enqueue(source, texts, each -> Ledger.step(datasource, replies, each));
-      JsonNode bean = patiently().until(() -> host.bean(source.name()), state -> state.has("lastError") && state.path("slotsInUse").asInt() == 0);
-      assertThat(bean.path("lastError").asText()).contains("pauses", datasource + " is unavailable");
-      Ledger.enqueue(other, "bad", "unknown step");
-      patiently().until(() -> other.state("bad").equals("DEAD_LETTERED"));
-      patiently().during(Duration.ofSeconds(3)).until(() -> host.bean(source.name()).equals(bean));
-    });
+    postgres.killDuring(
+        () -> {
+          Ledger.enqueue(source, texts, each -> Ledger.step(datasource, replies, each));
+          JsonNode bean =
+              patiently()
+                  .until(
+                      () -> host.bean(source.name()),
+                      state -> state.has("lastError") && state.path("slotsInUse").asInt() == 0);
+          assertThat(bean.path("lastError").asText())
+              .contains("pauses", datasource + " is unavailable");
+          Ledger.enqueue(other, "bad", "unknown step");
+          patiently().until(() -> other.state("bad").equals("DEAD_LETTERED"));
+          patiently()
+              .during(Duration.ofSeconds(3))
+              .until(() -> host.bean(source.name()).equals(bean));
+        });
 
     Ledger.awaitEmpty(source);
     assertThat(postgres.rows(text)).containsExactlyInAnyOrderElementsOf(texts);
@@ -162,7 +181,8 @@ class OperatedRecoveryIT {
   }
 
   private static List<String> prepared() {
-    return ShopDatabase.column(own::openDatabase,
+    return ShopDatabase.column(
+        own::openDatabase,
         "SELECT CONCAT(LPAD(millis, 14, '0'), LOWER(LPAD(HEX(nonce), 16, '0'))) FROM prepared_part WHERE part = 0");
   }
 }

@@ -277,7 +277,8 @@ class PreparedResourcesIT extends OnH2 {
     JsonNode listed = host.commits();
     assertThat(listed.findValuesAsText("datasource")).containsOnly("java:jboss/datasources/Shop");
     assertThat(listed.findValuesAsText("sends")).containsExactly("1", "3");
-    assertThat(listed.get(1).findValuesAsText("address")).containsExactlyInAnyOrder(queue.path(), topic.path(), mailbox.path());
+    assertThat(listed.get(1).findValuesAsText("address"))
+        .containsExactlyInAnyOrder(queue.path(), topic.path(), mailbox.path());
     assertThat(host.admin().get("/domains/main/overview").text()).contains("COMMITS_IN_DOUBT");
     patiently().until(() -> Metrics.of("restante_commits_in_doubt") == 2);
     end(listed.get(1), "finish").expect(409);

@@ -53,14 +53,19 @@ class SameFaultsIT {
   @BeforeAll
   static void start() throws IOException {
     toRestante = new Relay();
-    own = Broker.server().databaseUrl(url -> url.replaceFirst("//[^/]+", "//" + toRestante.address())).build();
+    own =
+        Broker.server()
+            .databaseUrl(url -> url.replaceFirst("//[^/]+", "//" + toRestante.address()))
+            .build();
     toRestante.redirect(own.database().port());
     own.startMissing();
     postgres = ShopDatabase.postgres(true);
     postgres.execute(Ledger.table("postgresql"));
     mariadb = ShopDatabase.mariadb(directory.resolve("mariadb"));
     mariadb.execute(Ledger.table("mariadb"));
-    Host lasting = Host.of(own, 0).datasource("NoTableXa", "jdbc:h2:" + directory.resolve("empty"), "sa", "sa");
+    Host lasting =
+        Host.of(own, 0)
+            .datasource("NoTableXa", "jdbc:h2:" + directory.resolve("empty"), "sa", "sa");
     List.of("Pg", "PgXa", "Maria", "MariaXa").forEach(name -> database(name).addTo(lasting, name));
   }
 
@@ -75,6 +80,9 @@ class SameFaultsIT {
   @AfterEach
   void undeploy() {
     own.startMissing();
+    if (ledger != null) {
+      ledger.open("gate");
+    }
     host.close();
   }
 
@@ -90,16 +98,19 @@ class SameFaultsIT {
     "RESTANTE, MariaXa, false, 1, 1",
     "RESTANTE, MariaXa, true,  1, 1"
   })
-  void newTransactionOfABeanLosesItsConnectionAtTheCommit(Broker with, String datasource, boolean isDelivered, int rows, int sent) {
+  void newTransactionOfABeanLosesItsConnectionAtTheCommit(
+      Broker with, String datasource, boolean isDelivered, int rows, int sent) {
     deploy(with);
     String replies = broker.queue(host);
     Relay relay = database(datasource).relay();
     relay.watch(replies);
-    ledger.send(source, "apart " + (step(datasource, replies) + ";prepared gate").replace(';', '|'));
+    ledger.send(
+        source, "apart " + (step(datasource, replies) + ";prepared gate").replace(';', '|'));
     ledger.awaitGate("gate");
 
     // PostgreSQL's driver prepares its commit in one phase, which then has no text.
-    relay.loseRequest(with == Broker.RESTANTE && datasource.equals("PgXa") ? "" : "COMMIT", isDelivered);
+    relay.loseRequest(
+        with == Broker.RESTANTE && datasource.equals("PgXa") ? "" : "COMMIT", isDelivered);
     ledger.open("gate");
 
     assertBooks(datasource, replies, new Books(rows, sent));
@@ -114,14 +125,16 @@ class SameFaultsIT {
     relay.watch(replies);
     Ledger.Held held = ledger.hold(step(datasource, replies));
     // No probe gets an answer while the database has another id.
-    String reverse = "UPDATE restante_decision SET installation = reverse(installation) WHERE id = '0'";
+    String reverse =
+        "UPDATE restante_decision SET installation = reverse(installation) WHERE id = '0'";
     database(datasource).execute(reverse);
 
     relay.loseRequest(datasource.startsWith("Pg") ? "" : "COMMIT", false);
     String result = held.proceed();
     database(datasource).execute(reverse);
 
-    assertThat(result).contains(datasource.endsWith("Xa") ? "HeuristicMixedException" : "Exception");
+    assertThat(result)
+        .contains(datasource.endsWith("Xa") ? "HeuristicMixedException" : "Exception");
     assertBooks(datasource, replies, new Books(0, 0));
   }
 
@@ -152,21 +165,36 @@ class SameFaultsIT {
     List<Ledger> tenants = List.of(tenant(), tenant());
     tenants.forEach(tenant -> tenant.commit(step("java:app/Shop", replies)));
 
-    assertThat(patiently().until(this::copies, found -> !found.isEmpty())).singleElement().asString().contains("java:app/Shop");
+    assertThat(patiently().until(this::copies, found -> !found.isEmpty()))
+        .singleElement()
+        .asString()
+        .contains("java:app/Shop");
 
     tenants.get(0).commit("sql java:app/Shop DELETE FROM restante_decision WHERE id = '0'");
     patiently().until(this::copies, List::isEmpty);
   }
 
   @ParameterizedTest
-  @CsvSource({"RESTANTE, NoTableXa", "RESTANTE, MariaXa", "ARTEMIS, RestanteDS", "RESTANTE, RestanteDS"})
+  @CsvSource({
+    "RESTANTE, NoTableXa",
+    "RESTANTE, MariaXa",
+    "ARTEMIS, RestanteDS",
+    "RESTANTE, RestanteDS"
+  })
   void answerOfRestantesDatabaseIsLostBesideASecondDatasource(Broker with, String second) {
     deploy(with);
     String replies = broker.queue(host);
     // The key shows the application's connection to Restante's database, or else that of the send.
     String key = TestDomain.unique("key");
     toRestante.watch(key);
-    ledger.send(source, "sql %s SELECT '%s';%s%s;prepared gate".formatted(second, key, step("PgXa", replies), second.equals("RestanteDS") ? "" : " JMSXGroupID=" + key));
+    ledger.send(
+        source,
+        "sql %s SELECT '%s';%s%s;prepared gate"
+            .formatted(
+                second,
+                key,
+                step("PgXa", replies),
+                second.equals("RestanteDS") ? "" : " _AMQ_DUPL_ID=" + key));
     ledger.awaitGate("gate");
 
     toRestante.loseRequest("COMMIT", true);
@@ -200,8 +228,11 @@ class SameFaultsIT {
     RestQueue queue = Ledger.queue(host, Map.of("maxAttempts", 2));
     new Ledger(host, Map.of(queue.name(), 1));
 
-    Ledger.enqueue(queue, "slow",
-        "sql %s SET idle_transaction_timeout = 1;sql %1$s SELECT 1 FROM restante_decision LIMIT 1;%s 1600".formatted(datasource, moment));
+    Ledger.enqueue(
+        queue,
+        "slow",
+        "sql %s SET idle_transaction_timeout = 1;sql %1$s SELECT 1 FROM restante_decision LIMIT 1;%s 1600"
+            .formatted(datasource, moment));
     Ledger.enqueue(queue, "healthy", "sql %s SELECT 1".formatted(datasource));
 
     patiently().until(() -> queue.state("healthy").equals("ACKED"));
@@ -217,14 +248,25 @@ class SameFaultsIT {
 
   /** Deploys an application whose database is a copy of a template with an id. */
   private Ledger tenant() {
-    Ledger tenant = new Ledger(host, Map.of(), TENANT.formatted(directory.resolve(TestDomain.unique("tenant"))));
-    List.of(OnH2.ENTRY, Ledger.table("h2"), "INSERT INTO restante_decision VALUES ('0', 'template', 'database', 0)")
+    Ledger tenant =
+        new Ledger(
+            host, Map.of(), TENANT.formatted(directory.resolve(TestDomain.unique("tenant"))));
+    List.of(
+            OnH2.ENTRY,
+            Ledger.table("h2"),
+            "INSERT INTO restante_decision VALUES ('0', 'template', 'database', 0)")
         .forEach(sql -> tenant.commit("sql java:app/Shop " + sql));
     return tenant;
   }
 
   private List<JsonNode> copies() {
-    return host.admin().get("/domains/main/overview").expect(200).json().findParents("reason").stream()
+    return host
+        .admin()
+        .get("/domains/main/overview")
+        .expect(200)
+        .json()
+        .findParents("reason")
+        .stream()
         .filter(finding -> finding.path("reason").asText().equals("DUPLICATE_DATABASE_ID"))
         .toList();
   }
@@ -232,12 +274,17 @@ class SameFaultsIT {
   private void assertBooks(String datasource, String replies, Books expected) {
     broker.awaitEmpty(host, source);
     awaitEnds();
-    assertThat(new Books(database(datasource).rows(replies).size(), ledger.browse(replies).size())).isEqualTo(expected);
+    assertThat(new Books(database(datasource).rows(replies).size(), ledger.browse(replies).size()))
+        .isEqualTo(expected);
   }
 
   private static void awaitEnds() {
-    patiently().until(() -> postgres.column("SELECT gid FROM pg_prepared_xacts").isEmpty()
-        && ShopDatabase.column(own::openDatabase, "SELECT 1 FROM prepared_part").isEmpty());
+    patiently()
+        .until(
+            () ->
+                postgres.column("SELECT gid FROM pg_prepared_xacts").isEmpty()
+                    && ShopDatabase.column(own::openDatabase, "SELECT 1 FROM prepared_part")
+                        .isEmpty());
   }
 
   /** The text of row and reply is the name of the queue. */

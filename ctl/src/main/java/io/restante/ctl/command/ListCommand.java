@@ -336,7 +336,9 @@ final class ListCommand implements Action {
     all.put(
         "beans",
         "application bean source slots IN-USE=slotsInUse ERROR=lastError COMMIT=lastCommit");
-    all.put("commits", "id PREPARED=preparedAt datasource node ACKS=acknowledgements sends reason messages");
+    all.put(
+        "commits",
+        "id PREPARED=preparedAt datasource node ACKS=acknowledgements sends reason messages");
     all.put("outbox", "id type attempts FAILED=diedAt ERROR=lastError");
     return all;
   }

@@ -53,7 +53,9 @@ final class RestoredCommand implements Action {
             List.of(result.object("dispatch"))));
     if (raised.has("preparedCommits") && raised.number("preparedCommits") > 0) {
       lines.add("");
-      lines.add("Prepared commits that another database decides: %d. See \"restantectl list commits\".".formatted(raised.number("preparedCommits")));
+      lines.add(
+          "Prepared commits that another database decides: %d. See \"restantectl list commits\"."
+              .formatted(raised.number("preparedCommits")));
     }
     session.result(result, lines);
     return ExitCode.OK;

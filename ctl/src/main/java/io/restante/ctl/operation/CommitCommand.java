@@ -26,7 +26,9 @@ public final class CommitCommand {
     @Option(names = "--yes", description = "Confirm it.")
     boolean yes;
 
-    @Option(names = "--probe", description = "Refuse if its database disagrees, or does not answer.")
+    @Option(
+        names = "--probe",
+        description = "Refuse if its database disagrees, or does not answer.")
     boolean probe;
 
     /** Sends the option only if it is set, because an earlier release refuses it. */
@@ -56,8 +58,7 @@ public final class CommitCommand {
     @Override
     public ExitCode run(Session session) {
       Session.requireYes(yes, "If the transaction was committed, its work is done twice.");
-      return session.done(
-          request("/admin/commits/{}/abort"), "The commit " + id + " is aborted.");
+      return session.done(request("/admin/commits/{}/abort"), "The commit " + id + " is aborted.");
     }
   }
 }

@@ -58,7 +58,8 @@ public final class ApplicationDatabase implements Decisions {
     this.foreground = new Line(datasource, shared.threads());
     this.background = new Line(datasource, shared.threads());
     this.check = new TableCheck(datasource, foreground, shared.clock(), shared.createsTable());
-    this.markers = new DatabaseMarkers(id -> foreground.run(table -> table.probe(id, installation.get())));
+    this.markers =
+        new DatabaseMarkers(id -> foreground.run(table -> table.probe(id, installation.get())));
   }
 
   Datasource datasource() {
@@ -96,15 +97,29 @@ public final class ApplicationDatabase implements Decisions {
     }
   }
 
-  /** Returns why the database does not answer now. A missing table or a refused user is an answer. */
+  /**
+   * Returns why the database does not answer now. A missing table or a refused user is an answer.
+   */
   Optional<String> outage() {
     try {
-      foreground.run(DecisionTable::databaseId).orTimeout(WAIT.toMillis(), TimeUnit.MILLISECONDS).join();
+      foreground
+          .run(DecisionTable::databaseId)
+          .orTimeout(WAIT.toMillis(), TimeUnit.MILLISECONDS)
+          .join();
       return Optional.empty();
     } catch (CompletionException late) {
-      DecisionFailure failure = late.getCause() instanceof DecisionFailure known ? known : DecisionFailure.unavailable(datasource.name(), late.getCause());
-      boolean isUserRefused = DatabaseErrors.rootCause(failure).map(SQLException::getSQLState).filter(state -> state.startsWith("28")).isPresent();
-      return failure.code() == ErrorCode.UNAVAILABLE && !isUserRefused ? Optional.of(failure.getMessage()) : Optional.empty();
+      DecisionFailure failure =
+          late.getCause() instanceof DecisionFailure known
+              ? known
+              : DecisionFailure.unavailable(datasource.name(), late.getCause());
+      boolean isUserRefused =
+          DatabaseErrors.rootCause(failure)
+              .map(SQLException::getSQLState)
+              .filter(state -> state.startsWith("28"))
+              .isPresent();
+      return failure.code() == ErrorCode.UNAVAILABLE && !isUserRefused
+          ? Optional.of(failure.getMessage())
+          : Optional.empty();
     }
   }
 
@@ -114,8 +129,11 @@ public final class ApplicationDatabase implements Decisions {
 
   /** Returns whether the database has a marker, or nothing if it has another id. */
   CompletableFuture<Optional<Boolean>> has(DatabaseMarkers.Marker marker) {
-    return background.run(table -> marker.databaseId().equals(check.databaseId(table))
-        ? Optional.of(table.confirm(marker.id()).isPresent()) : Optional.empty());
+    return background.run(
+        table ->
+            marker.databaseId().equals(check.databaseId(table))
+                ? Optional.of(table.confirm(marker.id()).isPresent())
+                : Optional.empty());
   }
 
   /** Needs no marker, because the transaction has just used this datasource. */
@@ -149,12 +167,22 @@ public final class ApplicationDatabase implements Decisions {
     }
     // Release 5 has also marked the commits on RestanteDS, whose decisions are restored with them.
     if (commit.isRestored() && !(datasource instanceof Datasource.OfRestante)) {
-      return table.confirm(commit.id()).orElseThrow(() -> new MissingDecision(
-          "The commit is from before a restore, and has no decision. That may have been deleted."));
+      return table
+          .confirm(commit.id())
+          .orElseThrow(
+              () ->
+                  new MissingDecision(
+                      "The commit is from before a restore, and has no decision. That may have been deleted."));
     }
     if (commit.marker() != null && table.confirm(commit.marker()).isEmpty()) {
-      return table.confirm(commit.id()).filter(isCommitted -> isCommitted).orElseThrow(() -> new MissingDecision(
-          "On this node, %s leads to a copy or an earlier state of the database that decides the commit.".formatted(datasource.name())));
+      return table
+          .confirm(commit.id())
+          .filter(isCommitted -> isCommitted)
+          .orElseThrow(
+              () ->
+                  new MissingDecision(
+                      "On this node, %s leads to a copy or an earlier state of the database that decides the commit."
+                          .formatted(datasource.name())));
     }
     return table.probe(commit.id(), installation.get());
   }

@@ -111,10 +111,16 @@ public class ApplicationDatabases {
       }
       if (others.size() < all.size() && !Pools.hasOwn()) {
         // The preparation would wait for a second connection of the same pool.
-        return unfit(all, "Apply the server's scripts of this release, which add RestanteOwnDS.", isXa);
+        return unfit(
+            all, "Apply the server's scripts of this release, which add RestanteOwnDS.", isXa);
       }
-      return ofSeveral(transaction, others, isXa).orElseGet(() -> unfit(all,
-          "Beside other resources, only an XA datasource that can write the table restante_decision can decide about its messages. Its database must not be in memory.", isXa));
+      return ofSeveral(transaction, others, isXa)
+          .orElseGet(
+              () ->
+                  unfit(
+                      all,
+                      "Beside other resources, only an XA datasource that can write the table restante_decision can decide about its messages. Its database must not be in memory.",
+                      isXa));
     } catch (ServerInternals.Missing missing) {
       LOG.debug("The datasource of a transaction is not found.", missing);
       WarningOnce.log(missing.getMessage() + " Only RestanteDS commits together with messages.");
@@ -127,21 +133,33 @@ public class ApplicationDatabases {
    */
   public Decisions named(String name, Predicate<CommitId> exists) {
     try {
-      return new CandidateDatabases(name, behind(name).stream()
-          .map(each -> new CandidateDatabases.Candidate(commit -> each.recover(commit, exists), each::lastId))
-          .toList());
+      return new CandidateDatabases(
+          name,
+          behind(name).stream()
+              .map(
+                  each ->
+                      new CandidateDatabases.Candidate(
+                          commit -> each.recover(commit, exists), each::lastId))
+              .toList());
     } catch (ServerInternals.Missing missing) {
       return commit -> CompletableFuture.failedFuture(missing);
     }
   }
 
-  /** Returns a view of the JNDI names of the pools in the thread's transaction. It outlasts the transaction. */
+  /**
+   * Returns a view of the JNDI names of the pools in the thread's transaction. It outlasts the
+   * transaction.
+   */
   public Supplier<List<String>> enlistedNames() {
     try {
       Object transaction = server.transaction();
       // This fails now, and not later, on a server that hides its resources.
       var unused = server.resources(transaction);
-      return () -> server.resources(transaction).stream().filter(server::isOfPool).map(server::nameOf).toList();
+      return () ->
+          server.resources(transaction).stream()
+              .filter(server::isOfPool)
+              .map(server::nameOf)
+              .toList();
     } catch (ServerInternals.Missing missing) {
       return List::of;
     }
@@ -150,12 +168,15 @@ public class ApplicationDatabases {
   /**
    * Asks the database behind a JNDI name, and returns its outage.
    *
-   * @param asksSeveral whether any database counts if several deployments have this name. Otherwise none does
+   * @param asksSeveral whether any database counts if several deployments have this name. Otherwise
+   *     none does
    */
   public Optional<String> outageOf(String name, boolean asksSeveral) {
     try {
       List<ApplicationDatabase> found = behind(name);
-      return asksSeveral || found.size() == 1 ? found.stream().flatMap(each -> each.outage().stream()).findFirst() : Optional.empty();
+      return asksSeveral || found.size() == 1
+          ? found.stream().flatMap(each -> each.outage().stream()).findFirst()
+          : Optional.empty();
     } catch (ServerInternals.Missing missing) {
       WarningOnce.log(missing.getMessage() + " No bean pauses in an outage of its database.");
       return Optional.empty();
@@ -206,8 +227,15 @@ public class ApplicationDatabases {
   }
 
   private Enlisted unfit(List<Object> resources, String obstacle, boolean isXa) {
-    return new Enlisted.Unfit("The transaction uses %s. %s".formatted(
-        resources.stream().map(server::nameOf).sorted().collect(Collectors.joining(" and ")), obstacle), isXa);
+    return new Enlisted.Unfit(
+        "The transaction uses %s. %s"
+            .formatted(
+                resources.stream()
+                    .map(server::nameOf)
+                    .sorted()
+                    .collect(Collectors.joining(" and ")),
+                obstacle),
+        isXa);
   }
 
   private Enlisted ofApplication(Object transaction, Object resource, boolean isXa) {
@@ -225,16 +253,23 @@ public class ApplicationDatabases {
   }
 
   /**
-   * Chooses the first XA datasource by name that can decide. The server commits it together with the
-   * other resources. A database in memory would lose the decision in a crash that they survive.
+   * Chooses the first XA datasource by name that can decide. The server commits it together with
+   * the other resources. A database in memory would lose the decision in a crash that they survive.
    */
   private Optional<Enlisted> ofSeveral(Object transaction, List<Object> resources, boolean areXa) {
     DecisionFailure unknown = null;
-    for (Object resource : resources.stream().filter(server::isXa).sorted(Comparator.comparing(server::nameOf)).toList()) {
+    for (Object resource :
+        resources.stream()
+            .filter(server::isXa)
+            .sorted(Comparator.comparing(server::nameOf))
+            .toList()) {
       try {
-        Optional<PoolConnection> connection = connectionOf(resource).filter(ApplicationDatabases::isWritable);
-        Optional<TableCheck.Result> table = connection.map(usable -> usable.database().check().result(!areXa))
-            .filter(result -> result.obstacle() == null && !result.isInMemory());
+        Optional<PoolConnection> connection =
+            connectionOf(resource).filter(ApplicationDatabases::isWritable);
+        Optional<TableCheck.Result> table =
+            connection
+                .map(usable -> usable.database().check().result(!areXa))
+                .filter(result -> result.obstacle() == null && !result.isInMemory());
         if (table.isPresent()) {
           return Optional.of(deciding(transaction, resource, connection.get(), table.get()));
         }
@@ -257,7 +292,8 @@ public class ApplicationDatabases {
     }
   }
 
-  private Enlisted deciding(Object transaction, Object resource, PoolConnection connection, TableCheck.Result table) {
+  private Enlisted deciding(
+      Object transaction, Object resource, PoolConnection connection, TableCheck.Result table) {
     ApplicationDatabase database = connection.database();
     return new Enlisted.OfApplication(
         new Deciding(server, transaction, connection, table),
@@ -271,11 +307,18 @@ public class ApplicationDatabases {
     if (!server.isOfPool(resource)) {
       return Optional.empty();
     }
-    return connections.get(resource, same ->
-        server.datasources(server.nameOf(resource)).stream()
-            .filter(pooled -> pooled.isEnlistedAs(resource))
-            .findAny()
-            .map(pooled -> new PoolConnection(database(pooled.key(), pooled), server.isXa(resource), new AtomicReference<>())));
+    return connections.get(
+        resource,
+        same ->
+            server.datasources(server.nameOf(resource)).stream()
+                .filter(pooled -> pooled.isEnlistedAs(resource))
+                .findAny()
+                .map(
+                    pooled ->
+                        new PoolConnection(
+                            database(pooled.key(), pooled),
+                            server.isXa(resource),
+                            new AtomicReference<>())));
   }
 
   private List<ApplicationDatabase> behind(String name) {

@@ -9,8 +9,8 @@ import java.util.function.Supplier;
 
 /**
  * The databases behind one JNDI name. Each deployment can have its own, and some may be copies of
- * each other. So one answer "committed" decides, but "aborted" needs the answer of each database that
- * may have had the transaction.
+ * each other. So one answer "committed" decides, but "aborted" needs the answer of each database
+ * that may have had the transaction.
  */
 record CandidateDatabases(String name, List<Candidate> candidates) implements Decisions {
   /**
@@ -20,14 +20,17 @@ record CandidateDatabases(String name, List<Candidate> candidates) implements De
     private boolean mayHave(PreparedCommit commit, Throwable failure) {
       String id = lastId.get();
       return id == null
-          ? commit.marker() == null && failure instanceof DecisionFailure outage && outage.code() == ErrorCode.UNAVAILABLE
+          ? commit.marker() == null
+              && failure instanceof DecisionFailure outage
+              && outage.code() == ErrorCode.UNAVAILABLE
           : id.equals(commit.database());
     }
   }
 
   @Override
   public CompletableFuture<Boolean> probe(PreparedCommit commit) {
-    List<CompletableFuture<Boolean>> answers = candidates.stream().map(each -> each.decisions().probe(commit)).toList();
+    List<CompletableFuture<Boolean>> answers =
+        candidates.stream().map(each -> each.decisions().probe(commit)).toList();
     return CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new))
         .handle((all, anyFailure) -> decide(commit, answers));
   }
@@ -44,7 +47,8 @@ record CandidateDatabases(String name, List<Candidate> candidates) implements De
         isAborted = true;
       } catch (CompletionException failed) {
         Throwable failure = failed.getCause();
-        boolean isNeeded = !(failure instanceof MissingDecision) && candidates.get(i).mayHave(commit, failure);
+        boolean isNeeded =
+            !(failure instanceof MissingDecision) && candidates.get(i).mayHave(commit, failure);
         lacksAnswer |= isNeeded;
         if (isNeeded || reason instanceof MissingDecision) {
           reason = failure;

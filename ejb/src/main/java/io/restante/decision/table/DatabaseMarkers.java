@@ -10,9 +10,9 @@ import java.util.function.Function;
 /**
  * Tells a database from its copies, which have the same id (ADR 69).
  *
- * <p>A marker is a row "aborted" with a new id. Each commit names a marker that was stored before it,
- * so a copy from before that marker cannot answer for the commit. The insert locks only its own key,
- * and commits by itself. Markers are deleted as decisions are, so they outlast their commits.
+ * <p>A marker is a row "aborted" with a new id. Each commit names a marker that was stored before
+ * it, so a copy from before that marker cannot answer for the commit. The insert locks only its own
+ * key, and commits by itself. Markers are deleted as decisions are, so they outlast their commits.
  */
 final class DatabaseMarkers {
   /** A commit names no older marker. */
@@ -27,7 +27,8 @@ final class DatabaseMarkers {
 
   record Marker(CommitId id, String databaseId, CompletableFuture<?> stored) {
     private boolean isValid(String database, Instant now, Duration age) {
-      return databaseId.equals(database) && !stored.isCompletedExceptionally()
+      return databaseId.equals(database)
+          && !stored.isCompletedExceptionally()
           && Duration.between(id.time(), now).abs().compareTo(age) < 0;
     }
 

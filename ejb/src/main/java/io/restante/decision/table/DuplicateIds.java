@@ -40,10 +40,16 @@ final class DuplicateIds {
     Map<String, List<Marked>> byId =
         databases.stream()
             .flatMap(each -> each.lastMarker().map(marker -> new Marked(each, marker)).stream())
-            .collect(Collectors.groupingBy(each -> each.marker().databaseId(), HashMap::new, Collectors.toList()));
+            .collect(
+                Collectors.groupingBy(
+                    each -> each.marker().databaseId(), HashMap::new, Collectors.toList()));
     byId.values().removeIf(same -> same.size() == 1);
     warnings.keySet().retainAll(byId.keySet());
-    running = CompletableFuture.allOf(byId.values().stream().map(same -> compareGroup(same, now)).toArray(CompletableFuture<?>[]::new));
+    running =
+        CompletableFuture.allOf(
+            byId.values().stream()
+                .map(same -> compareGroup(same, now))
+                .toArray(CompletableFuture<?>[]::new));
   }
 
   private CompletableFuture<?> compareGroup(List<Marked> group, Instant now) {
@@ -56,9 +62,19 @@ final class DuplicateIds {
     return CompletableFuture.allOf(
             group.stream()
                 .map(Marked::database)
-                .map(each -> each.has(newest.marker()).thenAccept(answer -> answer.ifPresent(has -> names.put(has, each.datasource().name()))))
+                .map(
+                    each ->
+                        each.has(newest.marker())
+                            .thenAccept(
+                                answer ->
+                                    answer.ifPresent(
+                                        has -> names.put(has, each.datasource().name()))))
                 .toArray(CompletableFuture<?>[]::new))
-        .thenRun(() -> warnings.compute(newest.marker().databaseId(), (id, last) -> names.size() < 2 ? null : warning(names.values())));
+        .thenRun(
+            () ->
+                warnings.compute(
+                    newest.marker().databaseId(),
+                    (id, last) -> names.size() < 2 ? null : warning(names.values())));
   }
 
   private static String warning(Collection<String> datasources) {

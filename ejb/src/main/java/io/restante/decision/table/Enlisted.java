@@ -22,5 +22,6 @@ public sealed interface Enlisted {
    * @param marker see {@link DatabaseMarkers}
    * @param check null without XA
    */
-  record OfApplication(Deciding transaction, CommitId marker, OnePhaseCheck check) implements Enlisted {}
+  record OfApplication(Deciding transaction, CommitId marker, OnePhaseCheck check)
+      implements Enlisted {}
 }

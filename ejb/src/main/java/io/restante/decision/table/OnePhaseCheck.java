@@ -39,10 +39,11 @@ public final class OnePhaseCheck {
   public void install(Supplier<CompletableFuture<Boolean>> probe) {
     XAResource original = delegate.get();
     XAResource checked =
-        (XAResource) Proxy.newProxyInstance(
-            OnePhaseCheck.class.getClassLoader(),
-            new Class<?>[] {XAResource.class},
-            (proxy, method, arguments) -> call(original, method, arguments, probe));
+        (XAResource)
+            Proxy.newProxyInstance(
+                OnePhaseCheck.class.getClassLoader(),
+                new Class<?>[] {XAResource.class},
+                (proxy, method, arguments) -> call(original, method, arguments, probe));
     removal = () -> delegate.replace(checked, original);
     delegate.replace(original, checked);
   }
@@ -52,7 +53,12 @@ public final class OnePhaseCheck {
     removal.run();
   }
 
-  private Object call(XAResource original, Method method, Object[] arguments, Supplier<CompletableFuture<Boolean>> probe) throws Throwable {
+  private Object call(
+      XAResource original,
+      Method method,
+      Object[] arguments,
+      Supplier<CompletableFuture<Boolean>> probe)
+      throws Throwable {
     if (LAST_CALLS.contains(method.getName())) {
       remove();
     }
@@ -61,7 +67,9 @@ public final class OnePhaseCheck {
     } catch (InvocationTargetException failure) {
       remove();
       // After a timeout, the connection may already serve the transaction of another thread.
-      if (!method.getName().equals("commit") || !(boolean) arguments[1] || !Thread.currentThread().equals(committer)) {
+      if (!method.getName().equals("commit")
+          || !(boolean) arguments[1]
+          || !Thread.currentThread().equals(committer)) {
         throw failure.getCause();
       }
       requireCommitted(probe, failure.getCause());
@@ -69,8 +77,11 @@ public final class OnePhaseCheck {
     }
   }
 
-  private void requireCommitted(Supplier<CompletableFuture<Boolean>> probe, Throwable failure) throws XAException {
-    if (failure instanceof XAException refusal && refusal.errorCode >= XAException.XA_RBBASE && refusal.errorCode <= XAException.XA_RBEND) {
+  private void requireCommitted(Supplier<CompletableFuture<Boolean>> probe, Throwable failure)
+      throws XAException {
+    if (failure instanceof XAException refusal
+        && refusal.errorCode >= XAException.XA_RBBASE
+        && refusal.errorCode <= XAException.XA_RBEND) {
       throw refusal;
     }
     XAException outcome;

@@ -96,7 +96,9 @@ final class ServerInternals {
 
   /** Returns the JNDI name of a resource, or else the name of its class. */
   String nameOf(Object resource) {
-    return isOfPool(resource) ? String.valueOf(call(resource, "getJndiName")) : resource.getClass().getName();
+    return isOfPool(resource)
+        ? String.valueOf(call(resource, "getJndiName"))
+        : resource.getClass().getName();
   }
 
   boolean isOfPool(Object resource) {
@@ -111,12 +113,15 @@ final class ServerInternals {
   XaDelegate delegateOf(Object resource) {
     return new XaDelegate(
         resource,
-        delegates.computeIfAbsent(resource.getClass(),
-            type -> Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
-                .flatMap(each -> Stream.of(each.getDeclaredFields()))
-                .filter(field -> field.getName().equals("xaResource") && field.trySetAccessible())
-                .findFirst()
-                .orElseThrow(() -> new Missing("xaResource", null))));
+        delegates.computeIfAbsent(
+            resource.getClass(),
+            type ->
+                Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
+                    .flatMap(each -> Stream.of(each.getDeclaredFields()))
+                    .filter(
+                        field -> field.getName().equals("xaResource") && field.trySetAccessible())
+                    .findFirst()
+                    .orElseThrow(() -> new Missing("xaResource", null))));
   }
 
   record XaDelegate(Object resource, Field field) {
@@ -187,9 +192,7 @@ final class ServerInternals {
       return handles;
     }
 
-    /**
-     * Returns true if a resource of the thread's transaction has the usual login of this pool.
-     */
+    /** Returns true if a resource of the thread's transaction has the usual login of this pool. */
     boolean isEnlistedAs(Object resource) {
       return listener()
           .filter(listener -> resource.equals(call(listener, "getXAResource")))

@@ -27,24 +27,37 @@ class CandidateDatabasesTest {
     "unused copy,       true,  unused",
     "copy,              true,  copy"
   })
-  void abortNeedsEachDatabaseThatMayHaveTheCommit(String answers, boolean hasMarker, String result) {
-    CandidateDatabases databases = new CandidateDatabases("Shop", Stream.of(answers.split(" ", -1)).map(CandidateDatabasesTest::candidate).toList());
+  void abortNeedsEachDatabaseThatMayHaveTheCommit(
+      String answers, boolean hasMarker, String result) {
+    CandidateDatabases databases =
+        new CandidateDatabases(
+            "Shop",
+            Stream.of(answers.split(" ", -1)).map(CandidateDatabasesTest::candidate).toList());
 
-    assertThat(databases.probe(new PreparedCommit(ID, "Shop", "same", "node", null, false, hasMarker ? ID : null))
-        .thenApply(Object::toString).exceptionally(failure -> failure.getCause().getMessage())).isCompletedWithValue(result);
+    assertThat(
+            databases
+                .probe(
+                    new PreparedCommit(
+                        ID, "Shop", "same", "node", null, false, hasMarker ? ID : null))
+                .thenApply(Object::toString)
+                .exceptionally(failure -> failure.getCause().getMessage()))
+        .isCompletedWithValue(result);
   }
 
   private static CandidateDatabases.Candidate candidate(String answer) {
     return new CandidateDatabases.Candidate(
-        commit -> switch (answer) {
-          case "committed", "aborted" -> CompletableFuture.completedFuture(answer.equals("committed"));
-          case "copy" -> CompletableFuture.failedFuture(new MissingDecision(answer));
-          default -> CompletableFuture.failedFuture(DecisionFailure.outage(answer));
-        },
-        () -> switch (answer) {
-          case "unused" -> null;
-          case "other" -> answer;
-          default -> "same";
-        });
+        commit ->
+            switch (answer) {
+              case "committed", "aborted" ->
+                  CompletableFuture.completedFuture(answer.equals("committed"));
+              case "copy" -> CompletableFuture.failedFuture(new MissingDecision(answer));
+              default -> CompletableFuture.failedFuture(DecisionFailure.outage(answer));
+            },
+        () ->
+            switch (answer) {
+              case "unused" -> null;
+              case "other" -> answer;
+              default -> "same";
+            });
   }
 }

@@ -11,10 +11,12 @@ import org.junit.jupiter.api.Test;
 
 class DatabaseMarkersTest {
   private final List<CompletableFuture<Void>> inserts = new ArrayList<>();
-  private final DatabaseMarkers markers = new DatabaseMarkers(id -> {
-    inserts.add(new CompletableFuture<>());
-    return inserts.get(inserts.size() - 1);
-  });
+  private final DatabaseMarkers markers =
+      new DatabaseMarkers(
+          id -> {
+            inserts.add(new CompletableFuture<>());
+            return inserts.get(inserts.size() - 1);
+          });
 
   @Test
   void steadyCommitsNameAMarkerThatIsHalfAMinuteOld() {

@@ -34,7 +34,8 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Produces(MediaType.APPLICATION_JSON)
 @Tag(name = "Administration")
 public class CommitResource {
-  private static final String PROBE = "Ask the application's database first. If it has decided otherwise or does not answer, the request fails with `CONFLICT`";
+  private static final String PROBE =
+      "Ask the application's database first. If it has decided otherwise or does not answer, the request fails with `CONFLICT`";
 
   @Inject private CommitAdministration commits;
   @Inject private Writes writes;
@@ -59,7 +60,10 @@ public class CommitResource {
           "Stores its sends and acknowledgements. Only for a transaction whose rows are committed.")
   @Produces(MediaType.WILDCARD)
   @APIResponse(responseCode = "204", description = "The commit has ended")
-  public Response finish(@Context HttpServletRequest http, @PathParam("commit") String commit, @Parameter(description = PROBE) @QueryParam("probe") @DefaultValue("false") boolean probe) {
+  public Response finish(
+      @Context HttpServletRequest http,
+      @PathParam("commit") String commit,
+      @Parameter(description = PROBE) @QueryParam("probe") @DefaultValue("false") boolean probe) {
     return end(RequestFacts.of(http), commit, true, probe);
   }
 
@@ -72,16 +76,23 @@ public class CommitResource {
           "Drops its sends, and delivers its messages again. Only for a transaction that is rolled back.")
   @Produces(MediaType.WILDCARD)
   @APIResponse(responseCode = "204", description = "The commit has ended")
-  public Response abort(@Context HttpServletRequest http, @PathParam("commit") String commit, @Parameter(description = PROBE) @QueryParam("probe") @DefaultValue("false") boolean probe) {
+  public Response abort(
+      @Context HttpServletRequest http,
+      @PathParam("commit") String commit,
+      @Parameter(description = PROBE) @QueryParam("probe") @DefaultValue("false") boolean probe) {
     return end(RequestFacts.of(http), commit, false, probe);
   }
 
   private Response end(RequestFacts facts, String commit, boolean finishes, boolean probes) {
-    Authorization authorization = Authorization.administrator(finishes ? "commit.finish" : "commit.abort");
+    Authorization authorization =
+        Authorization.administrator(finishes ? "commit.finish" : "commit.abort");
     if (!probes) {
       return writes.run(facts, authorization, () -> commits.end(facts.caller(), commit, finishes));
     }
-    return writes.runInBatches(facts, new Probed(true), authorization,
+    return writes.runInBatches(
+        facts,
+        new Probed(true),
+        authorization,
         () -> {
           commits.requireNoOtherDecision(facts.caller(), commit, finishes);
           return null;

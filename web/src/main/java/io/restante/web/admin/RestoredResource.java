@@ -55,7 +55,13 @@ public class RestoredResource {
   /** The numbers of resources whose sequences were raised, and of commits that may be in doubt. */
   @Schema(name = "RestoreResult")
   public record Raised(
-      int mailboxes, int queues, int topics, int collections, int sagas, long skip, int preparedCommits) {}
+      int mailboxes,
+      int queues,
+      int topics,
+      int collections,
+      int sagas,
+      long skip,
+      int preparedCommits) {}
 
   @POST
   @Operation(
@@ -90,7 +96,8 @@ public class RestoredResource {
                   raised.get(ResourceKind.TOPIC),
                   raised.get(ResourceKind.COLLECTION),
                   raised.get(ResourceKind.SAGA),
-skip, commits.countRestored(facts.caller())));
+                  skip,
+                  commits.countRestored(facts.caller())));
         });
   }
 }

@@ -73,8 +73,7 @@ final class Script {
         case "open" -> Gates.pass(words[1]);
         case "prepared" -> last(() -> Gates.pass(words[1]), () -> {});
         case "ended" -> last(() -> {}, () -> Gates.pass(words[1]));
-        case "work" ->
-            last(() -> work(words[1]), () -> {});
+        case "work" -> last(() -> work(words[1]), () -> {});
         case "idle" -> work(words[1]);
         case "fail" -> last(registry::setRollbackOnly, () -> {});
         case "decide" -> last(() -> decide(words[1]), () -> {});

@@ -99,12 +99,18 @@ public final class AdminRequests {
     transport.send(Request.post("/admin/commits/{}/abort", id));
   }
 
-  /** Does {@link #finishCommit}, unless the application's database has rolled back or does not answer. Then it fails with {@code CONFLICT}. */
+  /**
+   * Does {@link #finishCommit}, unless the application's database has rolled back or does not
+   * answer. Then it fails with {@code CONFLICT}.
+   */
   public void probeAndFinishCommit(String id) {
     transport.send(Request.post("/admin/commits/{}/finish", id).query("probe", true));
   }
 
-  /** Does {@link #abortCommit}, unless the application's database has committed or does not answer. Then it fails with {@code CONFLICT}. */
+  /**
+   * Does {@link #abortCommit}, unless the application's database has committed or does not answer.
+   * Then it fails with {@code CONFLICT}.
+   */
   public void probeAndAbortCommit(String id) {
     transport.send(Request.post("/admin/commits/{}/abort", id).query("probe", true));
   }
