@@ -118,6 +118,29 @@ class FromArtemisIT {
         .until(() -> RestQueue.named(domain, "DLQ").counter("storedMessages") == 2);
   }
 
+  @Test
+  void failedOrderComesBackFromItsRetryQueue() throws IOException {
+    String loop =
+        """
+        <address-setting name="jms.queue.orders" dead-letter-address="jms.queue.retry" max-delivery-attempts="1"/>
+        <address-setting name="jms.queue.retry" expiry-address="jms.queue.orders" expiry-delay="1000"/>
+        """;
+    Files.writeString(
+        directory.resolve("server.xml"),
+        stock("standalone-full.xml")
+            .replace("<jms-queue name=\"DLQ\"", loop + "<jms-queue name=\"DLQ\""));
+    Ctl.in(directory).ok("from-artemis server.xml -o restante.yaml");
+    apply();
+    RestQueue orders = RestQueue.named(domain, "orders");
+    orders.enqueue("order").expect(201);
+
+    orders.result("nack", orders.take());
+    orders.result("nack", orders.take(Map.of("waitSeconds", 20)));
+
+    assertThat(orders.take(Map.of("waitSeconds", 20)).payload().path("of").asText())
+        .isEqualTo("order");
+  }
+
   /** The definitions go to the domain of this test. */
   private void apply() throws IOException {
     Path file = directory.resolve("restante.yaml");

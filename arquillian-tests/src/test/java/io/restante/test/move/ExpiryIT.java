@@ -8,7 +8,9 @@ import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.TestServer;
 import io.restante.test.queue.RestQueue;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -61,6 +63,28 @@ record ExpiryIT(TestDomain domain, RestQueue queue) {
     queue.act("redrive", "late").expect(200);
     TestServer.advanceClock(Duration.ofSeconds(61));
     assertThat(queue.drain()).containsExactly("late");
+  }
+
+  @Test
+  @Tag("slow")
+  void withParkAFailedMessageIsRedrivenAfterItsTimeToLive(RestQueue other) {
+    queue.put(Map.of("defaultTtlSeconds", 60)).expect(200);
+    queue.enqueueAll(List.of("alone", "moved", "by-job"));
+    queue.parkAll();
+    TestServer.advanceClock(Duration.ofSeconds(61));
+    queue.act("redrive", "alone").expect(409);
+    queue.put(Map.of("onExpiry", "PARK")).expect(200);
+
+    queue.act("redrive", "alone").expect(200);
+    assertThat(queue.startRedrive(Map.of("max", 9, "dryRun", true)).text("redriven"))
+        .isEqualTo("2");
+    queue.awaitRedrive(queue.startRedrive(Map.of("max", 1, "to", other.name())).text("jobId"));
+    queue.awaitRedrive(queue.startRedrive(Map.of("max", 9)).text("jobId"));
+
+    assertThat(queue.inspect("alone").text()).doesNotContain("expiresAt");
+    assertThat(Steps.faults(queue)).isEmpty();
+    assertThat(queue.drain()).containsExactly("alone", "by-job");
+    assertThat(other.drain()).containsExactly("moved");
   }
 
   @Test

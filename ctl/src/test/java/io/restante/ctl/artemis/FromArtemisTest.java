@@ -117,6 +117,31 @@ class FromArtemisTest {
     assertThat(check(text.getBytes(encoding), "-o", "out.yaml")).isEqualTo(2);
   }
 
+  @ParameterizedTest
+  @CsvSource({"jms.queue.back, true", "jms.queue.shop.orders, false", "gone, false", "'', false"})
+  void targetGetsATimeToLiveOnlyWithItsRoute(String expiryAddress, boolean hasRoute)
+      throws IOException {
+    JsonObject queue =
+        queue(
+            setting("jms.queue.back", "dead-letter-address='jms.queue.shop.orders'")
+                + setting(
+                    "jms.queue.shop.*",
+                    "expiry-delay='3000' expiry-address='" + expiryAddress + "'"));
+
+    assertThat(Stream.of("defaultTtlSeconds", "expiryQueue", "maxMoves").map(queue::has))
+        .containsOnly(hasRoute);
+  }
+
+  @Test
+  void timeToLiveDeletesMessagesOnlyIfArtemisHasNoExpiryAddress() throws IOException {
+    assertThat(
+            queue(setting("#", "expiry-delay='3000' expiry-address='gone'"))
+                .has("defaultTtlSeconds"))
+        .isFalse();
+    assertThat(queue(setting("#", "expiry-delay='3000'")).number("defaultTtlSeconds")).isEqualTo(3);
+    assertThat(printed.toString(UTF_8)).contains("are deleted, as in Artemis");
+  }
+
   @Test
   void fileThatIsForeignOrBeyondALimitIsRefused() throws IOException {
     Path other = Files.writeString(directory.resolve("other.txt"), "secret");

@@ -1,0 +1,125 @@
+package io.restante.test.move;
+
+import static io.restante.test.jms.Application.patiently;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.restante.test.contract.OwnResources;
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.group.RestGroup;
+import io.restante.test.harness.Reply;
+import io.restante.test.queue.RestQueue;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** A change that sends more messages along a route needs the grants of this route. */
+@Tag("slow")
+@ExtendWith(OwnResources.class)
+record RouteGrantsIT(TestDomain domain, RestQueue source, RestQueue target) {
+  @Test
+  void managerCannotSendMessagesToADeadLetterQueueThatItReads() {
+    source.put(Map.of("deadLetterQueue", target.name())).expect(200);
+    RestQueue manager = manager();
+    Map<String, ?> expireAll = Map.of("onExpiry", "PARK", "defaultTtlSeconds", 1);
+
+    assertThat(manager.put(expireAll).expect(403).text()).contains("queue:consume", target.name());
+    Map.of("maxAttempts", 1, "maxLeaseSeconds", 1, "retryBaseMillis", 0)
+        .forEach((name, value) -> manager.put(Map.of(name, value)).expect(403));
+
+    assertThat(source.get().text("onExpiry")).isEqualTo("DELETE");
+    manager
+        .put(Map.of("maxAttempts", 9, "defaultTtlSeconds", 1, "deadLetterQueue", target.name()))
+        .expect(200);
+    post(manager, "/pause").expect(200);
+    source.as(domain.principalWith("queue:manage", "queue:consume")).put(expireAll).expect(403);
+    trusted().put(expireAll).expect(200);
+    manager.put(Map.of("deadLetterQueue", "", "maxAttempts", 1)).expect(200);
+  }
+
+  @Test
+  void managerCannotHoldMessagesBackUntilTheyExpire(RestQueue next) {
+    source.put(Map.of("expiryQueue", target.name(), "defaultTtlSeconds", 600)).expect(200);
+    source.enqueue("dead").expect(201);
+    source.parkAll();
+    RestQueue manager = manager();
+    String forward = source.path() + "/forward";
+    source.caller().put(forward, Map.of("domain", next.domain(), "queue", next.name())).expect(201);
+
+    post(manager, "/pause").expect(403);
+    manager.caller().delete(forward).expect(403);
+    manager
+        .caller()
+        .post(
+            source.path() + "/messages/dead/redrive",
+            source.withVersion("dead", Map.of("notBefore", "2999-01-01T00:00:00Z")))
+        .expect(403);
+    Map.of(
+            "defaultTtlSeconds",
+            1,
+            "maxLeasesPerSecond",
+            0.001,
+            "maxInFlightMessages",
+            1,
+            "maxInFlightPerKey",
+            1)
+        .forEach((name, value) -> manager.put(Map.of(name, value)).expect(403));
+
+    assertThat(source.get().text("paused")).isEqualTo("false");
+    manager.put(Map.of("defaultTtlSeconds", 0, "maxStoredMessages", 10)).expect(200);
+    post(trusted(), "/pause").expect(200);
+    post(manager, "/resume").expect(200);
+    source.caller().delete(forward).expect(204);
+  }
+
+  @Test
+  void removalOfTheExpiryQueueNeedsTheGrantsOfTheDeadLetterQueue() {
+    source
+        .put(
+            Map.of(
+                "expiryQueue", "missing", "deadLetterQueue", target.name(), "defaultTtlSeconds", 1))
+        .expect(200);
+    source.enqueue("late").expect(201);
+    patiently().until(() -> source.counter("deadLetterMessages") == 1);
+    Map<String, ?> removal = Map.of("expiryQueue", "", "onExpiry", "DELETE");
+
+    manager().put(removal).expect(403);
+
+    assertThat(trusted().put(removal).expect(403).text()).contains("deadletter:redrive");
+    source.put(removal).expect(200);
+  }
+
+  @Test
+  void managerOfAGroupCannotSendMoreEventsToItsDeadLetterQueue(RestGroup group) {
+    group.put(Map.of("deadLetterQueue", target.name())).expect(200);
+    group.publish("done");
+    group.result("ack", group.take());
+    RestGroup manager = group.as(domain.principalWith("group:manage", "topic:read"));
+
+    assertThat(manager.put(Map.of("maxAttempts", 1)).expect(403).text()).contains("group:consume");
+    manager.replay(Map.of("positions", List.of(1))).expect(403);
+    manager.seek("BEGINNING").expect(403);
+
+    manager.put(Map.of("maxAttempts", 99)).expect(200);
+    manager.seek("END").expect(200);
+    group.seek("BEGINNING").expect(200);
+  }
+
+  private RestQueue manager() {
+    return source.as(
+        domain.principal(
+            domain.grant("queue:manage", source.resource()),
+            domain.grant("transfer:operate", source.resource()),
+            domain.grant("deadletter:redrive", source.resource()),
+            domain.grant("queue:consume", target.resource())));
+  }
+
+  private RestQueue trusted() {
+    return source.as(domain.principalWith("queue:manage", "queue:consume", "queue:enqueue"));
+  }
+
+  private static Reply post(RestQueue queue, String action) {
+    return queue.caller().send("POST", queue.path() + action, null);
+  }
+}
