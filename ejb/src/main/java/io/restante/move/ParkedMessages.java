@@ -57,8 +57,7 @@ class ParkedMessages {
 
     @Override
     public Routes.Source source() {
-      return new Routes.Source(
-          entry.resource(), entry.address(), entry.address(), entry.protection());
+      return Routes.Source.of(entry);
     }
 
     @Override

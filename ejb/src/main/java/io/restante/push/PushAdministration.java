@@ -11,6 +11,7 @@ import io.restante.identifier.Address;
 import io.restante.identifier.Identifiers;
 import io.restante.keys.Keys;
 import io.restante.queue.QueueAddress;
+import io.restante.queue.route.Routes;
 import io.restante.resource.Change;
 import io.restante.resource.DomainService;
 import io.restante.resource.ResourceId;
@@ -36,6 +37,7 @@ public class PushAdministration {
   @Inject private PushSources sources;
   @Inject private PushClient client;
   @Inject private AccessControl access;
+  @Inject private Routes routes;
   @Inject private DomainService domains;
   @Inject private AuditTrail audit;
   @Inject private MixedVersions versions;
@@ -123,7 +125,11 @@ public class PushAdministration {
   /** Deletes a push. Calls that run are completed. */
   public void delete(Caller caller, Address address) {
     requireManager(caller, address);
-    store.delete(store.lockOf(sources.of(address).lock()).orElseThrow(() -> none(address)));
+    Push push = store.lockOf(sources.of(address).lock()).orElseThrow(() -> none(address));
+    if (address instanceof QueueAddress queue) {
+      routes.requireForDelay(caller, queue, "The deletion of the push");
+    }
+    store.delete(push);
     audit.record(AuditEntry.of(caller.principalId(), "push.delete").on(address));
   }
 

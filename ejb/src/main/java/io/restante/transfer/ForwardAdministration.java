@@ -11,6 +11,7 @@ import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Identifiers;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.QueueOrdering;
+import io.restante.queue.route.Routes;
 import io.restante.queue.store.QueueEntry;
 import io.restante.queue.store.QueueStore;
 import io.restante.resource.Change;
@@ -28,6 +29,7 @@ public class ForwardAdministration {
   @Inject private QueueStore queues;
   @Inject private Peers peers;
   @Inject private AccessControl access;
+  @Inject private Routes routes;
   @Inject private ProtectedContent protectedContent;
   @Inject private AuditTrail audit;
   @Inject private Clock clock;
@@ -81,10 +83,12 @@ public class ForwardAdministration {
    * Deletes a forward. Locks only its row. A batch that is on its way to the target is completed.
    */
   public void delete(Caller caller, QueueAddress address) {
-    store.delete(
+    Forward forward =
         store
             .lock(requireOperator(caller, address).id())
-            .orElseThrow(() -> NotFoundException.without("queue", "forward")));
+            .orElseThrow(() -> NotFoundException.without("queue", "forward"));
+    routes.requireForDelay(caller, address, "The deletion of the forward");
+    store.delete(forward);
     audit.record(entry(caller, "forward.delete", address));
   }
 

@@ -22,6 +22,7 @@ import io.restante.queue.QueueState;
 import io.restante.queue.intake.GateStore;
 import io.restante.queue.intake.IntakeStore;
 import io.restante.queue.message.QueueCounterRow;
+import io.restante.queue.route.PolicyChange;
 import io.restante.queue.route.Routes;
 import io.restante.queue.service.LockedQueue;
 import io.restante.queue.service.QueueChange;
@@ -111,6 +112,11 @@ public class QueueAdministration {
           address,
           queue,
           policy.apply(earlier.toBuilder().deadLetterQueue(null).expiryQueue(null).build()));
+      routes.requireForChange(
+          caller,
+          source(address, queue),
+          new PolicyChange(earlier, queue.policy()),
+          !after.includes(before));
       directory.forget(address);
       audit.record(
           entry(caller, "queue.change", address)
@@ -193,7 +199,14 @@ public class QueueAdministration {
 
   /** Pauses a queue: no message is leased any more. Present leases can still be settled. */
   public QueueState pause(Caller caller, QueueAddress address) {
-    return change(caller, address, "queue.pause", queue -> queue.pause(clock.instant()));
+    return change(
+        caller,
+        address,
+        "queue.pause",
+        queue -> {
+          routes.requireForDelay(caller, address, "A pause");
+          queue.pause(clock.instant());
+        });
   }
 
   public QueueState resume(Caller caller, QueueAddress address) {
@@ -291,11 +304,14 @@ public class QueueAdministration {
 
   /** Sets the routes of a policy that has only those targets which the request names. */
   private void setRoutes(Caller caller, QueueAddress address, Queue queue, QueuePolicy named) {
-    Routes.Source source =
-        new Routes.Source(
-            ResourceKind.QUEUE.resource(queue.id()), address, address, queue.protection());
+    Routes.Source source = source(address, queue);
     routes.set(caller, source, false, named.deadLetterQueue());
     routes.set(caller, source, true, named.expiryQueue());
+  }
+
+  private static Routes.Source source(QueueAddress address, Queue queue) {
+    return new Routes.Source(
+        ResourceKind.QUEUE.resource(queue.id()), address, address, queue.protection());
   }
 
   private void followLimits(QueuePolicy earlier, Queue queue, QueueCounterRow counters) {

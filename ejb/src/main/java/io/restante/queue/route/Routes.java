@@ -6,11 +6,13 @@ import io.restante.access.Protection;
 import io.restante.access.service.AccessControl;
 import io.restante.body.WideInput;
 import io.restante.error.ErrorCode;
+import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Address;
 import io.restante.identifier.Identifiers;
 import io.restante.queue.QueueAddress;
+import io.restante.queue.QueuePolicy;
 import io.restante.queue.store.QueueEntry;
 import io.restante.queue.store.QueueStore;
 import io.restante.resource.ResourceId;
@@ -21,7 +23,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Sets routes, and knows what their principals need. */
+/**
+ * Sets routes, and checks their grants. A route runs in the name of one principal, so any other
+ * caller needs the same grants to send more messages along it.
+ */
 @ApplicationScoped
 public class Routes {
   @Inject private RouteStore store;
@@ -35,11 +40,16 @@ public class Routes {
    * @param content the queue, or the topic of the group
    */
   public record Source(
-      ResourceId resource, Address address, Address content, Protection protection) {}
+      ResourceId resource, Address address, Address content, Protection protection) {
+    public static Source of(QueueEntry queue) {
+      return new Source(queue.resource(), queue.address(), queue.address(), queue.protection());
+    }
+  }
 
   /**
    * Applies a setting of a locked source. A caller that repeats the current target becomes the
-   * principal of the route, if it has the grants.
+   * principal of the route, if it has the grants. If dead letters wait for the route, it also needs
+   * the grant to redrive them.
    *
    * @param name the target as the request has it: null to keep the route, and empty to remove it
    */
@@ -59,11 +69,61 @@ public class Routes {
     if (current.filter(route -> route.target().equals(name)).isEmpty()) {
       requireUsable(caller, source, Route.setting(isOfExpired), target);
     } else if (current.get().runsAs().equals(caller)
-        || missingGrant(caller, source, target).isPresent()) {
+        || missingGrant(caller, source, target).isPresent()
+        || (current.get().problem() != null
+            && !access.allows(caller, Capability.DEADLETTER_REDRIVE, source.address()))) {
       return;
     }
     current.ifPresent(store::delete);
     store.add(source.resource(), isOfExpired, name, caller);
+  }
+
+  /**
+   * Requires the grants of the routes that get more messages after the change of a locked queue.
+   *
+   * @param uncovers whether the change removes a protection, which may have stopped the routes
+   */
+  public void requireForChange(Caller caller, Source queue, PolicyChange change, boolean uncovers) {
+    String dead = change.after().deadLetterQueue();
+    String expired = PolicyChange.expiryTarget(change.after());
+    boolean movesParked = uncovers || change.movesParked();
+    if (movesParked || change.failsMore()) {
+      requireGrants(caller, queue, dead, "This change");
+    }
+    if (movesParked || change.expiresMore()) {
+      requireGrants(caller, queue, expired, "This change");
+    }
+    if (movesParked && (dead != null || expired != null)) {
+      requireRedriver(caller, queue, "This change");
+    }
+  }
+
+  /** Requires the grants for an action that holds messages back, so that they may expire. */
+  public void requireForDelay(Caller caller, QueueEntry queue, QueuePolicy policy, String action) {
+    requireGrants(caller, Source.of(queue), PolicyChange.expiryTarget(policy), action);
+  }
+
+  /** Does the same with the policy that the caller's transaction reads. */
+  public void requireForDelay(Caller caller, QueueAddress address, String action) {
+    QueueEntry queue = queues.find(address).orElseThrow(NotFoundException::new);
+    requireForDelay(
+        caller, queue, queues.read(queue).orElseThrow(NotFoundException::new).policy(), action);
+  }
+
+  /**
+   * Requires the grants of a route.
+   *
+   * @param target null if the source has no such route
+   * @param action the subject of a sentence
+   */
+  public void requireGrants(Caller caller, Source source, String target, String action) {
+    if (target != null) {
+      requireNeeds(
+          caller,
+          source,
+          new QueueAddress(source.address().domain(), target),
+          "%s may move more messages to the queue %s.".formatted(action, target));
+    }
   }
 
   /**
@@ -98,19 +158,25 @@ public class Routes {
     }
     Identifiers.requireNewName(setting, target.queue());
     wide.requireExpiryAndReplacement("deadLetterQueue and expiryQueue");
-    for (Need need : needs(source, target)) {
-      access.requireAlso(
-          caller, need.capability(), need.on(), setting + " moves messages in your name.");
-    }
-    // A consumer could have finished the later messages itself, but not the parked ones.
+    requireNeeds(caller, source, target, setting + " moves messages in your name.");
+    requireRedriver(caller, source, setting);
+    queues.find(target).ifPresent(found -> requireProtection(source, found));
+  }
+
+  private void requireNeeds(Caller caller, Source source, QueueAddress target, String why) {
+    needs(source, target)
+        .forEach(need -> access.requireAlso(caller, need.capability(), need.on(), why));
+  }
+
+  /** A consumer could have finished the later messages itself, but not the parked ones. */
+  private void requireRedriver(Caller caller, Source source, String action) {
     if (store.hasDeadLetters(source.resource())) {
       access.requireAlso(
           caller,
           Capability.DEADLETTER_REDRIVE,
           source.address(),
-          setting + " also moves the dead letters that exist.");
+          action + " also moves the dead letters that exist.");
     }
-    queues.find(target).ifPresent(found -> requireProtection(source, found));
   }
 
   private static void requireProtection(Source source, QueueEntry target) {

@@ -14,6 +14,7 @@ import io.restante.pipeline.Decision;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.message.MessageDetails;
 import io.restante.queue.message.QueueMessage;
+import io.restante.queue.route.Routes;
 import io.restante.queue.store.QueueEntry;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -26,6 +27,8 @@ import java.util.function.Function;
 @ApplicationScoped
 public class MessageChangeCommands {
   @Inject private AccessControl access;
+  @Inject private Routes routes;
+  @Inject private QueueReader reader;
   @Inject private ProtectedContent protectedContent;
   @Inject private QueueDirectory directory;
   @Inject private QueueCommands sends;
@@ -35,6 +38,9 @@ public class MessageChangeCommands {
     QueueEntry queue;
     if (change.action() == MessageChange.Action.REDRIVE) {
       queue = requireRedriver(caller, change.queue(), null);
+      if (change.notBefore() != null) {
+        routes.requireForDelay(caller, queue, reader.policy(queue), "A delayed redrive");
+      }
     } else {
       access.require(caller, change.action().capability(), change.queue());
       queue = directory.require(change.queue());

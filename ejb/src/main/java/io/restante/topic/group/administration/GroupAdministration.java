@@ -12,6 +12,7 @@ import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Identifiers;
+import io.restante.queue.route.PolicyChange;
 import io.restante.queue.route.Routes;
 import io.restante.resource.Change;
 import io.restante.resource.ResourceKind;
@@ -108,6 +109,9 @@ public class GroupAdministration {
           expectedGeneration);
       setRoute(caller, address, present.get().id(), settings);
       GroupState after = state(address);
+      if (failsMore(before, after.settings())) {
+        requireRoute(caller, address, store.group(present.get().id()).orElseThrow(), "This change");
+      }
       audit.record(entry(caller, "group.change", address).withChanges(before, after.settings()));
       return Change.existing(after);
     }
@@ -153,14 +157,31 @@ public class GroupAdministration {
     GroupSettings current = store.group(groupId).orElseThrow().settings();
     String named = change.apply(current.withDeadLetterQueue(null)).deadLetterQueue();
     if (named != null) {
-      Protection protection = topics.find(address.topic()).orElseThrow().protection();
-      routes.set(
-          caller,
-          new Routes.Source(
-              ResourceKind.GROUP.resource(groupId), address, address.topic(), protection),
-          false,
-          named);
+      routes.set(caller, source(address, groupId), false, named);
     }
+  }
+
+  /** Requires the grants of the route of a locked group, if it has one. */
+  private void requireRoute(Caller caller, GroupAddress address, Group group, String action) {
+    String target = group.settings().deadLetterQueue();
+    if (target != null) {
+      routes.requireGrants(caller, source(address, group.id()), target, action);
+    }
+  }
+
+  private Routes.Source source(GroupAddress address, long groupId) {
+    Protection protection = topics.find(address.topic()).orElseThrow().protection();
+    return new Routes.Source(
+        ResourceKind.GROUP.resource(groupId), address, address.topic(), protection);
+  }
+
+  /** Another filter or ordering also delivers finished events again. */
+  private static boolean failsMore(GroupSettings before, GroupSettings after) {
+    return after.maxAttempts() < before.maxAttempts()
+        || after.maxLeaseSeconds() < before.maxLeaseSeconds()
+        || PolicyChange.retriesSooner(before.retry(), after.retry())
+        || !after.filter().equals(before.filter())
+        || after.ordering() != before.ordering();
   }
 
   /** Requires that the locked topic may have another group. */
@@ -298,7 +319,11 @@ public class GroupAdministration {
     GroupProgress progress = lock(require(address)).progress();
     requireGeneration(progress, expectedGeneration);
     long checkpoint = place(address, topic, to);
-    EventFilter filter = store.group(progress.groupId()).orElseThrow().settings().filter();
+    Group group = store.group(progress.groupId()).orElseThrow();
+    if (checkpoint < progress.window().issued()) {
+      requireRoute(caller, address, group, "A seek backwards");
+    }
+    EventFilter filter = group.settings().filter();
     topics.requireFilterable(topic.topicId(), filter, checkpoint);
     restart.run(progress, checkpoint, !resume);
     record(caller, "group.seek", address);
@@ -313,6 +338,7 @@ public class GroupAdministration {
     GroupEntry entry = require(address);
     StoredGroup locked = lock(entry);
     selectors.requireVisible(caller, address.topic(), locked.group().settings().filter());
+    requireRoute(caller, address, locked.group(), "A replay");
     Replayed replayed = replay.run(topic, entry, locked, selection);
     audit.record(
         entry(caller, "group.replay", address).withDetail(replayed.replayed() + " events"));
