@@ -64,6 +64,7 @@ export const QUEUE_FIELDS = [
   choiceField("onExpiry", T.onExpiry, ["DELETE", "PARK"]),
   { name: "deadLetterQueue", label: T.deadLetterQueue, removable: true },
   { name: "expiryQueue", label: T.expiryQueue, removable: true },
+  numberField("maxMoves", T.mostMoves, 0),
   numberField("maxReplaceDelaySeconds", T.longestDebounce, 0),
   { name: "lastValue", label: T.lastValue, type: "flag" },
 ];

@@ -54,6 +54,9 @@ import java.util.random.RandomGenerator;
  *     first send of its chain, at most 366 days. Null and 0 are as in {@code maxInFlightPerKey}
  * @param lastValue whether the JMS property {@code _AMQ_LVQ_NAME} is a replace key. A queue without
  *     this setting has null. In a request, false removes it, and null keeps it
+ * @param maxMoves a message goes to the {@code deadLetterQueue} or {@code expiryQueue} only if it
+ *     has had fewer such moves, at most 1,000. Without this setting, it moves once. Null and 0 are
+ *     as in {@code maxInFlightPerKey}
  */
 public record QueuePolicy(
     int maxAttempts,
@@ -78,7 +81,8 @@ public record QueuePolicy(
     String deadLetterQueue,
     String expiryQueue,
     Long maxReplaceDelaySeconds,
-    Boolean lastValue) {
+    Boolean lastValue,
+    Integer maxMoves) {
 
   /** The greatest size of a message that is not large. See {@link #LARGEST_PAYLOAD_LIMIT}. */
   public static final int LARGEST_PAYLOAD = 1 << 20;
@@ -95,6 +99,7 @@ public record QueuePolicy(
   public static final QueuePolicy DEFAULT = builder().build();
 
   private static final int MAX_ATTEMPTS = 1_000;
+  private static final int MAX_MOVES = 1_000;
   private static final int LONGEST_LEASE = 43_200;
   private static final long LONGEST_SECONDS = 366L * 24 * 60 * 60;
   private static final double LOWEST_RATE = 0.001;
@@ -127,6 +132,9 @@ public record QueuePolicy(
         && !(maxLeasesPerSecond >= LOWEST_RATE && maxLeasesPerSecond <= HIGHEST_RATE)) {
       Ranges.exceeded("maxLeasesPerSecond", "must be 0.001 to 10000, or 0 for no limit");
     }
+    if (maxMoves != null) {
+      requireWithin("maxMoves", maxMoves, 0, MAX_MOVES);
+    }
     requireSeconds("defaultTtlSeconds", defaultTtlSeconds);
     requireSeconds("maxReplaceDelaySeconds", maxReplaceDelaySeconds);
     if (deadLetterQueue != null && !deadLetterQueue.isEmpty()) {
@@ -138,6 +146,58 @@ public record QueuePolicy(
         Ranges.exceeded("onExpiry", "must be PARK while the queue has an expiryQueue");
       }
     }
+  }
+
+  /** Creates a policy that does not set {@code maxMoves}. */
+  public QueuePolicy(
+      int maxAttempts,
+      long maxStoredMessages,
+      long maxStoredBytes,
+      long maxInFlightMessages,
+      long maxInFlightBytes,
+      int maxLeaseSeconds,
+      long retryBaseMillis,
+      long retryMaxMillis,
+      double retryFactor,
+      RetryJitter retryJitter,
+      Long maxDeadLetterMessages,
+      Long maxDeadLetterBytes,
+      QueueOrdering ordering,
+      ParkedHead parkedHead,
+      int payloadLimitBytes,
+      Integer maxInFlightPerKey,
+      Double maxLeasesPerSecond,
+      Long defaultTtlSeconds,
+      OnExpiry onExpiry,
+      String deadLetterQueue,
+      String expiryQueue,
+      Long maxReplaceDelaySeconds,
+      Boolean lastValue) {
+    this(
+        maxAttempts,
+        maxStoredMessages,
+        maxStoredBytes,
+        maxInFlightMessages,
+        maxInFlightBytes,
+        maxLeaseSeconds,
+        retryBaseMillis,
+        retryMaxMillis,
+        retryFactor,
+        retryJitter,
+        maxDeadLetterMessages,
+        maxDeadLetterBytes,
+        ordering,
+        parkedHead,
+        payloadLimitBytes,
+        maxInFlightPerKey,
+        maxLeasesPerSecond,
+        defaultTtlSeconds,
+        onExpiry,
+        deadLetterQueue,
+        expiryQueue,
+        maxReplaceDelaySeconds,
+        lastValue,
+        null);
   }
 
   /** Creates a policy that does not set expiry, queues for dead letters, or replacement. */
@@ -259,7 +319,8 @@ public record QueuePolicy(
         .deadLetterQueue(deadLetterQueue)
         .expiryQueue(expiryQueue)
         .maxReplaceDelaySeconds(maxReplaceDelaySeconds)
-        .lastValue(lastValue);
+        .lastValue(lastValue)
+        .maxMoves(maxMoves);
   }
 
   /** Returns the greatest number of parked messages. */
@@ -355,6 +416,7 @@ public record QueuePolicy(
     private String expiryQueue;
     private Long maxReplaceDelaySeconds;
     private Boolean lastValue;
+    private Integer maxMoves;
 
     private Builder() {}
 
@@ -458,6 +520,11 @@ public record QueuePolicy(
       return this;
     }
 
+    public Builder maxMoves(Integer maxMoves) {
+      this.maxMoves = maxMoves;
+      return this;
+    }
+
     /**
      * Returns the policy.
      *
@@ -487,7 +554,8 @@ public record QueuePolicy(
           deadLetterQueue,
           expiryQueue,
           maxReplaceDelaySeconds,
-          lastValue);
+          lastValue,
+          maxMoves);
     }
   }
 

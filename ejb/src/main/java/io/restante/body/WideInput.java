@@ -7,7 +7,7 @@ import jakarta.inject.Inject;
 import java.util.stream.Stream;
 
 /**
- * The input that builds before migration 018, 022, 023, 026, 028, 033 or 034 cannot read. While
+ * The input that builds before migration 018, 022, 023, 026, 028, or 033 to 035 cannot read. While
  * such a build runs, each method throws UNAVAILABLE for this input. Otherwise the methods look at
  * nothing.
  */
@@ -21,6 +21,7 @@ public class WideInput {
   private static final int SELECTORS_MIGRATION = 28;
   private static final int REPLACEMENT_MIGRATION = 33;
   private static final int ALL_OF_JMS_MIGRATION = 34;
+  private static final int FURTHER_MOVES_MIGRATION = 35;
 
   @Inject private MixedVersions versions;
 
@@ -101,6 +102,15 @@ public class WideInput {
    */
   public void requireAllOfJms(String feature) {
     versions.require(ALL_OF_JMS_MIGRATION, feature);
+  }
+
+  /**
+   * Requires that all nodes can move a copy again, or return it to its source.
+   *
+   * @param feature the subject of a sentence
+   */
+  public void requireFurtherMoves(String feature) {
+    versions.require(FURTHER_MOVES_MIGRATION, feature);
   }
 
   /** Requires that all nodes can read the size limit of a queue or a topic. */

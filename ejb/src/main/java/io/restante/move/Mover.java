@@ -9,6 +9,7 @@ import io.restante.error.RestanteException;
 import io.restante.job.MaintenanceTask;
 import io.restante.queue.EnqueueReceipt;
 import io.restante.queue.QueueAddress;
+import io.restante.queue.route.Copies;
 import io.restante.queue.route.Route;
 import io.restante.queue.route.RouteStore;
 import io.restante.queue.route.Routes;
@@ -46,9 +47,6 @@ class Mover {
 
   private static final int PASS_BYTES = 64 << 20;
   private static final int BATCH_BYTES = 4 << 20;
-
-  /** The ordering key in a strict target, for a dead letter without one. */
-  private static final String DEFAULT_KEY = "default";
 
   @Inject private RouteStore store;
   @Inject private Routes routes;
@@ -184,7 +182,7 @@ class Mover {
 
     private ItemsCommand<EnqueueReceipt> send(Original original, QueueAddress target) {
       ItemsCommand<EnqueueReceipt> send =
-          queues.enqueue(route.runsAs(), original.copy(from, target), DEFAULT_KEY);
+          queues.enqueue(route.runsAs(), original.copy(from, target), Copies.DEFAULT_KEY);
       bytes += send.size().bytes();
       send.requireNotRefused();
       return send;

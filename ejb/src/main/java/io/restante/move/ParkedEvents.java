@@ -101,6 +101,7 @@ class ParkedEvents {
               event.key(),
               Subqueue.PLAIN,
               0,
+              0,
               new Original.Cause(letter.reason(), detail, null)));
     }
 

@@ -8,6 +8,7 @@ import io.restante.queue.QueueState;
 import io.restante.queue.message.MessageKey;
 import io.restante.queue.message.MessageVersion;
 import io.restante.queue.message.QueueMessage;
+import io.restante.queue.route.Copies;
 import io.restante.queue.route.Route;
 import io.restante.queue.route.Routes;
 import io.restante.queue.service.QueueChange;
@@ -84,14 +85,16 @@ class ParkedMessages {
       return messages.withBodies(List.of(letter.key()), Long.MAX_VALUE).stream()
           .filter(found -> found.message().version().equals(letter.version()))
           .findAny()
+          .map(found -> encryption.require(letter, found.body()))
           .map(
-              found ->
+              content ->
                   new Original(
-                      letter.messageId(),
-                      encryption.require(letter, found.body()),
-                      letter.orderingKey(),
+                      Copies.firstId(letter, content),
+                      content,
+                      Copies.orderingKey(letter, content),
                       letter.subqueue(),
                       letter.hops(),
+                      Copies.moves(letter),
                       cause(letter)));
     }
 
@@ -125,7 +128,7 @@ class ParkedMessages {
       boolean hasExpiryQueue = state.policy().expiryQueue() != null;
       return parked.stream()
           .filter(letter -> route.isOfExpired() == (hasExpiryQueue && letter.isParkedByExpiry()))
-          .filter(letter -> !Original.isCopy(letter))
+          .filter(letter -> Copies.moves(letter) < Copies.maxMoves(state.policy()))
           .toList();
     }
 

@@ -89,6 +89,7 @@ class SettingListsTest {
             .expiryQueue("late")
             .maxReplaceDelaySeconds(1L)
             .lastValue(true)
+            .maxMoves(6)
             .build();
     return Stream.of(
         Arguments.of(queue, "QueueRequest", "protected"),

@@ -24,6 +24,7 @@ class ClientReplaceIT {
             .expiryQueue("late")
             .maxReplaceDelaySeconds(5L)
             .lastValue(true)
+            .maxMoves(6)
             .build();
     try (RestanteClient client =
         RestanteClient.builder()

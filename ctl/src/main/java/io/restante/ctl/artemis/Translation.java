@@ -28,6 +28,9 @@ record Translation(
   private static final long PAGED_BYTES = 100L << 30;
   private static final long MOST_ATTEMPTS = 1_000;
 
+  /** Artemis has no limit, so this is the greatest {@code maxMoves}. */
+  private static final long MOST_MOVES = 1_000;
+
   /**
    * @param isTarget whether the queue gets dead or expired messages
    */
@@ -35,16 +38,31 @@ record Translation(
     Map<String, Object> fields = delivery();
     fields.put("maxInFlightMessages", IN_FLIGHT);
     fields.putAll(quotas("maxStoredMessages", "maxStoredBytes"));
-    // A copy is never moved again, so it would stay parked here after its expiry.
-    if (!isTarget) {
-      target("expiry-address").ifPresent(name -> fields.put("expiryQueue", name));
+    Optional<String> expiryQueue = target("expiry-address");
+    expiryQueue.ifPresent(name -> fields.put("expiryQueue", name));
+    if (isTarget && (expiryQueue.isPresent() || fields.containsKey("deadLetterQueue"))) {
+      fields.put("maxMoves", MOST_MOVES);
     }
-    // A delay for all addresses must not delete what has been kept.
     expiryDelay()
-        .filter(delay -> !isTarget || delay.setting().match().equals(address))
+        .filter(delay -> expiryQueue.isPresent() || mayDelete(delay, isTarget))
         .ifPresent(delay -> fields.put("defaultTtlSeconds", seconds(delay)));
     lastValue().ifPresent(on -> fields.put("lastValue", true));
     return fields;
+  }
+
+  /** Returns true if a time to live without a route is meant to delete, and notes the result. */
+  private boolean mayDelete(Value delay, boolean isTarget) {
+    // A delay for all addresses must not delete what has been kept.
+    boolean deletes =
+        settings.get("expiry-address").filter(value -> !value.text().isEmpty()).isEmpty()
+            && (!isTarget || delay.setting().match().equals(address));
+    report.note(
+        delay.where(),
+        "expiry-delay of " + address,
+        deletes
+            ? "It has no expiry-address, so expired messages are deleted, as in Artemis."
+            : "The definitions leave it out, because no other queue would get the expired messages. To delete them, set defaultTtlSeconds.");
+    return deletes;
   }
 
   Map<String, Object> topic() {

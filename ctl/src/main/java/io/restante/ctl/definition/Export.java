@@ -34,6 +34,8 @@ public final class Export {
           "",
           "maxReplaceDelaySeconds",
           "0",
+          "maxMoves",
+          "0",
           "lastValue",
           "false");
 

@@ -110,6 +110,7 @@ final class Fields {
               .add(TEXT, "deadLetterQueue expiryQueue")
               .add(LONG, "maxReplaceDelaySeconds")
               .add(FLAG, "lastValue")
+              .add(INT, "maxMoves")
               .add(PROTECTED, "protected");
       case MAILBOX ->
           fields

@@ -89,7 +89,8 @@ final class Ranges {
             values.text("deadLetterQueue"),
             values.text("expiryQueue"),
             values.number("maxReplaceDelaySeconds"),
-            values.flag("lastValue"));
+            values.flag("lastValue"),
+            values.integer("maxMoves"));
   }
 
   private void mailbox() {

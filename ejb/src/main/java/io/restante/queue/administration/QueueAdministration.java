@@ -291,6 +291,9 @@ public class QueueAdministration {
     if (policy.maxInFlightPerKey() != null || policy.maxLeasesPerSecond() != null) {
       wide.requireSubqueues("maxInFlightPerKey and maxLeasesPerSecond");
     }
+    if (policy.maxMoves() != null) {
+      wide.requireFurtherMoves("maxMoves");
+    }
     if (Stream.of(
             policy.defaultTtlSeconds(),
             policy.onExpiry(),

@@ -47,7 +47,8 @@ public record PolicyChange(QueuePolicy before, QueuePolicy after) {
 
   /** Returns true if dead letters that have stayed so far may take a route now. */
   boolean movesParked() {
-    return before.expiryQueue() != null && after.expiryQueue() == null;
+    return (before.expiryQueue() != null && after.expiryQueue() == null)
+        || Copies.maxMoves(after) > Copies.maxMoves(before);
   }
 
   /** Null is no limit. */

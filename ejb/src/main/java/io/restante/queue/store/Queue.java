@@ -66,7 +66,8 @@ public class Queue {
           "dead_letter_queue",
           "expiry_queue",
           "max_replace_delay_seconds",
-          "is_last_value");
+          "is_last_value",
+          "max_moves");
 
   /** The Retry-After of requests to a paused queue. */
   private static final Duration PAUSED_RETRY_AFTER = Duration.ofSeconds(30);
@@ -155,6 +156,9 @@ public class Queue {
   @Column(name = "is_last_value")
   private boolean lastValue;
 
+  @Column(name = "max_moves")
+  private Integer maxMoves;
+
   private boolean paused;
 
   /** Only the overview reads it, so it is not among the {@link #COLUMNS}. */
@@ -208,6 +212,7 @@ public class Queue {
     expiryQueue = row.text();
     maxReplaceDelaySeconds = row.numberOrNull();
     lastValue = row.flag();
+    maxMoves = row.integerOrNull();
   }
 
   public Protection protection() {
@@ -259,7 +264,8 @@ public class Queue {
         deadLetterQueue,
         expiryQueue,
         maxReplaceDelaySeconds,
-        lastValue ? true : null);
+        lastValue ? true : null,
+        maxMoves);
   }
 
   /**
@@ -359,6 +365,7 @@ public class Queue {
     parksExpired = policy.onExpiry() == OnExpiry.PARK || expiryQueue != null;
     maxReplaceDelaySeconds = unlessZero(policy.maxReplaceDelaySeconds());
     lastValue = Objects.requireNonNullElse(policy.lastValue(), false);
+    maxMoves = unlessZero(policy.maxMoves());
   }
 
   private static <T extends Number> T unlessZero(T limit) {

@@ -38,6 +38,7 @@ public record QueueRequest(
     String expiryQueue,
     Long maxReplaceDelaySeconds,
     Boolean lastValue,
+    Integer maxMoves,
     @JsonProperty("protected") ProtectedParts protection) {
   QueuePolicy applyTo(QueuePolicy present) {
     RetryPolicy retry =
@@ -65,7 +66,8 @@ public record QueueRequest(
         or(deadLetterQueue, present.deadLetterQueue()),
         or(expiryQueue, present.expiryQueue()),
         or(maxReplaceDelaySeconds, present.maxReplaceDelaySeconds()),
-        or(lastValue, present.lastValue()));
+        or(lastValue, present.lastValue()),
+        or(maxMoves, present.maxMoves()));
   }
 
   private int keptPayloadLimit(QueuePolicy present) {

@@ -79,6 +79,7 @@ public record QueueView(
         .expiryQueue(Objects.requireNonNullElse(policy.expiryQueue(), ""))
         .maxReplaceDelaySeconds(Objects.requireNonNullElse(policy.maxReplaceDelaySeconds(), 0L))
         .lastValue(Objects.requireNonNullElse(policy.lastValue(), false))
+        .maxMoves(Objects.requireNonNullElse(policy.maxMoves(), 0))
         .build();
   }
 

@@ -48,7 +48,8 @@ final class SettingsJson {
         .with("deadLetterQueue", policy.deadLetterQueue())
         .with("expiryQueue", policy.expiryQueue())
         .with("maxReplaceDelaySeconds", policy.maxReplaceDelaySeconds())
-        .with("lastValue", policy.lastValue());
+        .with("lastValue", policy.lastValue())
+        .with("maxMoves", policy.maxMoves());
   }
 
   static JsonObject json(TopicSettings settings) {
@@ -138,7 +139,8 @@ final class SettingsJson {
                 unless("", json.text("deadLetterQueue")),
                 unless("", json.text("expiryQueue")),
                 unlessZero(json.number("maxReplaceDelaySeconds")),
-                unless(false, json.flag("lastValue"))));
+                unless(false, json.flag("lastValue")),
+                unlessZero(json.integer("maxMoves"))));
   }
 
   /** A setting that is off becomes null, so that a request to an earlier server leaves it out. */
