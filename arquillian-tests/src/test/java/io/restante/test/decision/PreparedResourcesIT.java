@@ -349,6 +349,19 @@ class PreparedResourcesIT extends OnH2 {
   }
 
   @Test
+  void scheduledMessageDoesNotReplaceTheLastValue() {
+    RestQueue queue = RestQueue.in(domain, Map.of("lastValue", true));
+    ledger.commit(steps("send %s now _AMQ_LVQ_NAME=k", queue));
+
+    ledger
+        .hold(steps("send %s later _AMQ_LVQ_NAME=k _AMQ_SCHED_DELIVERY=32000000000000", queue))
+        .commit();
+
+    patiently().until(() -> queue.counter("scheduledMessages") == 1);
+    assertThat(queue.drain()).hasSize(1);
+  }
+
+  @Test
   void lastValueNameHasNoEffectWithoutTheSetting() {
     RestQueue queue = RestQueue.in(domain, Map.of());
     ledger.commit(steps("send %s same _AMQ_LVQ_NAME=k times=2", queue));

@@ -98,6 +98,19 @@ public record MessageTerms(
     return expiresAt != null && !expiresAt.isAfter(now);
   }
 
+  /**
+   * Returns the terms with the replace key that holds at a time. The message may have expired or
+   * become due since its send.
+   */
+  public MessageTerms at(Instant now) {
+    if (isExpired(now)) {
+      return withReplacement(null);
+    }
+    return replacement != null && replacement.isDeferred() && !notBefore.isAfter(now)
+        ? withReplacement(replacement.deferred(false))
+        : this;
+  }
+
   /** Returns the terms with the {@linkplain Replacement#rank rank} of their replace key. */
   public MessageTerms ranked(long nextSequence) {
     return replacement == null ? this : withReplacement(replacement.ranked(nextSequence));
@@ -115,7 +128,7 @@ public record MessageTerms(
     }
     Replacement chain = replacement == null ? null : replacement.after(replaced, sentAt);
     Instant due = Objects.requireNonNullElse(notBefore, sentAt);
-    if (chain != null && policy.maxReplaceDelaySeconds() != null) {
+    if (Replacement.isActive(chain) && policy.maxReplaceDelaySeconds() != null) {
       due =
           Collections.min(
               List.of(due, chain.chainSince().plusSeconds(policy.maxReplaceDelaySeconds())));

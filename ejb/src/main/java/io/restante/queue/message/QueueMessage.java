@@ -187,7 +187,33 @@ public record QueueMessage(
   }
 
   public boolean isReplaceable() {
-    return replacement != null && isWaiting();
+    return Replacement.isActive(replacement) && isWaiting();
+  }
+
+  /** Returns true if the message is a last value that waits for its delivery time. */
+  public boolean isDeferredValue() {
+    return replacement != null
+        && replacement.isDeferred()
+        && state() == MessageState.SCHEDULED
+        && status.version() == 1;
+  }
+
+  /** Returns the message with another expiry and replace key. This is no transition. */
+  public QueueMessage withTerms(Instant expiry, Replacement other) {
+    return new QueueMessage(
+        key,
+        messageId,
+        contentHash,
+        bytes,
+        enqueuedAt,
+        orderingKey,
+        expiry,
+        hops,
+        status,
+        finishedBy,
+        subqueue,
+        markedAt,
+        other);
   }
 
   /** Returns true if the message is parked because it has expired. */
@@ -504,21 +530,7 @@ public record QueueMessage(
       return finish(MessageState.EXPIRED, counters, now);
     }
     MessageStatus expired = status.withReason(EXPIRED).withHolder(MessageStatus.EXPIRY);
-    return new QueueMessage(
-            key,
-            messageId,
-            contentHash,
-            bytes,
-            enqueuedAt,
-            orderingKey,
-            null,
-            hops,
-            expired,
-            finishedBy,
-            subqueue,
-            markedAt,
-            replacement)
-        .park(policy, counters, now);
+    return with(expired).withTerms(null, replacement).park(policy, counters, now);
   }
 
   private QueueMessage expireLease(

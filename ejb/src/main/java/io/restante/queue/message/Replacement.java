@@ -12,14 +12,54 @@ import java.util.List;
  * @param rank tells which value is newer: the next sequence of the queue after the send, or at the
  *     preparation of its commit. Null before that
  * @param chainSince the first send among the message and all that it has replaced. Null until the
- *     message is stored
+ *     message is stored. A deferred key gets the time at which its message was due
+ * @param isDeferred whether the key has no effect yet, because its message is a scheduled last
+ *     value
  */
 public record Replacement(
-    String key, String sender, boolean ofOthers, Long rank, Instant chainSince) {
-  /** Returns the replacement, or null if there is no key. */
+    String key,
+    String sender,
+    boolean ofOthers,
+    Long rank,
+    Instant chainSince,
+    boolean isDeferred) {
+
+  /** Returns a stored replacement, or null if there is no key of either kind. */
   public static Replacement of(
-      String key, String sender, boolean ofOthers, Long rank, Instant chainSince) {
-    return key == null ? null : new Replacement(key, sender, ofOthers, rank, chainSince);
+      String key,
+      String sender,
+      boolean ofOthers,
+      Long rank,
+      Instant chainSince,
+      String deferredKey) {
+    String any = key == null ? deferredKey : key;
+    return any == null
+        ? null
+        : new Replacement(any, sender, ofOthers, rank, chainSince, key == null);
+  }
+
+  /** Returns true if a replacement is neither null nor deferred. */
+  public static boolean isActive(Replacement replacement) {
+    return replacement != null && !replacement.isDeferred;
+  }
+
+  /** Returns the key, or null while it is deferred. */
+  public String activeKey() {
+    return isDeferred ? null : key;
+  }
+
+  /** Returns the key, or null unless it is deferred. */
+  public String deferredKey() {
+    return isDeferred ? key : null;
+  }
+
+  public Replacement deferred(boolean isLater) {
+    return new Replacement(key, sender, ofOthers, rank, chainSince, isLater);
+  }
+
+  /** Returns a deferred replacement as it takes effect. */
+  public Replacement activated(long newRank, Instant dueAt) {
+    return new Replacement(key, sender, ofOthers, newRank, dueAt, false);
   }
 
   /** Returns true if the sender may replace an older message with the same key. */
@@ -29,7 +69,9 @@ public record Replacement(
 
   /** Returns this replacement with a rank, unless its preparation has given it one. */
   Replacement ranked(long nextSequence) {
-    return rank == null ? new Replacement(key, sender, ofOthers, nextSequence, chainSince) : this;
+    return rank == null
+        ? new Replacement(key, sender, ofOthers, nextSequence, chainSince, isDeferred)
+        : this;
   }
 
   /** Returns this replacement as the end of the chains of some messages. */
@@ -39,6 +81,6 @@ public record Replacement(
             .map(older -> older.replacement().chainSince())
             .min(Comparator.naturalOrder())
             .orElse(sentAt);
-    return new Replacement(key, sender, ofOthers, rank, first);
+    return new Replacement(key, sender, ofOthers, rank, first, isDeferred);
   }
 }

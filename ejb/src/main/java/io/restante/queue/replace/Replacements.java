@@ -9,6 +9,7 @@ import io.restante.queue.message.QueueMessage;
 import io.restante.queue.message.Replacement;
 import io.restante.queue.store.MessageChanges;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -116,6 +117,42 @@ public final class Replacements {
         .toList();
   }
 
+  /** Reads the keys of the deferred values among due messages, with one statement. */
+  public void readForDue(List<QueueMessage> due) {
+    read(due.stream().filter(QueueMessage::isDeferredValue).map(ReplaceKey::of).toList());
+  }
+
+  /**
+   * Returns a deferred value that has become ready, with its key in effect. A timer can be late, so
+   * it ranks below the values that have come since its time. If its key is full, it stays a usual
+   * message.
+   */
+  public QueueMessage activated(QueueMessage ready, Instant dueAt) {
+    List<QueueMessage> others = waiting(ReplaceKey.of(ready));
+    if (others.stream()
+            .filter(
+                other ->
+                    !ready.replacement().covers(other)
+                        || !Objects.equals(ready.orderingKey(), other.orderingKey()))
+            .count()
+        >= MOST_WAITING) {
+      return ready;
+    }
+    long rank =
+        others.stream()
+            .filter(other -> isNewer(other, ready, dueAt))
+            .mapToLong(newer -> newer.replacement().rank() - 1)
+            .min()
+            .orElse(ready.place() + 1);
+    return ready.withTerms(ready.expiresAt(), ready.replacement().activated(rank, dueAt));
+  }
+
+  private static boolean isNewer(QueueMessage other, QueueMessage ready, Instant dueAt) {
+    Instant chainSince = other.replacement().chainSince();
+    Instant since = chainSince.isAfter(other.enqueuedAt()) ? chainSince : other.enqueuedAt();
+    return since.isAfter(dueAt) || (since.equals(dueAt) && other.sequence() > ready.sequence());
+  }
+
   /** Notes that a message with a replace key begins to wait. */
   public void add(QueueMessage message) {
     if (removed.remove(message.key()) == null) {
@@ -150,7 +187,7 @@ public final class Replacements {
   }
 
   private List<QueueMessage> waiting(long queueId, MessageTerms terms) {
-    return terms.replacement() == null
+    return !Replacement.isActive(terms.replacement())
         ? List.of()
         : waiting(new ReplaceKey(queueId, terms.replacement().key()));
   }

@@ -199,7 +199,7 @@ record EnqueueCommand(
               .formatted(item.queue().address().queue(), item.queue().address().domain()));
       return terms;
     }
-    return terms.withReplacement(item.lastValue());
+    return terms.withReplacement(item.lastValue().deferred(terms.notBefore() != null));
   }
 
   static void requireSame(LockedQueues queues, QueueMessage earlier, Item item) {

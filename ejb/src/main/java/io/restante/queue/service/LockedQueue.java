@@ -358,8 +358,7 @@ public final class LockedQueue {
 
   /** Stores a message that is valid and has room. It may have expired since its send. */
   QueueMessage store(MessageTerms terms, EncryptedBody body) {
-    QueueMessage message =
-        add(terms.isExpired(now) ? terms.withReplacement(null) : terms, body, now);
+    QueueMessage message = add(terms.at(now), body, now);
     if (message.isExpired(now)) {
       applyDueTransition(message);
     }
@@ -471,6 +470,7 @@ public final class LockedQueue {
           due.messages().stream().filter(this::hasExpiredLease).map(QueueMessage::key).toList(),
           false);
     }
+    replacements.readForDue(due.messages());
     for (QueueMessage read : due.messages()) {
       QueueMessage message = changes.track(read);
       if (message.state().isTerminal()) {
@@ -499,7 +499,9 @@ public final class LockedQueue {
 
   /** Applies the transition of a message, if one is due. */
   void applyDueTransition(QueueMessage message) {
-    change(message, message.applyDueTransition(policy, counters, stores.random(), now));
+    QueueMessage after = message.applyDueTransition(policy, counters, stores.random(), now);
+    boolean becomesValue = message.isDeferredValue() && after.state() == MessageState.READY;
+    change(message, becomesValue ? replacements.activated(after, message.dueAt()) : after);
   }
 
   /** Parks a message whose body is damaged. */

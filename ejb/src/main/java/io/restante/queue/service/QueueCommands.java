@@ -360,7 +360,8 @@ public class QueueCommands {
             caller.principalId(),
             access.allows(caller, Capability.QUEUE_CANCEL, queue.address()),
             null,
-            null);
+            null,
+            false);
   }
 
   /** This key is no part of the digest, so a repeated message is recognized as before. */

@@ -74,7 +74,8 @@ public class QueueParts implements Part.Reader {
                 facts.text(7),
                 Boolean.parseBoolean(facts.text(8)),
                 facts.get(9, Long::valueOf),
-                null)),
+                null,
+                facts.text(10))),
         new EncryptedBody(row.body().encryptionKey(), row.body().bytes()));
   }
 
@@ -159,10 +160,11 @@ public class QueueParts implements Part.Reader {
               terms.expiresAt(),
               terms.subqueue().priorityUnlessPlain(),
               terms.subqueue().fairnessKey(),
-              replacement.map(Replacement::key).orElse(null),
+              replacement.map(Replacement::activeKey).orElse(null),
               replacement.map(Replacement::sender).orElse(null),
               replacement.map(Replacement::ofOthers).orElse(null),
-              replacement.map(Replacement::rank).orElse(null)),
+              replacement.map(Replacement::rank).orElse(null),
+              replacement.map(Replacement::deferredKey).orElse(null)),
           new PartRow.Body(
               MessageEncryption.purpose(queue.id(), terms.messageId()),
               body.encryptionKey(),

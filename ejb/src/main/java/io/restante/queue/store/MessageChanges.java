@@ -34,6 +34,7 @@ public final class MessageChanges {
   private final Set<MessageKey> changed = new LinkedHashSet<>();
   private final Set<MessageKey> deleted = new LinkedHashSet<>();
   private final Set<MessageKey> withoutExpiry = new LinkedHashSet<>();
+  private final Set<MessageKey> activated = new LinkedHashSet<>();
   private final Rows<MessagePlace> placeRows = new Rows<>();
   private final Rows<KeyPlace> keyRows = new Rows<>();
   private final List<MessageTimer> timerRows = new ArrayList<>();
@@ -79,6 +80,7 @@ public final class MessageChanges {
     mark.keep(added);
     mark.keep(changed);
     mark.keep(withoutExpiry);
+    mark.keep(activated);
     mark.keep(deleted);
     placeRows.mark(mark);
     keyRows.mark(mark);
@@ -129,11 +131,14 @@ public final class MessageChanges {
   }
 
   public void change(QueueMessage message) {
-    present.put(message.key(), message);
+    QueueMessage before = present.put(message.key(), message);
     if (!added.containsKey(message.key())) {
       changed.add(message.key());
       if (message.isParkedByExpiry()) {
         withoutExpiry.add(message.key());
+      }
+      if (before != null && before.isDeferredValue() && message.isReplaceable()) {
+        activated.add(message.key());
       }
     }
   }
@@ -200,6 +205,8 @@ public final class MessageChanges {
     }
     messages.removeExpiry(withoutExpiry);
     withoutExpiry.clear();
+    messages.activateKeys(activated.stream().map(present::get).toList());
+    activated.clear();
     messages.deleteBodies(
         updated.stream()
             .filter(message -> message.state().isTerminal())

@@ -62,7 +62,8 @@ public class MessageStore {
   public static final String COLUMNS =
       Sql.columns("m", COLUMN_NAMES)
           + ", m.forward_fence, m.finished_by, m.priority, m.fairness_key, m.marked_at,"
-          + " m.replace_key, m.replace_sender, m.replaces_others, m.replace_rank, m.chain_since";
+          + " m.replace_key, m.replace_sender, m.replaces_others, m.replace_rank, m.chain_since,"
+          + " m.deferred_key";
 
   /** The table {@code k} of the keys in one JSON parameter. */
   public static final String KEYS =
@@ -166,7 +167,8 @@ public class MessageStore {
                       "replace_sender",
                       "replaces_others",
                       "replace_rank",
-                      "chain_since"))
+                      "chain_since",
+                      "deferred_key"))
               .toList(),
           MessageStore::bind);
 
@@ -308,6 +310,12 @@ public class MessageStore {
     return MessageUpdates.run(entities, messages);
   }
 
+  void activateKeys(List<QueueMessage> messages) {
+    if (!messages.isEmpty()) {
+      MessageUpdates.activateKeys(entities, messages);
+    }
+  }
+
   void removeExpiry(Collection<MessageKey> keys) {
     if (!keys.isEmpty()) {
       REMOVE_EXPIRY.execute(entities, JsonList.of(keys, MessageKey::writeTo));
@@ -364,7 +372,8 @@ public class MessageStore {
         row.bytes(),
         Subqueue.of(row.integerOrNull(), row.text()),
         row.instant(),
-        Replacement.of(row.text(), row.text(), row.flag(), row.numberOrNull(), row.instant()));
+        Replacement.of(
+            row.text(), row.text(), row.flag(), row.numberOrNull(), row.instant(), row.text()));
   }
 
   private static void bind(QueueMessage message, PreparedStatement row) throws SQLException {
@@ -392,10 +401,11 @@ public class MessageStore {
     row.setString(21, message.subqueue().fairnessKey());
     row.setObject(22, status.forwardFence());
     Optional<Replacement> replacement = Optional.ofNullable(message.replacement());
-    row.setString(23, replacement.map(Replacement::key).orElse(null));
+    row.setString(23, replacement.map(Replacement::activeKey).orElse(null));
     row.setString(24, replacement.map(Replacement::sender).orElse(null));
     row.setObject(25, replacement.map(Replacement::ofOthers).orElse(null));
     row.setObject(26, replacement.map(Replacement::rank).orElse(null));
     row.setObject(27, BulkInsert.utc(replacement.map(Replacement::chainSince).orElse(null)));
+    row.setString(28, replacement.map(Replacement::deferredKey).orElse(null));
   }
 }

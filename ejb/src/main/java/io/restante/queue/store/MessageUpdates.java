@@ -54,7 +54,32 @@ final class MessageUpdates {
             ORDER BY sequence LIMIT ?
           """);
 
+  private static final Sql ACTIVATE_KEYS =
+      new Sql(
+          """
+          UPDATE JSON_TABLE(?, '$[*]' COLUMNS (
+            queue_id BIGINT PATH '$[0]', sequence BIGINT PATH '$[1]',
+            replace_rank BIGINT PATH '$[2]', chain_since DATETIME(3) PATH '$[3]')) k
+            STRAIGHT_JOIN queue_message m FORCE INDEX (PRIMARY)
+              ON m.queue_id = k.queue_id AND m.sequence = k.sequence
+            SET m.replace_key = m.deferred_key, m.replace_rank = k.replace_rank,
+              m.chain_since = k.chain_since
+          """);
+
   private MessageUpdates() {}
+
+  /** Stores that the deferred keys of messages have taken effect. */
+  static void activateKeys(EntityManager entities, List<QueueMessage> messages) {
+    ACTIVATE_KEYS.execute(
+        entities,
+        JsonList.of(
+            messages,
+            (message, json) -> {
+              json.writeStartArray().write(message.key().queueId()).write(message.sequence());
+              JsonList.write(json, message.replacement().rank());
+              JsonList.write(json, message.replacement().chainSince()).writeEnd();
+            }));
+  }
 
   /** Returns how many of the messages exist, and have the mark that the caller has read. */
   static int run(EntityManager entities, List<QueueMessage> messages) {
