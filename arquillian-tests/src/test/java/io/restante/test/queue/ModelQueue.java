@@ -429,9 +429,10 @@ final class ModelQueue {
     if (message.shownVersion() != version) {
       return "REVISION_CONFLICT";
     }
-    if (!message.isParked() || isExpired(message)) {
+    if (!message.isParked() || (isExpired(message) && !expiry.parks())) {
       return "CONFLICT";
     }
+    message.expiresAt = isExpired(message) ? null : message.expiresAt;
     message.generation++;
     message.replacing = message.replacing == null ? null : new Replacing(null, false);
     message.isParkedByExpiry = false;
@@ -450,12 +451,13 @@ final class ModelQueue {
     if (message.shownVersion() != version) {
       return "REVISION_CONFLICT";
     }
-    if (!message.state.equals("PENDING_DEAD_LETTER") || isExpired(message)) {
+    if (!message.state.equals("PENDING_DEAD_LETTER") || (isExpired(message) && !expiry.parks())) {
       return "CONFLICT";
     }
     if (!limitOfDead(message).isEmpty()) {
       return "RESOURCE_EXHAUSTED";
     }
+    message.expiresAt = isExpired(message) ? null : message.expiresAt;
     message.become("DEAD_LETTERED");
     return OK;
   }

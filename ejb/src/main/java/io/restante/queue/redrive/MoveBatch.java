@@ -49,8 +49,6 @@ final class MoveBatch implements Function<QueueMessage, Outcome> {
     if (refusal == null) {
       return Outcome.REDRIVEN;
     }
-    return message.isExpired(move.source().now())
-        ? Outcome.EXPIRED
-        : Outcome.refused(refusal.code());
+    return move.source().isOverdue(message) ? Outcome.EXPIRED : Outcome.refused(refusal.code());
   }
 }

@@ -12,6 +12,7 @@ import io.restante.database.MixedVersions;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.identifier.Identifiers;
+import io.restante.queue.OnExpiry;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.service.MessageChangeCommands;
 import io.restante.queue.store.QueueEntry;
@@ -55,6 +56,10 @@ public class RedriveJobs {
   public Preview preview(Caller caller, QueueAddress queue, RedriveOptions options) {
     QueueEntry entry = commands.requireRedriver(caller, queue, options.target(queue));
     RedriveStore.Count count = store.count(entry.id(), options, clock.instant());
+    if (queues.read(entry).orElseThrow(NotFoundException::new).policy().onExpiry()
+        == OnExpiry.PARK) {
+      return new Preview(Math.min(count.redriven() + count.skipped(), options.max()), 0);
+    }
     return new Preview(Math.min(count.redriven(), options.max()), count.skipped());
   }
 

@@ -8,6 +8,7 @@ import io.restante.failure.FailureChanges;
 import io.restante.outbox.OutboxIntent;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.MessageState;
+import io.restante.queue.OnExpiry;
 import io.restante.queue.QueuePolicy;
 import io.restante.queue.Settlement;
 import io.restante.queue.intake.Intake;
@@ -529,15 +530,32 @@ public final class LockedQueue {
     return stores.messages().message(new SentId(entry.id(), messageId)).map(changes::track);
   }
 
+  /**
+   * Returns a message without its expiry if this has passed while it was parked, and the queue
+   * keeps expired messages.
+   */
+  QueueMessage redrivable(QueueMessage message) {
+    return policy.onExpiry() == OnExpiry.PARK
+            && message.state().isParked()
+            && message.isExpired(now)
+        ? message.withTerms(null, message.replacement())
+        : message;
+  }
+
+  /** Returns true if the expiry of a parked message prevents its redrive. */
+  public boolean isOverdue(QueueMessage message) {
+    return redrivable(message).isExpired(now);
+  }
+
   /** Redrives a parked message. */
   public QueueMessage redrive(QueueMessage message, MessageVersion expected, Instant notBefore) {
-    return change(message, message.redrive(expected, notBefore, counters, now));
+    return change(message, redrivable(message).redrive(expected, notBefore, counters, now));
   }
 
   /** Redrives a parked message, unless it has expired. Returns true if it was redriven. */
   public boolean redrive(QueueMessage read) {
     QueueMessage message = changes.track(read);
-    if (message.isExpired(now)) {
+    if (isOverdue(message)) {
       return false;
     }
     redrive(message, message.version(), null);
@@ -560,7 +578,7 @@ public final class LockedQueue {
 
   /** Parks a message that has waited for room to be parked. */
   public QueueMessage park(QueueMessage message, MessageVersion expected) {
-    return change(message, message.parkPending(expected, policy, counters, now));
+    return change(message, redrivable(message).parkPending(expected, policy, counters, now));
   }
 
   /**

@@ -134,7 +134,8 @@ public final class MessageChanges {
     QueueMessage before = present.put(message.key(), message);
     if (!added.containsKey(message.key())) {
       changed.add(message.key());
-      if (message.isParkedByExpiry()) {
+      if (message.isParkedByExpiry()
+          || (before != null && before.expiresAt() != null && message.expiresAt() == null)) {
         withoutExpiry.add(message.key());
       }
       if (before != null && before.isDeferredValue() && message.isReplaceable()) {
