@@ -326,6 +326,12 @@ export const T = {
   stopRedriveMeans: "Messages that are redriven stay redriven. The others stay dead letters.",
   stopTheRedrive: "Stop the redrive",
   willMove: "{count} will move to {to}.",
+  returnCopiesOf: "Return the copies in {resource}",
+  returnCount: "Return {count}",
+  returnIt: "Return {id}",
+  returnMeans: "Each copy goes to the end of the queue that it came from, with a new id and all its attempts.",
+  returnToSource: "Return to source",
+  returnToSources: "Return to sources",
   willRedrive: "{count} will return to the end of the queue. Attempts count from zero again.",
 
   // actions/resources.js
@@ -867,6 +873,7 @@ export const T = {
   skippedCount: "{count} skipped",
   toQueue: "to {queue}",
   skippedConflict: "Skipped, because the target has another message with the id: {count}",
+  skippedCopies: "Skipped, because they are in flight, or their source is a group or has no route here: {count}",
   skippedDamaged: "Skipped, because the content is damaged: {count}",
   skippedExpired: "Skipped, because they have expired: {count}",
   skippedRefused: "Skipped, because the target has refused them with {code}: {count}",

@@ -20,6 +20,44 @@ export const READ_AND_WRITE = ["protected:read", "protected:write"];
 const ALL = 1_000_000;
 
 /**
+ * Returns true if a route has moved a message to its queue.
+ *
+ * @param {Item} message
+ */
+export function isCopy({ messageId }) {
+  return /moved-[0-9a-f-]{36}$/.test(messageId);
+}
+
+/**
+ * Returns the action that starts a job for all copies in a dead-letter queue.
+ *
+ * @param {string} resource
+ * @returns {Action | false}
+ */
+export function returnCopies(resource) {
+  /** @type {(fields: Item) => Call} */
+  const redrive = (fields) => callOf("POST", `${resource}/dead-letters/redrive`, { toSource: true, ...fields });
+  return (
+    may("deadletter:redrive", resource) &&
+    may("queue:consume", resource) && {
+      label: T.returnToSources,
+      title: fill(T.returnCopiesOf, { resource }),
+      fields: [
+        { ...numberField("max", T.atMost), hint: T.emptyForAll },
+        { ...numberField("ratePerSecond", T.perSecond), hint: T.emptyForNoLimit },
+      ],
+      values: { ratePerSecond: 100 },
+      ifProtected: () => [resource, ...READ_AND_WRITE],
+      preview: ({ max }) => redrive({ max: max ?? ALL, dryRun: true }),
+      useless: (_, count) => count.redriven === 0,
+      describe: () => T.returnMeans,
+      button: (_, count) => fill(T.returnCount, { count: counted(count.redriven, MESSAGES) }),
+      call: ({ ratePerSecond }, count) => redrive({ max: Math.max(1, count.redriven), ratePerSecond }),
+    }
+  );
+}
+
+/**
  * @param {string} resource
  * @param {boolean} paused
  */
@@ -138,8 +176,14 @@ export function stopRedrive(resource, job) {
  */
 export function messageActions(queue, message) {
   const { messageId: id, state } = message;
-  /** @type {(verb: string, capability: string, states: string[], action: Omit<Action, "call">) => Action | false} */
-  const allowed = (verb, capability, states, action) =>
+  /**
+   * @param {string} verb
+   * @param {string} capability
+   * @param {string[]} states
+   * @param {Omit<Action, "call"> & {toSource?: boolean}} action
+   * @returns {Action | false}
+   */
+  const allowed = (verb, capability, states, { toSource, ...action }) =>
     states.includes(state) &&
     may(capability, `queues/${queue}`) && {
       ...action,
@@ -147,6 +191,7 @@ export function messageActions(queue, message) {
         callOf("POST", `${messagePath(queue, id)}/${verb}`, {
           expectedStateVersion: message.stateVersion,
           expectedGeneration: message.generation,
+          toSource,
         }),
     };
   const parked = ["DEAD_LETTERED", "PENDING_DEAD_LETTER"];
@@ -161,6 +206,15 @@ export function messageActions(queue, message) {
         ${message.reason === "IN_DOUBT" && html`<p><strong>${T.inDoubtWarning}</strong></p>`}
       `,
     }),
+    isCopy(message) &&
+      may("queue:consume", `queues/${queue}`) &&
+      allowed("redrive", "deadletter:redrive", ["SCHEDULED", "READY", ...parked], {
+        label: T.returnToSource,
+        title: fill(T.returnIt, { id }),
+        ifProtected: () => [`queues/${queue}`, ...READ_AND_WRITE],
+        describe: () => T.returnMeans,
+        toSource: true,
+      }),
     allowed("park", "deadletter:redrive", ["PENDING_DEAD_LETTER"], {
       label: T.park,
       title: fill(T.parkIt, { id }),

@@ -31,6 +31,8 @@ export function Redrives({ resource }) {
 function RedriveProgress({ resource, job }) {
   const runs = job.state === "RUNNING";
   const ended = job.stopped ? T.redriveWasStopped : T.redriveIsDone;
+  /** @type {Record<string, string>} */
+  const texts = job.toSource ? { ...SKIPPED_FOR, CONFLICT: T.skippedCopies } : SKIPPED_FOR;
   const facts = [
     job.filter.reason,
     fill(T.progressOf, { done: numberText(job.redriven), most: numberText(job.max) }),
@@ -46,8 +48,7 @@ function RedriveProgress({ resource, job }) {
     >
       <p>${facts.filter(Boolean).join(", ")}</p>
       ${Object.entries(job.skippedFor ?? {}).map(
-        ([code, count]) =>
-          html`<p>${fill(SKIPPED_FOR[code] ?? T.skippedRefused, { count: numberText(count), code })}</p>`,
+        ([code, count]) => html`<p>${fill(texts[code] ?? T.skippedRefused, { count: numberText(count), code })}</p>`,
       )}
       ${runs && html`<progress max=${job.max} value=${job.redriven} aria-label=${T.progress}></progress>`}
     <//>

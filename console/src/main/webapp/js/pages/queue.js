@@ -2,7 +2,7 @@ import { forwardActions } from "../actions/forwards.js";
 import { QUEUE_FIELDS, SEE_QUEUE } from "../actions/kinds.js";
 import { protect } from "../actions/protection.js";
 import { setPush } from "../actions/pushes.js";
-import { MESSAGES, pauseQueue, purgeQueue } from "../actions/queues.js";
+import { MESSAGES, isCopy, pauseQueue, purgeQueue, returnCopies } from "../actions/queues.js";
 import { deleteResource, editResource } from "../actions/resources.js";
 import { sendMessage } from "../actions/sending.js";
 import { inDomain } from "../address.js";
@@ -54,12 +54,14 @@ export function QueuePage({ name }) {
   const state = useData(!onlyDeadLetters && inDomain(resource));
   const queue = state.data;
   const push = usePush(may("queue:manage", `queues/${name}`) && `queues/${name}`);
+  const returns = queue?.readyMessages > 0 && may("queue:inspect", `queues/${name}`) && returnCopies(`queues/${name}`);
+  const first = useData(returns && inDomain(`${resource}/messages`, { state: "READY", limit: 20 }), { every: SLOWLY });
   return html`
     <${Page}
       title=${name}
       above=${[[T.queues, "queues"]]}
       badges=${queue && html`<${State} of=${stateOf(queue)} />`}
-      actions=${queue && actionsOf(queue, push)}
+      actions=${queue && [first.data?.messages.some(isCopy) && returns, ...actionsOf(queue, push)]}
     >
       ${may(["deadletter:read", "deadletter:redrive"], `queues/${name}`) && state.problem?.code !== "NOT_FOUND" && html`<${Redrives} resource=${resource} />`}
       ${

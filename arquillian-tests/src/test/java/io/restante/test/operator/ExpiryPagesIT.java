@@ -34,4 +34,23 @@ class ExpiryPagesIT extends BrowserCase {
 
     assertThat(queue.get().text("expiryQueue")).isEmpty();
   }
+
+  @Test
+  void copiesReturnToTheirSource() {
+    RestQueue dead = RestQueue.in(domain, Map.of());
+    RestQueue orders = RestQueue.in(domain, Map.of("deadLetterQueue", dead.name()));
+    orders.enqueueAll(List.of("1", "2", "3"));
+    orders.parkAll();
+    patiently().until(() -> dead.counter("storedMessages") == 3);
+    RestQueue.Given copy = dead.take();
+    dead.result("release", copy);
+
+    open(dead.resource() + "/messages/" + copy.id());
+    tab.begin(tab.head(), "Return to source").confirm("Return to source");
+    assertThat(orders.drain()).hasSize(1);
+    tab.show(at(dead.resource()), "Return to sources");
+    tab.begin(tab.head(), "Return to sources").confirm("Return 2 messages");
+
+    patiently().until(() -> orders.counter("storedMessages") == 2);
+  }
 }

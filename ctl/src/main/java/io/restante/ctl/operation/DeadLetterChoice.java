@@ -47,16 +47,20 @@ final class DeadLetterChoice {
     return reason == null || reason.equals(dead.text("reason"));
   }
 
+  /** Returns the message of {@code --id}. */
+  JsonObject message(Address queue, Api api) {
+    return api.find(queue.get("/messages/{}", id))
+        .orElseThrow(
+            () ->
+                new Failure(
+                    ExitCode.REFUSED,
+                    "NOT_FOUND: The %s has no message %s, or you cannot see it. See: restantectl dead-letters list %s"
+                        .formatted(queue, id, source)));
+  }
+
   /** Returns the message of {@code --id}, which must be a dead letter. */
   JsonObject one(Address queue, Api api) {
-    JsonObject message =
-        api.find(queue.get("/messages/{}", id))
-            .orElseThrow(
-                () ->
-                    new Failure(
-                        ExitCode.REFUSED,
-                        "NOT_FOUND: The %s has no message %s, or you cannot see it. See: restantectl dead-letters list %s"
-                            .formatted(queue, id, source)));
+    JsonObject message = message(queue, api);
     if (!Set.of("DEAD_LETTERED", "PENDING_DEAD_LETTER").contains(message.text("state"))) {
       throw new Failure(
           ExitCode.REFUSED, id + " is no dead letter. It is " + message.text("state") + ".");

@@ -46,6 +46,11 @@ final class RedriveCommand implements Action {
       description = "For a queue: move them to another one.")
   String to;
 
+  @Option(
+      names = "--to-source",
+      description = "For a dead-letter queue: return its copies to their queues.")
+  boolean toSource;
+
   @Override
   public ExitCode run(Session session) {
     Session.requireRange("--max", max, 1, LARGEST_JOB);
@@ -79,12 +84,15 @@ final class RedriveCommand implements Action {
   }
 
   private JsonObject one(Address queue, Api api) {
-    JsonObject message = choice.one(queue, api);
+    JsonObject message = toSource ? choice.message(queue, api) : choice.one(queue, api);
     if (!choice.dryRun) {
       api.call(
           queue
               .post("/messages/{}/redrive", choice.id)
-              .body(MessageCommand.version(message).with("to", to)));
+              .body(
+                  MessageCommand.version(message)
+                      .with("to", to)
+                      .with("toSource", toSource ? true : null)));
     }
     return JsonObject.of("redriven", 1);
   }
@@ -96,6 +104,7 @@ final class RedriveCommand implements Action {
             .with("filter", choice.reason == null ? null : JsonObject.of("reason", choice.reason))
             .with("ratePerSecond", rate)
             .with("to", to)
+            .with("toSource", toSource ? true : null)
             .with("includePending", true)
             .with("dryRun", choice.dryRun);
     JsonObject job = session.api().call(queue.post("/dead-letters/redrive").body(request));
@@ -118,6 +127,9 @@ final class RedriveCommand implements Action {
   }
 
   private JsonObject ofGroup(Address group, Session session) {
+    if (toSource) {
+      throw Failure.invalid("--to-source is only for queues.");
+    }
     if (rate != null || to != null) {
       throw Failure.invalid("--rate and --to are only for queues.");
     }

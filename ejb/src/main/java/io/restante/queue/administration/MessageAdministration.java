@@ -28,6 +28,7 @@ import io.restante.queue.message.LeaseObstacle;
 import io.restante.queue.message.LeaseRate;
 import io.restante.queue.message.MessageDetails;
 import io.restante.queue.message.QueueMessage;
+import io.restante.queue.redrive.ReturnCommands;
 import io.restante.queue.service.MessageChange;
 import io.restante.queue.service.MessageChangeCommands;
 import io.restante.queue.service.QueueChange;
@@ -75,6 +76,7 @@ public class MessageAdministration {
   @Inject private AccessControl access;
   @Inject private MessageEncryption encryption;
   @Inject private MessageChangeCommands commands;
+  @Inject private ReturnCommands returns;
   @Inject private ProtectedContent protectedContent;
   @Inject private AuditTrail audit;
   @Inject private Clock clock;
@@ -205,6 +207,11 @@ public class MessageAdministration {
   /** Redrives a message to another queue. Returns the message that stays, which is cancelled. */
   public MessageDetails move(Caller caller, MessageChange redrive, QueueAddress to) {
     return transaction.runWithCaller(commands.move(caller, redrive, to));
+  }
+
+  /** Redrives a copy to its source. Returns the copy, which is cancelled. */
+  public MessageDetails returnToSource(Caller caller, MessageChange redrive) {
+    return transaction.runWithCaller(returns.one(caller, redrive));
   }
 
   /** Requires that the caller may purge the queue. */

@@ -445,8 +445,19 @@ public record QueueMessage(
   /** Requires that the message is parked, has not expired, and has a version. */
   public void requireRedrivable(MessageVersion expected, Instant now) {
     requireVersion(expected);
-    require(state().isParked(), "The message is not parked.");
+    require(
+        state().isParked(),
+        hops > 0 && isWaiting()
+            ? "The message is not parked. If a route has moved it here, redrive it with toSource."
+            : "The message is not parked.");
     require(!isExpired(now), "The message has expired. You can only cancel it.");
+  }
+
+  /** Requires that the message has a version, and is neither leased nor finished. */
+  public void requireMovable(MessageVersion expected) {
+    requireVersion(expected);
+    require(
+        isWaiting() || state().isParked(), "The message is " + state() + ", so it cannot move.");
   }
 
   /** Cancels a waiting message, because a newer one has its replace key. */
@@ -455,7 +466,7 @@ public record QueueMessage(
     return with(status.withReason("REPLACED")).finish(MessageState.CANCELLED, counters, now);
   }
 
-  /** Cancels a parked message, of which another queue has got a copy. */
+  /** Cancels a parked or waiting message, of which another queue has got a copy. */
   public QueueMessage moved(QueueCounterRow counters, Instant now) {
     unpark(counters);
     return with(status.withReason("MOVED")).finish(MessageState.CANCELLED, counters, now);

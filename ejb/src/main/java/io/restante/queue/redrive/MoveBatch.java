@@ -4,22 +4,26 @@ import io.restante.error.RestanteException;
 import io.restante.pipeline.Decision;
 import io.restante.queue.message.QueueMessage;
 import io.restante.queue.redrive.RedriveJob.Outcome;
-import io.restante.queue.service.Move;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** The messages that one transaction of a redrive job moves to another queue. */
 final class MoveBatch implements Function<QueueMessage, Outcome> {
-  private static final int MAX_BYTES = 4 << 20;
+  static final int MAX_BYTES = 4 << 20;
 
-  private final Move move;
+  private final Function<QueueMessage, ?> move;
+  private final Predicate<QueueMessage> isOverdue;
   private final Runnable requireGrants;
   private long bytes;
 
   /**
+   * @param isOverdue tells whether a message is refused for its expiry
    * @param requireGrants throws if the principal of the job has lost a grant
    */
-  MoveBatch(Move move, Runnable requireGrants) {
+  MoveBatch(
+      Function<QueueMessage, ?> move, Predicate<QueueMessage> isOverdue, Runnable requireGrants) {
     this.move = move;
+    this.isOverdue = isOverdue;
     this.requireGrants = requireGrants;
   }
 
@@ -33,8 +37,7 @@ final class MoveBatch implements Function<QueueMessage, Outcome> {
     if (bytes >= MAX_BYTES) {
       return Outcome.LATER;
     }
-    RestanteException refusal =
-        Decision.from(() -> move.move(message, message.version(), null)).refusal();
+    RestanteException refusal = Decision.from(() -> move.apply(message)).refusal();
     if (refusal != null && refusal.code().retryable()) {
       if (bytes == 0) {
         throw refusal;
@@ -49,6 +52,6 @@ final class MoveBatch implements Function<QueueMessage, Outcome> {
     if (refusal == null) {
       return Outcome.REDRIVEN;
     }
-    return move.source().isOverdue(message) ? Outcome.EXPIRED : Outcome.refused(refusal.code());
+    return isOverdue.test(message) ? Outcome.EXPIRED : Outcome.refused(refusal.code());
   }
 }

@@ -74,6 +74,10 @@ class RedriveJob {
   @Column(name = "include_pending", updatable = false)
   private boolean includePending;
 
+  /** If true, {@link #doneParked} and {@link #lastParked} are sequences. */
+  @Column(name = "to_source", updatable = false)
+  private boolean toSource;
+
   @Column(name = "last_parked", updatable = false)
   private long lastParked;
 
@@ -128,6 +132,7 @@ class RedriveJob {
     this.ratePerSecond = options.ratePerSecond();
     this.toQueue = options.to();
     this.includePending = options.includePending();
+    this.toSource = options.toSource();
     this.lastParked = lastParked;
     this.createdAt = now;
     this.nextAt = now;
@@ -198,7 +203,7 @@ class RedriveJob {
   void redrive(MessageListStore.Found next, Function<QueueMessage, Outcome> redrive, Instant now) {
     boolean pending = isAtPending();
     RedriveFilter filter = filter();
-    long allowed = Math.min(ratePerSecond == null ? BATCH : ratePerSecond, maxMessages - redriven);
+    long allowed = allowed();
     long redrivenNow = 0;
     int seen = 0;
     for (QueueMessage read : next.messages()) {
@@ -218,7 +223,7 @@ class RedriveJob {
         }
       }
       seen++;
-      advance(pending, pending ? read.sequence() : read.place());
+      advance(pending, pending || toSource ? read.sequence() : read.place());
     }
     redriven += redrivenNow;
     boolean seenAll = seen == next.messages().size();
@@ -232,6 +237,11 @@ class RedriveJob {
     } else if (ratePerSecond != null) {
       scheduleNext(redrivenNow, now);
     }
+  }
+
+  /** Returns how many messages the next batch may redrive. */
+  long allowed() {
+    return Math.min(ratePerSecond == null ? BATCH : ratePerSecond, maxMessages - redriven);
   }
 
   private void skip(String why) {
@@ -315,7 +325,8 @@ class RedriveJob {
   }
 
   RedriveOptions options() {
-    return new RedriveOptions(filter(), maxMessages, ratePerSecond, toQueue, includePending);
+    return new RedriveOptions(
+        filter(), maxMessages, ratePerSecond, toQueue, includePending, toSource);
   }
 
   private RedriveFilter filter() {

@@ -41,6 +41,7 @@ public class RedriveJobs {
   @Inject private AccessControl access;
   @Inject private MixedVersions versions;
   @Inject private MessageChangeCommands commands;
+  @Inject private ReturnCommands returns;
   @Inject private WideInput wide;
   @Inject private AuditTrail audit;
   @Inject private Clock clock;
@@ -54,10 +55,11 @@ public class RedriveJobs {
   /** Returns what a redrive job would do. Changes and locks nothing. */
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
   public Preview preview(Caller caller, QueueAddress queue, RedriveOptions options) {
-    QueueEntry entry = commands.requireRedriver(caller, queue, options.target(queue));
+    QueueEntry entry = requireRedriver(caller, queue, options);
     RedriveStore.Count count = store.count(entry.id(), options, clock.instant());
-    if (queues.read(entry).orElseThrow(NotFoundException::new).policy().onExpiry()
-        == OnExpiry.PARK) {
+    if (options.toSource()
+        || queues.read(entry).orElseThrow(NotFoundException::new).policy().onExpiry()
+            == OnExpiry.PARK) {
       return new Preview(Math.min(count.redriven() + count.skipped(), options.max()), 0);
     }
     return new Preview(Math.min(count.redriven(), options.max()), count.skipped());
@@ -70,11 +72,14 @@ public class RedriveJobs {
    *     they become inconsistent later, the job waits for the repair
    */
   public RedriveProgress begin(Caller caller, QueueAddress queue, RedriveOptions options) {
-    QueueEntry entry = commands.requireRedriver(caller, queue, options.target(queue));
+    QueueEntry entry = requireRedriver(caller, queue, options);
     queues.requireConsistent(entry);
     wide.require(null, options.filter().orderingKey());
     if (options.to() != null || options.includePending()) {
       versions.require(MOVES_MIGRATION, "Redrive jobs with to or includePending");
+    }
+    if (options.toSource()) {
+      wide.requireFurtherMoves("Redrive jobs with toSource");
     }
     RedriveJob job =
         new RedriveJob(
@@ -92,6 +97,7 @@ public class RedriveJobs {
                 job.redriveId()
                     + ": max "
                     + options.max()
+                    + (options.toSource() ? ", to their sources" : "")
                     + (options.to() == null ? "" : ", to " + options.to())));
     transaction.registerInterposedSynchronization(new AfterCommit(runner::startSoon));
     return job.progress();
@@ -135,6 +141,12 @@ public class RedriveJobs {
               .on(queue)
               .withDetail(job.summary()));
     }
+  }
+
+  private QueueEntry requireRedriver(Caller caller, QueueAddress queue, RedriveOptions options) {
+    return options.toSource()
+        ? returns.requireGrants(caller, queue)
+        : commands.requireRedriver(caller, queue, options.target(queue));
   }
 
   private void requireReader(Caller caller, QueueAddress queue) {

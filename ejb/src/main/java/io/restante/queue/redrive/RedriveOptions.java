@@ -11,9 +11,15 @@ import io.restante.queue.QueueAddress;
  * @param ratePerSecond the most messages to redrive in a second, 1 to 10,000; null for no limit
  * @param to the name of the queue to which the messages move; null for their own queue
  * @param includePending whether messages that wait for room among the dead letters are taken, too
+ * @param toSource whether the job takes the copies that routes have moved here, and returns them
  */
 public record RedriveOptions(
-    RedriveFilter filter, long max, Integer ratePerSecond, String to, boolean includePending) {
+    RedriveFilter filter,
+    long max,
+    Integer ratePerSecond,
+    String to,
+    boolean includePending,
+    boolean toSource) {
   private static final long MAX_MESSAGES = 1_000_000;
   private static final int FASTEST = 10_000;
 
@@ -27,6 +33,12 @@ public record RedriveOptions(
     if (ratePerSecond != null && (ratePerSecond < 1 || ratePerSecond > FASTEST)) {
       throw new ValidationFailedException("ratePerSecond", "must be 1 to " + FASTEST);
     }
+    if (toSource && (to != null || filter.reason() != null || filter.orderingKey() != null)) {
+      throw new ValidationFailedException(
+          "toSource", "cannot be combined with to, filter.reason or filter.orderingKey");
+    }
+    // Copies are found by their sequence, whatever their state.
+    includePending = includePending && !toSource;
     if (to != null) {
       Identifiers.require("to", to);
     }

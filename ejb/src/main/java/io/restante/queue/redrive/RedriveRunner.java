@@ -50,7 +50,7 @@ public class RedriveRunner {
               ? refusals.get(job.queueId())
               : runBatches(job).orElse(null);
       if (refusal != null) {
-        if (job.to() == null && refusal != ErrorCode.FORBIDDEN) {
+        if (job.to() == null && !job.toSource() && refusal != ErrorCode.FORBIDDEN) {
           refusals.put(job.queueId(), refusal);
         }
         postpone(job, refusal);

@@ -5,6 +5,7 @@ import io.restante.database.FirstEntries;
 import io.restante.database.Sql;
 import io.restante.database.TimeIndex;
 import io.restante.error.NotFoundException;
+import io.restante.queue.route.Copies;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
@@ -46,13 +47,23 @@ public class RedriveStore {
           COUNT.formatted(
               "queue_message m FORCE INDEX (PRIMARY) WHERE m.queue_id = ?2 AND m.state IN (4, 7)"));
 
+  /** Only unfinished messages have a body. */
+  private static final Sql COUNT_COPIES =
+      Sql.numbered(
+          COUNT.formatted(
+              "queue_body b FORCE INDEX (PRIMARY) STRAIGHT_JOIN queue_message m FORCE INDEX (PRIMARY)"
+                  + " ON m.queue_id = b.queue_id AND m.sequence = b.sequence WHERE b.queue_id = ?2"
+                  + " AND m.state <> 2 AND m.hops > 0 AND m.message_id REGEXP '"
+                  + Copies.ID_END
+                  + "'"));
+
   @PersistenceContext private EntityManager entities;
   @Inject private FirstEntries firstEntries;
 
   /**
    * A redrive job that is due, with its queue, its principal, and the name of its target or null.
    */
-  record Due(long id, long queueId, String principalId, String to) {}
+  record Due(long id, long queueId, String principalId, String to, boolean toSource) {}
 
   /** The effect that a redrive job would have now. */
   record Count(long redriven, long skipped) {}
@@ -97,6 +108,13 @@ public class RedriveStore {
         .flatMap(this::lock);
   }
 
+  /** Reads a job without a lock. It is detached, so that a later lock reads the row again. */
+  Optional<RedriveJob> peek(long id) {
+    Optional<RedriveJob> job = Optional.ofNullable(Entities.find(entities, RedriveJob.class, id));
+    job.ifPresent(entities::detach);
+    return job;
+  }
+
   Optional<RedriveJob> lock(long id) {
     return Optional.ofNullable(Entities.lock(entities, RedriveJob.class, id));
   }
@@ -106,7 +124,7 @@ public class RedriveStore {
     return entities
         .createQuery(
             "select new io.restante.queue.redrive.RedriveStore$Due("
-                + "r.id, r.queueId, r.principalId, r.toQueue)"
+                + "r.id, r.queueId, r.principalId, r.toQueue, r.toSource)"
                 + " from RedriveJob r where r.nextAt <= :now order by r.nextAt",
             Due.class)
         .setParameter("now", now)
@@ -123,7 +141,8 @@ public class RedriveStore {
           long expired = row.number();
           return new Count(found - expired, expired);
         };
-    return (options.includePending() ? COUNT_WITH_PENDING : COUNT_DEAD)
+    Sql ofParked = options.includePending() ? COUNT_WITH_PENDING : COUNT_DEAD;
+    return (options.toSource() ? COUNT_COPIES : ofParked)
         .list(
             entities,
             count,

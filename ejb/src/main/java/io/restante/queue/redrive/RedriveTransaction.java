@@ -1,6 +1,8 @@
 package io.restante.queue.redrive;
 
 import io.restante.access.Caller;
+import io.restante.access.Capability;
+import io.restante.access.service.AccessControl;
 import io.restante.audit.AuditEntry;
 import io.restante.audit.AuditTrail;
 import io.restante.command.CommandTransaction;
@@ -11,6 +13,7 @@ import io.restante.queue.MessageState;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.message.QueueMessage;
 import io.restante.queue.redrive.RedriveJob.Outcome;
+import io.restante.queue.route.Copies;
 import io.restante.queue.service.LockedQueue;
 import io.restante.queue.service.MessageChangeCommands;
 import io.restante.queue.service.QueueChange;
@@ -35,7 +38,7 @@ import org.jboss.logging.Logger;
 /**
  * The transaction of one batch of a redrive job.
  *
- * <p>Order of locks: the counters of the queue and of its target by ascending id, then the row of
+ * <p>Order of locks: the counters of the queue and of its targets by ascending id, then the row of
  * the job. Messages, counters and progress are committed together. After a crash, any node repeats
  * the batch that was lost.
  *
@@ -49,11 +52,16 @@ public class RedriveTransaction {
       Logger.getLogger("io.restante.queue.administration.RedriveTransaction");
   private static final int JOBS = 100;
 
+  /** The messages that a batch with {@code toSource} reads. Each may lock another source. */
+  private static final int COPIES = 100;
+
   @Inject private QueueStore queues;
   @Inject private PlaceStore places;
   @Inject private MessageListStore lists;
   @Inject private RedriveStore store;
   @Inject private MessageChangeCommands changes;
+  @Inject private ReturnCommands returns;
+  @Inject private AccessControl access;
   @Inject private CommandTransaction commands;
   @Inject private AuditTrail audit;
   @Inject private Clock clock;
@@ -75,7 +83,7 @@ public class RedriveTransaction {
   public boolean step(RedriveStore.Due due) {
     return queues.entries(List.of(due.queueId())).stream()
         .findFirst()
-        .map(entry -> step(entry, due))
+        .map(entry -> due.toSource() ? returnCopies(entry, due) : step(entry, due))
         .orElse(false);
   }
 
@@ -113,7 +121,10 @@ public class RedriveTransaction {
                       move.source().now(),
                       next -> {
                         move.prepare(next);
-                        return new MoveBatch(move, () -> requireGrants(caller, entry, to));
+                        return new MoveBatch(
+                            read -> move.move(read, read.version(), null),
+                            move.source()::isOverdue,
+                            () -> requireGrants(caller, entry, to));
                       })));
     }
     // If the target was deleted, the job skips its messages.
@@ -132,15 +143,51 @@ public class RedriveTransaction {
                                 : Outcome.refused(ErrorCode.NOT_FOUND))));
   }
 
+  private boolean returnCopies(QueueEntry entry, RedriveStore.Due due) {
+    Caller caller = new Caller(due.principalId());
+    requireGrants(caller, entry, null);
+    if (!access.allows(caller, Capability.QUEUE_CONSUME, entry.address())) {
+      throw lostGrant();
+    }
+    List<QueueMessage> copies =
+        store.peek(due.id()).stream()
+            .flatMap(
+                job ->
+                    next(entry.id(), job).messages().stream()
+                        .filter(job.options().filter()::accepts)
+                        .limit(job.allowed()))
+            .toList();
+    return commands.runWithCaller(
+        new ReturnCommand<>(
+            entry,
+            returns.prepare(caller, entry, copies),
+            locked -> step(entry, due, locked.queue().now(), next -> returnBatch(locked))));
+  }
+
+  /**
+   * A batch ends before a copy that it has not prepared. Another node may have advanced the job.
+   */
+  private static Function<QueueMessage, Outcome> returnBatch(ReturnCommand.Locked locked) {
+    MoveBatch batch =
+        new MoveBatch(
+            copy -> locked.move(copy, locked.queue().track(copy).version()),
+            copy -> false,
+            () -> {});
+    return copy -> locked.sends().containsKey(copy.sequence()) ? batch.apply(copy) : Outcome.LATER;
+  }
+
   private static Outcome redrive(LockedQueue queue, QueueMessage read) {
     return queue.redrive(read) ? Outcome.REDRIVEN : Outcome.EXPIRED;
   }
 
   private void requireGrants(Caller caller, QueueEntry source, QueueAddress to) {
     if (!changes.mayRedrive(caller, source, to)) {
-      throw new RestanteException(
-          ErrorCode.FORBIDDEN, "The principal of the job has lost a grant.");
+      throw lostGrant();
     }
+  }
+
+  private static RestanteException lostGrant() {
+    return new RestanteException(ErrorCode.FORBIDDEN, "The principal of the job has lost a grant.");
   }
 
   /** Returns the function that redrives each message of a batch. */
@@ -168,6 +215,14 @@ public class RedriveTransaction {
   }
 
   private MessageListStore.Found next(long queueId, RedriveJob job) {
+    if (job.options().toSource()) {
+      MessageListStore.Found all =
+          lists.unfinishedUpTo(queueId, job.doneParked(), job.lastParked(), COPIES);
+      return new MessageListStore.Found(
+          all.messages().stream().filter(message -> Copies.moves(message) > 0).toList(),
+          all.end(),
+          all.complete());
+    }
     if (job.isAtPending()) {
       return lists.search(
           queueId,

@@ -10,6 +10,8 @@ import io.restante.queue.OutgoingMessage;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.QueuePolicy;
 import io.restante.queue.message.QueueMessage;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Matcher;
@@ -90,5 +92,19 @@ public final class Copies {
         .contentType(body.contentType())
         .amqp(body.amqp())
         .origin(origin);
+  }
+
+  /** Returns the message for the source of a copy. It is no copy, so routes move it again. */
+  public static OutgoingMessage.Builder returned(
+      QueueMessage copy, MessageBody content, QueueAddress source) {
+    Map<String, Object> removed = new HashMap<>();
+    List.of(SOURCE, REASON, DETAIL, ORDERING_KEY, ARTEMIS_ADDRESS, ARTEMIS_QUEUE, ARTEMIS_EXPIRY)
+        .forEach(name -> removed.put(name, null));
+    // The source still has the first id, as that of a cancelled message.
+    MessageOrigin origin =
+        new MessageOrigin(RETURNED + UuidCreator.getTimeOrderedEpochFast(), copy.hops() - 1);
+    return message(source, origin, content, removed)
+        .orderingKey(orderingKey(copy, content))
+        .subqueue(copy.subqueue());
   }
 }

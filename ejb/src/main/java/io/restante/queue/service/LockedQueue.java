@@ -547,6 +547,11 @@ public final class LockedQueue {
     return redrivable(message).isExpired(now);
   }
 
+  /** Returns a message that was read under the lock, with the changes of this transaction. */
+  public QueueMessage track(QueueMessage read) {
+    return changes.track(read);
+  }
+
   /** Redrives a parked message. */
   public QueueMessage redrive(QueueMessage message, MessageVersion expected, Instant notBefore) {
     return change(message, redrivable(message).redrive(expected, notBefore, counters, now));
@@ -566,7 +571,7 @@ public final class LockedQueue {
     return change(message, message.cancel(expected, counters, now));
   }
 
-  /** Cancels a parked message, of which another queue has got a copy. */
+  /** Cancels a parked or waiting message, of which another queue has got a copy. */
   public QueueMessage moved(QueueMessage read) {
     QueueMessage message = changes.track(read);
     return change(message, message.moved(counters, now));

@@ -49,11 +49,11 @@ public record MessageChange(
   }
 
   /** Returns the audit record. It must be made on the thread of the request, which has its id. */
-  AuditEntry audit(Caller caller) {
+  public AuditEntry audit(Caller caller) {
     return AuditEntry.of(caller.principalId(), action.audited).on(queue).about(messageId);
   }
 
-  static String describe(QueueMessage changed) {
+  public static String describe(QueueMessage changed) {
     return "message " + changed.messageId() + ", version " + changed.version().stateVersion();
   }
 }

@@ -120,7 +120,7 @@ public final class Move {
   }
 
   /** Names the target in a refusal, because the caller would take it for one of the source. */
-  static RestanteException refusedBy(QueueAddress target, RestanteException refusal) {
+  public static RestanteException refusedBy(QueueAddress target, RestanteException refusal) {
     return new RestanteException(
         refusal.code(),
         "The move to the queue %s is refused: %s".formatted(target.queue(), refusal.getMessage()),

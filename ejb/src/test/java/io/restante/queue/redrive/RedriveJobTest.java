@@ -108,7 +108,12 @@ class RedriveJobTest {
         "principal",
         QUEUE,
         new RedriveOptions(
-            new RedriveFilter(null, null, null, null), 1_000_000, ratePerSecond, null, false),
+            new RedriveFilter(null, null, null, null),
+            1_000_000,
+            ratePerSecond,
+            null,
+            false,
+            false),
         1_000_000,
         T0);
   }

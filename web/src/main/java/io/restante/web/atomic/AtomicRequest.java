@@ -97,7 +97,7 @@ public record AtomicRequest(
       if (action == null) {
         throw new ValidationFailedException("action", "is required: REDRIVE, CANCEL or PARK");
       }
-      return new MessageActRequest(expectedStateVersion, expectedGeneration, notBefore, null)
+      return new MessageActRequest(expectedStateVersion, expectedGeneration, notBefore, null, null)
           .toChange(new QueueAddress(domain, queue), Ids.require("messageId", messageId), action);
     }
   }

@@ -34,7 +34,8 @@ final class Schemas {
     schemas.put("SubmitRequest", without(schemas.get("SubmitItem"), "mailbox"));
     schemas.put(
         "MessageVersion",
-        without(without(schemas.get("RedriveMessageRequest"), "notBefore"), "to"));
+        without(
+            without(without(schemas.get("RedriveMessageRequest"), "notBefore"), "to"), "toSource"));
   }
 
   /** Adds what the Java types do not show. */

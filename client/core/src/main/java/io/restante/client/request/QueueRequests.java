@@ -231,7 +231,7 @@ public final class QueueRequests {
 
   /**
    * Redrives a dead letter. Fields: as for {@link #cancel}, {@code notBefore}, and {@code to} for
-   * another queue.
+   * another queue or {@code toSource} for a copy in a dead-letter queue.
    */
   public JsonObject redrive(QueueAddress queue, String messageId, JsonObject fields) {
     return transport.send(message(queue, messageId).post("/redrive").body(fields)).body();
@@ -253,7 +253,7 @@ public final class QueueRequests {
 
   /**
    * Redrives dead letters in the background. Fields: {@code filter}, {@code max}, {@code
-   * ratePerSecond}, {@code dryRun}, {@code to}, {@code includePending}.
+   * ratePerSecond}, {@code dryRun}, {@code to}, {@code toSource}, {@code includePending}.
    */
   public JsonObject startRedrive(QueueAddress queue, JsonObject fields) {
     return transport.send(path(queue).post("/dead-letters/redrive").body(fields)).body();

@@ -13,16 +13,28 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
  *
  * @param notBefore only for a redrive: the message is not delivered before this time
  * @param to only for a redrive: the queue to which the message moves
+ * @param toSource only for a redrive: true to return a copy to the queue that it came from
  */
 @Schema(name = "RedriveMessageRequest")
 public record MessageActRequest(
-    Long expectedStateVersion, Integer expectedGeneration, Instant notBefore, String to) {
+    Long expectedStateVersion,
+    Integer expectedGeneration,
+    Instant notBefore,
+    String to,
+    Boolean toSource) {
+
+  boolean returnsToSource() {
+    return toSource != null && toSource;
+  }
 
   /** Returns the change of a message. */
   public MessageChange toChange(QueueAddress queue, String messageId, MessageChange.Action action) {
     if (action != MessageChange.Action.REDRIVE && (notBefore != null || to != null)) {
       throw new ValidationFailedException(
           notBefore == null ? "to" : "notBefore", "must be absent unless a message is redriven");
+    }
+    if (returnsToSource() && (action != MessageChange.Action.REDRIVE || to != null)) {
+      throw new ValidationFailedException("toSource", "is only for a redrive without to");
     }
     return new MessageChange(queue, messageId, action, expected(), notBefore);
   }

@@ -184,6 +184,10 @@ public class MessageResource {
         Authorization.on(queue, action.capability()),
         () -> {
           MessageChange change = request.toChange(queue, message, action);
+          if (request.returnsToSource()) {
+            return Responses.json(
+                200, MessageView.of(messages.returnToSource(call.caller(), change)));
+          }
           MessageDetails changed =
               request.to() == null
                   ? messages.change(call.caller(), change)

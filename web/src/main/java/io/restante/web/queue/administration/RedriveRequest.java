@@ -15,6 +15,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
  * @param dryRun true to count them only
  * @param to the queue to which they move. If it is absent, they return to their own queue
  * @param includePending true to take also the messages that wait for room among the dead letters
+ * @param toSource true to return the copies in this queue to the queues that they came from
  */
 public record RedriveRequest(
     Filter filter,
@@ -22,7 +23,8 @@ public record RedriveRequest(
     Integer ratePerSecond,
     Boolean dryRun,
     String to,
-    Boolean includePending) {
+    Boolean includePending,
+    Boolean toSource) {
   /** The conditions for dead letters. An absent field matches all. */
   @Schema(name = "RedriveFilter")
   public record Filter(
@@ -44,6 +46,12 @@ public record RedriveRequest(
                 filter.orderingKey(),
                 filter.firstSeenFrom(),
                 filter.firstSeenBefore());
-    return new RedriveOptions(wanted, max, ratePerSecond, to, Boolean.TRUE.equals(includePending));
+    return new RedriveOptions(
+        wanted,
+        max,
+        ratePerSecond,
+        to,
+        Boolean.TRUE.equals(includePending),
+        Boolean.TRUE.equals(toSource));
   }
 }

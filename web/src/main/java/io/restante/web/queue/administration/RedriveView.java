@@ -29,6 +29,7 @@ public record RedriveView(
     Instant finishedAt,
     String to,
     Boolean includePending,
+    Boolean toSource,
     Boolean stopped) {
   /** The state of a redrive. */
   @Schema(name = "RedriveState")
@@ -56,6 +57,7 @@ public record RedriveView(
         progress.finishedAt(),
         progress.options().to(),
         progress.options().includePending() ? true : null,
+        progress.options().toSource() ? true : null,
         progress.stopped() ? true : null);
   }
 
