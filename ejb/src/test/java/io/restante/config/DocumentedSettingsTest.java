@@ -26,7 +26,7 @@ class DocumentedSettingsTest {
   @Test
   void everySettingIsDocumentedAndEveryDocumentedSettingIsRead() throws IOException {
     Set<String> read = new TreeSet<>();
-    for (String module : Set.of("ejb", "protocols", "web")) {
+    for (String module : Set.of("ejb", "protocols", "web", "wildfly/jms-adapter")) {
       read.addAll(
           found("\"(restante\\.[a-z0-9.-]+)\"", ROOT.resolve(module + "/src/main/java"), ".java"));
     }

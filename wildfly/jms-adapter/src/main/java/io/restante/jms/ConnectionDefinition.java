@@ -78,10 +78,11 @@ public class ConnectionDefinition implements ManagedConnectionFactory {
 
   @Override
   public Object createConnectionFactory(ConnectionManager manager) {
+    boolean hasNone = !localTransactions && isOfAnApplication() && !isTransactional(manager);
     return factory(
-        !isOfAnApplication() || isTransactional(manager)
-            ? Demarcation.CONTAINER
-            : Demarcation.NONE);
+        hasNone && !TransactionalArchives.includeOrWarn()
+            ? Demarcation.NONE
+            : Demarcation.CONTAINER);
   }
 
   private ServerConnectionFactory factory(Demarcation usual) {
