@@ -12,6 +12,7 @@ import io.restante.decision.table.ApplicationDatabases;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.identifier.Address;
+import io.restante.jms.spi.Engine;
 import io.restante.queue.commit.QueuesAtCommit;
 import io.restante.resource.Amount;
 import io.restante.resource.ResourceId;
@@ -177,6 +178,10 @@ class CallersTransaction {
   private Work work() {
     Work work = (Work) registry.getResource(Work.class);
     if (work == null) {
+      if (registry.getResource(Engine.LOCAL_TRANSACTION) != null) {
+        // The thread may already hold a connection of RestanteDS, in another transaction.
+        Pools.keepOwn();
+      }
       work = new Work(Pools.joinCaller());
       registry.registerInterposedSynchronization(work);
       registry.putResource(Work.class, work);

@@ -23,6 +23,7 @@ import jakarta.jms.TopicConnection;
 import jakarta.jms.TopicConnectionFactory;
 import jakarta.jms.TransactionRolledBackRuntimeException;
 import jakarta.transaction.Status;
+import jakarta.transaction.SystemException;
 import jakarta.transaction.UserTransaction;
 import java.io.File;
 import java.util.Map;
@@ -132,15 +133,13 @@ class LocalTransactionsIT {
     send("order");
     try (JMSContext slow = factory.createContext(JMSContext.SESSION_TRANSACTED);
         JMSContext other = factory.createContext(JMSContext.SESSION_TRANSACTED)) {
-      transaction.setTransactionTimeout(3);
-      try {
-        assertThat(slow.createConsumer(slow.createQueue(orders)).receive(WAIT)).isNotNull();
-      } finally {
-        transaction.setTransactionTimeout(0);
-      }
+      receiveWithShortTimeout(slow);
       step(other, "undone");
       other.rollback();
 
+      assertThatThrownBy(() -> step(slow, "late"))
+          .isInstanceOf(TransactionRolledBackRuntimeException.class)
+          .hasMessageContaining("timed out");
       assertThatThrownBy(slow::commit)
           .isInstanceOf(TransactionRolledBackRuntimeException.class)
           .hasMessageContaining("timed out");
@@ -148,6 +147,20 @@ class LocalTransactionsIT {
       slow.commit();
     }
     assertOnlyReply("next");
+  }
+
+  @Test
+  void clientThatHasNotAcknowledgedInTimeKeepsReceiving() throws Exception {
+    send("order");
+    try (JMSContext jms = factory.createContext(JMSContext.CLIENT_ACKNOWLEDGE)) {
+      receiveWithShortTimeout(jms);
+
+      Message again = step(jms, "reply");
+
+      assertThat(again.getIntProperty("JMSXDeliveryCount")).isEqualTo(2);
+      again.acknowledge();
+    }
+    assertOnlyReply("reply");
   }
 
   @Test
@@ -230,6 +243,15 @@ class LocalTransactionsIT {
         TopicConnection usual = topics.createTopicConnection()) {
       assertThat(local.createQueueSession(true, 0).getTransacted()).isTrue();
       assertThat(usual.getClientID()).isEqualTo("defined");
+    }
+  }
+
+  private void receiveWithShortTimeout(JMSContext jms) throws SystemException {
+    transaction.setTransactionTimeout(3);
+    try {
+      assertThat(jms.createConsumer(jms.createQueue(orders)).receive(WAIT)).isNotNull();
+    } finally {
+      transaction.setTransactionTimeout(0);
     }
   }
 

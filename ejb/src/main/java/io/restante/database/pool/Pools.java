@@ -75,10 +75,11 @@ public final class Pools {
   /** Returns a connection for the thread's transaction. The caller must close it. */
   public static Connection connection() throws SQLException {
     CallersConnection ofCaller = ofCaller();
+    DataSource own = ownPoolWorks ? sources.own() : sources.shared();
     if (ofCaller != null) {
-      return ofCaller.share(sources.shared().getConnection());
+      return ofCaller.share((isInForeignTransaction() ? sources.shared() : own).getConnection());
     }
-    return (ownPoolWorks ? sources.own() : sources.shared()).getConnection();
+    return own.getConnection();
   }
 
   /** Returns true if a caller of a session bean has a transaction, and is not Restante itself. */

@@ -51,6 +51,9 @@ public class GuestServlet extends HttpServlet {
   @Resource(lookup = "java:app/jms/apart")
   private transient ConnectionFactory apart;
 
+  @Resource(lookup = "java:/restante/LocalConnectionFactory")
+  private transient ConnectionFactory local;
+
   @Resource(lookup = "java:/queue/guest")
   private transient Queue usual;
 
@@ -136,6 +139,7 @@ public class GuestServlet extends HttpServlet {
     switch (action) {
       case "send" -> send(factory, text, argument);
       case "sendApart" -> send(apart, text, "");
+      case "commitLocally" -> commitLocally(text, argument);
       case "sendLater" -> sendLater(text);
       case "sendToBean" -> sendToBean(text);
       case "commitSession" -> commitSession(results);
@@ -204,6 +208,13 @@ public class GuestServlet extends HttpServlet {
           .setProperty("_AMQ_SCHED_DELIVERY", System.currentTimeMillis() - 60_000)
           .setDeliveryDelay(4_000)
           .send(usual, text);
+    }
+  }
+
+  private void commitLocally(String text, String name) {
+    try (JMSContext jms = local.createContext(JMSContext.SESSION_TRANSACTED)) {
+      jms.createProducer().send(jms.createQueue(name), text).send(jms.createTopic(name), text);
+      jms.commit();
     }
   }
 

@@ -14,6 +14,7 @@ import jakarta.transaction.Transaction;
 import jakarta.transaction.TransactionManager;
 import java.util.Objects;
 import javax.naming.NamingException;
+import org.jboss.logging.Logger;
 
 /**
  * What a session has sent or received since its last commit. It is a transaction of the server that
@@ -21,6 +22,8 @@ import javax.naming.NamingException;
  * as that of a bean, and the server ends it if the application forgets it.
  */
 final class LocalTransaction {
+  private static final Logger LOG = Logger.getLogger(LocalTransaction.class);
+
   /** Null until the first send or receive, so an idle session cannot time out. */
   private Transaction open;
 
@@ -47,11 +50,25 @@ final class LocalTransaction {
           if (open == null) {
             manager.begin();
             open = manager.getTransaction();
+            Transactions.markAsLocal();
           } else {
             manager.resume(open);
           }
           call.run();
         });
+  }
+
+  /**
+   * Runs an acknowledgement of {@code CLIENT_ACKNOWLEDGE}. Such a session has no unit of work that
+   * a timeout could break. So it continues in a new transaction.
+   */
+  synchronized void addOrRestart(Transactions.Call acknowledgement) throws JMSException {
+    if (open != null && !Transactions.isActive(open)) {
+      LOG.warn(
+          "A session with CLIENT_ACKNOWLEDGE has not acknowledged within the transaction timeout, so its messages are delivered again. Acknowledge earlier.");
+      rollback();
+    }
+    add(acknowledgement);
   }
 
   synchronized void commit() throws JMSException {

@@ -83,8 +83,10 @@ final class ServerSession extends SendingSession {
   }
 
   void runAcknowledgement(Transactions.Call acknowledgement) throws JMSException {
-    if (isManual(mode)) {
+    if (mode == SESSION_TRANSACTED) {
       local.add(acknowledgement);
+    } else if (mode == CLIENT_ACKNOWLEDGE) {
+      local.addOrRestart(acknowledgement);
     } else {
       run(acknowledgement);
     }

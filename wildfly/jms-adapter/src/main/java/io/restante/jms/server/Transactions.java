@@ -1,17 +1,20 @@
 package io.restante.jms.server;
 
+import io.restante.jms.spi.Engine;
 import jakarta.jms.JMSException;
 import jakarta.transaction.InvalidTransactionException;
 import jakarta.transaction.Status;
 import jakarta.transaction.SystemException;
 import jakarta.transaction.Transaction;
 import jakarta.transaction.TransactionManager;
+import jakarta.transaction.TransactionSynchronizationRegistry;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
 
 /** The transaction of the calling thread. */
 public final class Transactions {
   private static volatile TransactionManager manager;
+  private static volatile TransactionSynchronizationRegistry registry;
 
   /** A call of Jakarta Messaging. */
   public interface Call {
@@ -33,6 +36,37 @@ public final class Transactions {
     try {
       return manager().getStatus() != Status.STATUS_NO_TRANSACTION;
     } catch (NamingException | SystemException failure) {
+      throw failed(failure);
+    }
+  }
+
+  /** Returns true if a transaction can still commit. */
+  public static boolean isActive(Transaction transaction) throws JMSException {
+    try {
+      return transaction.getStatus() == Status.STATUS_ACTIVE;
+    } catch (SystemException failure) {
+      throw failed(failure);
+    }
+  }
+
+  /** Returns true if the server is known to have rolled back the thread's transaction. */
+  static boolean hasTimedOut() {
+    try {
+      return manager().getStatus() == Status.STATUS_ROLLEDBACK;
+    } catch (NamingException | SystemException unknown) {
+      return false;
+    }
+  }
+
+  /** Gives the thread's transaction the resource {@link Engine#LOCAL_TRANSACTION}. */
+  @SuppressWarnings("BanJNDI") // The name is a constant.
+  public static void markAsLocal() throws JMSException {
+    try {
+      if (registry == null) {
+        registry = InitialContext.doLookup("java:jboss/TransactionSynchronizationRegistry");
+      }
+      registry.putResource(Engine.LOCAL_TRANSACTION, true);
+    } catch (NamingException failure) {
       throw failed(failure);
     }
   }

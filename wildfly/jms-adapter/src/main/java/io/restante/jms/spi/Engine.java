@@ -6,6 +6,12 @@ package io.restante.jms.spi;
  */
 public interface Engine {
 
+  /**
+   * The key of a resource that marks the transaction of a local session. It has no rows of an
+   * application. The compiler copies this constant, so the EAR needs no module that has it.
+   */
+  String LOCAL_TRANSACTION = "io.restante.jms.local-transaction";
+
   /** Stores a message with the commit of the thread's transaction, or at once if it has none. */
   void send(String user, Place target, byte[] message);
 
