@@ -5,8 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.test.harness.JmsServer;
+import io.restante.test.harness.Management;
 import io.restante.test.harness.OnJmsServer;
 import io.restante.test.harness.OwnServer;
+import io.restante.test.harness.ServerLog;
+import io.restante.test.jms.portable.HastyAnnouncer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -14,6 +17,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.jboss.shrinkwrap.api.ShrinkWrap;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -54,6 +59,32 @@ class RestartsIT {
     assertThat(application.awaitState(text, "ACKED").path("attempts").asInt()).isEqualTo(2);
     assertThat(application.rows()).containsExactly(text);
     assertThat(application.takeReplies()).containsExactly(text);
+  }
+
+  @Test
+  void sendThatWaitsForTheStartNamesTheTimeoutOfItsTransaction() {
+    try (Management management = own.management(0)) {
+      management.deploy(
+          ShrinkWrap.create(WebArchive.class, "hasty.war").addClass(HastyAnnouncer.class));
+    }
+    try {
+      own.node(0).kill();
+      own.database().kill();
+      ServerLog log = ServerLog.fromNow(own);
+      own.node(0).start();
+
+      patiently().until(() -> log.lines().stream().anyMatch(line -> line.contains("Hasty: ")));
+      assertThat(log.lines())
+          .filteredOn(line -> line.contains("Hasty: "))
+          .singleElement()
+          .asString()
+          .contains("ROLLED_BACK", "start of Restante", "default-timeout");
+    } finally {
+      try (Management management = JmsServer.running().management(0)) {
+        // Restante can be ready before the server takes operations.
+        patiently().untilAsserted(() -> management.remove("hasty.war"));
+      }
+    }
   }
 
   @Test

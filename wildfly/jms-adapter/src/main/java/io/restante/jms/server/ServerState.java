@@ -4,6 +4,7 @@ import io.restante.jms.spi.Refusal;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import javax.management.JMException;
@@ -23,19 +24,24 @@ public final class ServerState {
   private static final Duration NEXT_ATTEMPT = Duration.ofMillis(100);
   private static final Set<String> LEAVING = Set.of("pre-suspend", "suspending", "stopping");
 
+  private static final String LIMITS =
+      "A call waits for two minutes after the start of the server, but a transaction ends at its timeout. Call without a transaction, or raise default-timeout of the subsystem transactions.";
+  private static final AtomicBoolean HAS_LOGGED_WAIT = new AtomicBoolean();
+
   private static volatile long startedAt = System.nanoTime();
 
   private ServerState() {}
 
   /** Notes the start of the adapter, which is a part of each start and reload of the server. */
   public static void adapterStarts() {
+    HAS_LOGGED_WAIT.set(false);
     startedAt = System.nanoTime();
   }
 
   /**
    * Runs a call of an application. While the server starts, repeats it until Restante is available,
    * because the server deploys Restante and the applications in no order. All calls of one start
-   * share one limit.
+   * share one limit. The timeout of the thread's transaction also ends the wait.
    */
   public static <T> T afterStart(Supplier<T> call) {
     while (true) {
@@ -43,13 +49,33 @@ public final class ServerState {
         return call.get();
       } catch (Refusal refusal) {
         if (!refusal.code().equals(Refusal.UNAVAILABLE)
-            || System.nanoTime() - startedAt > LONGEST_START.toNanos()
             || Thread.currentThread().isInterrupted()
             || !isStarting()) {
           throw refusal;
         }
+        requireTimeLeft(refusal);
         LockSupport.parkNanos(NEXT_ATTEMPT.toNanos());
       }
+    }
+  }
+
+  private static void requireTimeLeft(Refusal last) {
+    if (Transactions.hasTimedOut()) {
+      throw new Refusal(
+          Refusal.ROLLED_BACK,
+          "The transaction has timed out while it waited for the start of Restante. " + LIMITS,
+          false);
+    }
+    if (System.nanoTime() - startedAt > LONGEST_START.toNanos()) {
+      throw new Refusal(
+          last.code(),
+          "Restante is not available two minutes after the start of the server. "
+              + last.getMessage(),
+          last.mayPass());
+    }
+    // A transaction that the factory has suspended times out too, with an error of the server.
+    if (HAS_LOGGED_WAIT.compareAndSet(false, true)) {
+      LOG.info("An application waits for the start of Restante. " + LIMITS);
     }
   }
 
