@@ -36,6 +36,9 @@ public final class AmqpCodec {
   /** The descriptor, and the code, size and count of a map. */
   private static final int MAP_HEAD = 12;
 
+  private static final int MAP8_HEAD = 6;
+  private static final int MAP8_ENTRY_BYTES = 254;
+
   private static final Queue<AmqpCodec> IDLE = new ConcurrentLinkedQueue<>();
 
   private final DecoderImpl decoder = new DecoderImpl();
@@ -105,6 +108,42 @@ public final class AmqpCodec {
         .putInt(2 * count)
         .put(entries.toByteArray())
         .array();
+  }
+
+  /** Returns the shortest form of a result of {@link #changeMap}. An empty one needs no section. */
+  static byte[] shortened(byte[] section) {
+    int entries = section.length - MAP_HEAD;
+    if (entries == 0) {
+      return new byte[0];
+    }
+    if (entries > MAP8_ENTRY_BYTES) {
+      return section;
+    }
+    byte descriptor = section[2];
+    byte count = section[MAP_HEAD - 1];
+    return ByteBuffer.allocate(MAP8_HEAD + entries)
+        .put(new byte[] {0, 0x53, descriptor, MAP8, (byte) (1 + entries), count})
+        .put(section, MAP_HEAD, entries)
+        .array();
+  }
+
+  /**
+   * Returns how many bytes a section has more than its shortest form without some keys, or 0 if it
+   * has none of them.
+   */
+  static int entryBytes(byte[] bytes, Placed section, Predicate<Object> keys) {
+    List<Placed> items = items(bytes, section);
+    boolean hasAny = false;
+    int others = 0;
+    for (int i = 0; i + 1 < items.size(); i += 2) {
+      if (keys.test(items.get(i).value())) {
+        hasAny = true;
+      } else {
+        others += items.get(i + 1).end() - items.get(i).start();
+      }
+    }
+    int head = others <= MAP8_ENTRY_BYTES ? MAP8_HEAD : MAP_HEAD;
+    return hasAny ? section.end() - section.start() - (others == 0 ? 0 : head + others) : 0;
   }
 
   /** Returns the keys and values of a section, in turn. */

@@ -6,6 +6,7 @@ import io.restante.identifier.JmsNames;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.Date;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -100,6 +101,14 @@ public final class AmqpMessage {
   /** Reads the sections before the body of a stored message that begins at an index. */
   static AmqpMessage readUpToBody(byte[] bytes, int start) {
     return new AmqpMessage(bytes, start, BEFORE_BODY::contains);
+  }
+
+  /** Returns how many bytes some annotations add to a stored message that begins at an index. */
+  static int annotationBytes(byte[] bytes, int start, Predicate<Object> keys) {
+    return new AmqpMessage(bytes, start, CHANGEABLE::contains)
+        .placed(MessageAnnotations.class)
+        .map(section -> AmqpCodec.entryBytes(bytes, section, keys))
+        .orElse(0);
   }
 
   private static boolean mayFollow(Class<?> before, Class<?> type) {
@@ -285,9 +294,14 @@ public final class AmqpMessage {
     Map<Symbol, Object> added = new LinkedHashMap<>(more);
     added.values().removeIf(Objects::isNull);
     ByteArrayOutputStream message = new ByteArrayOutputStream();
-    message.writeBytes(AmqpCodec.encode(header));
+    // An unchanged header keeps its encoding, and so its size.
+    byte[] changed = AmqpCodec.encode(header);
+    boolean isSame = Arrays.equals(changed, AmqpCodec.encode(header()));
+    message.writeBytes(isSame ? copy(Header.class::isInstance) : changed);
     message.writeBytes(
-        annotationsWith(key -> !(key instanceof Symbol name && more.containsKey(name)), added));
+        AmqpCodec.shortened(
+            annotationsWith(
+                key -> !(key instanceof Symbol name && more.containsKey(name)), added)));
     message.writeBytes(copy(section -> !CHANGEABLE.contains(section.getClass())));
     return read(message.toByteArray());
   }

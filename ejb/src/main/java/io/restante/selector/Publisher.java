@@ -1,6 +1,7 @@
 package io.restante.selector;
 
 import io.restante.body.AmqpMessage;
+import io.restante.body.OwnMarks;
 import io.restante.keys.Sha256;
 import java.util.HexFormat;
 import java.util.Map;
@@ -23,11 +24,7 @@ public record Publisher(String clientId, String connectionId) {
 
   /** The annotation for each identifier of a selector. */
   static final Map<String, Symbol> ANNOTATIONS =
-      Map.of(
-          CLIENT,
-          Symbol.valueOf(AmqpMessage.OWN_ANNOTATIONS + "client"),
-          CONNECTION,
-          Symbol.valueOf(AmqpMessage.OWN_ANNOTATIONS + "connection"));
+      Map.of(CLIENT, OwnMarks.CLIENT, CONNECTION, OwnMarks.CONNECTION);
 
   private static final int MARK_BYTES = 8;
 
@@ -58,7 +55,7 @@ public record Publisher(String clientId, String connectionId) {
 
   /** Returns true if a selector reads the marks. Earlier builds would take them for NULL. */
   public static boolean isNamedIn(String selector) {
-    return ANNOTATIONS.keySet().stream().anyMatch(selector::contains);
+    return selector != null && ANNOTATIONS.keySet().stream().anyMatch(selector::contains);
   }
 
   private static String markOf(String id) {

@@ -90,6 +90,18 @@ class DelayedEventsIT {
   }
 
   @Test
+  void eventHasTheSameSizeWhileItWaits() {
+    long before = waiting.counter("storedBytes");
+    publish(topic, 2_000, "text");
+    long size = waiting.counter("storedBytes") - before;
+    waiting.resume().expect(200);
+
+    await().until(() -> topic.readAll(10).size() == 1);
+    assertThat(domain.admin().get(topic.path()).json().path("storedBytes").asLong())
+        .isEqualTo(size);
+  }
+
+  @Test
   void pausedTopicGetsTheEventLater() {
     publish(topic, 2_000, "text");
     topic.pause().expect(200);

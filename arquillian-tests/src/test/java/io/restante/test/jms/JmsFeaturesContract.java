@@ -12,6 +12,7 @@ import jakarta.jms.InvalidSelectorRuntimeException;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
+import jakarta.jms.JMSProducer;
 import jakarta.jms.JMSRuntimeException;
 import jakarta.jms.Message;
 import jakarta.jms.Queue;
@@ -107,6 +108,30 @@ abstract class JmsFeaturesContract extends JmsRulesContract {
         .send(destination, "light");
     jms.createProducer().send(destination, "bare");
     jms.createProducer().setProperty("last", true).send(destination, "last");
+  }
+
+  /** The messages have no ids, whose lengths would differ. */
+  @Test
+  void marksForNoLocalDoNotCountForTheSize() throws JMSException {
+    String text = "x".repeat(1_000);
+    try (JMSContext plain = connect(null);
+        JMSContext marked = connect("shop")) {
+      Topic topic = topic(plain);
+      plain.createProducer().setDisableMessageID(true).send(topic, text);
+      int size = admin().get(topicPath()).json().path("storedBytes").asInt();
+      admin().put(topicPath(), Map.of("payloadLimitBytes", size)).expect(200);
+      JMSConsumer consumer = plain.createConsumer(topic);
+      JMSProducer producer = marked.createProducer().setDisableMessageID(true);
+
+      producer.send(topic, text);
+      marked.createConsumer(topic, null, true);
+      producer.send(topic, text);
+
+      assertThat(next(consumer, 2)).containsOnly(text);
+      assertThat(admin().get(topicPath()).json().path("storedBytes").asInt()).isEqualTo(3 * size);
+      assertThatThrownBy(() -> producer.send(topic, text + "x"))
+          .hasMessageContaining("payloadLimitBytes");
+    }
   }
 
   @Test

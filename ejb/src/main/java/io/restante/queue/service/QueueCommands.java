@@ -7,6 +7,7 @@ import io.restante.access.service.AccessControl;
 import io.restante.body.AmqpMessage;
 import io.restante.body.EncryptedBody;
 import io.restante.body.MessageBody;
+import io.restante.body.OwnMarks;
 import io.restante.body.ProtectedContent;
 import io.restante.body.Redaction;
 import io.restante.body.WideInput;
@@ -327,7 +328,7 @@ public class QueueCommands {
         new MessageTerms(
             message.messageId(),
             encryption.digest(queue.id(), caller.principalId(), message, clear),
-            clear.length,
+            OwnMarks.sizeWithout(clear),
             message.orderingKey(),
             message.notBefore(),
             message.expiresAt(),

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.restante.body.EncryptedBody;
 import io.restante.body.MessageHead;
+import io.restante.body.OwnMarks;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.keys.KeyedDigest;
@@ -52,7 +53,7 @@ public class EventEncryption {
     return new Encrypted(
         form > 0 && bytes.length > QueuePolicy.LARGEST_PAYLOAD_LIMIT
             ? bytes.length
-            : Math.max(message.length, form),
+            : Math.max(OwnMarks.sizeWithout(message), form),
         keys.shortDigest(
             Keys.purpose(
                 "event " + topicId + ' ',
