@@ -34,6 +34,13 @@ record ListedRows(String sql, List<Object> parameters) {
         parameters);
   }
 
+  /** Returns the rows without that of a name, which may be null. */
+  ListedRows without(String name) {
+    return name == null
+        ? this
+        : new ListedRows(sql + " AND r.name <> ?", List.of(parametersAnd(name)));
+  }
+
   /** Returns the parameters, followed by those of the rest of the statement. */
   Object[] parametersAnd(Object... more) {
     return Stream.concat(parameters.stream(), Stream.of(more)).toArray();

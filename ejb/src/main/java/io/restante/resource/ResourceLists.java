@@ -43,6 +43,16 @@ public class ResourceLists {
    * @throws RestanteException CURSOR_INVALID or CURSOR_EXPIRED
    */
   public <T> ResourcePage<T> page(Caller caller, ListedKind<T> kind, ResourceQuery query) {
+    return page(caller, kind, query, null);
+  }
+
+  /**
+   * Returns a page of the list without one resource.
+   *
+   * @param hidden its name, or null
+   */
+  public <T> ResourcePage<T> page(
+      Caller caller, ListedKind<T> kind, ResourceQuery query, String hidden) {
     String number = number(kind, query.sort());
     String collection = kind.collection();
     List<String> granted = access.patterns(caller, kind.readers(), query.domain(), collection);
@@ -51,7 +61,8 @@ public class ResourceLists {
         query.cursor() == null
             ? Place.BEFORE_ALL
             : Place.parse(cursors.decryptText(list, query.cursor()));
-    ListedRows rows = ListedRows.of(kind, domains.requireId(query.domain()), granted, query);
+    ListedRows rows =
+        ListedRows.of(kind, domains.requireId(query.domain()), granted, query).without(hidden);
 
     long total =
         new Sql("SELECT COUNT(*)" + rows.sql())

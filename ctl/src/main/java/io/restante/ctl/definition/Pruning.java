@@ -12,6 +12,12 @@ import java.util.stream.Collectors;
 
 /** Decides on the things that stand in the sections of a file, but not in the file. */
 final class Pruning {
+  /**
+   * Restante creates this principal at its first use, so an older file lacks it. Without it, beans
+   * would stop for good, and their delayed events could not be published.
+   */
+  private static final Address APPLICATIONS = Address.of(Kind.PRINCIPAL, "applications");
+
   private final Definitions file;
   private final Snapshot server;
   private final Omitted kept;
@@ -27,6 +33,7 @@ final class Pruning {
   List<Present> extras() {
     return server.things().values().stream()
         .filter(thing -> !thing.isUnmanaged() && !server.isCaller(thing))
+        .filter(thing -> !thing.address().equals(APPLICATIONS))
         .filter(thing -> !kept.has(thing.address(), thing.state()))
         .filter(thing -> file.covers(thing.address()) && !file.has(thing.address()))
         .sorted(Comparator.comparing(Present::address).reversed())

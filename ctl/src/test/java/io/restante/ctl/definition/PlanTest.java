@@ -122,6 +122,15 @@ class PlanTest {
   }
 
   @Test
+  void pruneIgnoresWhatRestanteCreatesForItself() {
+    has(Kind.PRINCIPAL, "applications", "'principalId':'1'");
+    has(Kind.QUEUE, "main/restante~delayed-events", "");
+
+    assertThat(planOfFile("principals:", true).lines()).isEmpty();
+    assertThat(plan("queues: ", true).lines()).isEmpty();
+  }
+
+  @Test
   void grantsAreRemovedOnlyWithPruneAndNeverFromTheCaller() {
     has(Kind.PRINCIPAL, "caller", GRANTS + ",'principalId':'me','subject':'mine'");
     has(Kind.PRINCIPAL, "other", GRANTS + ",'principalId':'2'");

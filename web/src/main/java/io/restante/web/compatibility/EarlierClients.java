@@ -11,6 +11,7 @@ import io.restante.web.json.Json;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerResponseContext;
 import jakarta.ws.rs.container.ContainerResponseFilter;
@@ -20,6 +21,7 @@ import jakarta.ws.rs.ext.Provider;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
+import java.util.regex.Pattern;
 
 /**
  * Shows the Java clients of earlier releases the nearest settings that they accept. They check each
@@ -31,6 +33,7 @@ import java.util.Objects;
 @ApplicationScoped
 public class EarlierClients implements ContainerResponseFilter {
   private static final String OF_THE_JDK = "Java-http-client/";
+  private static final Pattern WHOLE_LIST = Pattern.compile("limit=100(&cursor=[^&]*)?");
 
   @Inject private Settings settings;
   @Inject private Ticker ticker;
@@ -52,8 +55,7 @@ public class EarlierClients implements ContainerResponseFilter {
     if (config.get().showsNearestSettings()
         && response.hasEntity()
         && response.getStatusInfo().getFamily() == Response.Status.Family.SUCCESSFUL
-        && Objects.toString(request.getHeaderString(HttpHeaders.USER_AGENT), "")
-            .startsWith(OF_THE_JDK)) {
+        && isOfTheJdk(request.getHeaderString(HttpHeaders.USER_AGENT))) {
       JsonNode answer =
           Json.tree(
               response.getEntity() instanceof byte[] json
@@ -65,6 +67,20 @@ public class EarlierClients implements ContainerResponseFilter {
       response.setEntity(
           Json.write(answer), response.getEntityAnnotations(), response.getMediaType());
     }
+  }
+
+  /**
+   * Returns true if a request for a list has the form that {@code restantectl} of releases 3 and 4
+   * gives it. That tool would prune a queue of Restante's own. This needs no setting.
+   */
+  public static boolean mayPrune(HttpServletRequest request) {
+    return isOfTheJdk(request.getHeader(HttpHeaders.USER_AGENT))
+        && request.getContentType() == null
+        && WHOLE_LIST.matcher(Objects.toString(request.getQueryString(), "")).matches();
+  }
+
+  private static boolean isOfTheJdk(String userAgent) {
+    return userAgent != null && userAgent.startsWith(OF_THE_JDK);
   }
 
   private static void narrow(JsonNode state) {
