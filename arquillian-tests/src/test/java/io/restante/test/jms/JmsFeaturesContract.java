@@ -168,6 +168,26 @@ abstract class JmsFeaturesContract extends JmsRulesContract {
   }
 
   @Test
+  void changeOfNoLocalMakesANewSubscription() throws JMSException {
+    try (JMSContext own = connect("shop");
+        JMSContext other = connect(null)) {
+      Topic topic = topic(own);
+      own.createDurableConsumer(topic, name, null, true).close();
+      for (boolean noLocal : List.of(false, true)) {
+        own.createProducer().send(topic, "old and own");
+        other.createProducer().send(topic, "old");
+
+        try (JMSConsumer consumer = own.createDurableConsumer(topic, name, null, noLocal)) {
+          own.createProducer().send(topic, "own");
+          other.createProducer().send(topic, "foreign");
+
+          assertThat(next(consumer)).isEqualTo(noLocal ? "foreign" : "own");
+        }
+      }
+    }
+  }
+
+  @Test
   void delayedEventsGetTheirPositionsWhenTheyAreDue() throws JMSException {
     List<String> texts = IntStream.range(0, 5).mapToObj(i -> "later" + i).toList();
     try (JMSContext jms = connect(null)) {

@@ -161,10 +161,14 @@ public class Subscribers {
 
   /**
    * Gives a group the selector of its subscription. A subscriber without a selector keeps that of
-   * an administrator's group.
+   * an administrator's group. A change of {@code noLocal} restarts the subscription's own group.
    */
   public void replaceSelector(Caller caller, Subscription subscription, GroupAddress group) {
-    if (!Objects.equals(subscription.selector(), groups.settings(group).filter().selector())
+    String stored = groups.settings(group).filter().selector();
+    if (subscription.changesNoLocal(stored) && subscriptions.hasCreated(subscription, group)) {
+      requireUnusedElsewhere(group);
+      retry.run(() -> subscriptions.restart(caller, subscription, group));
+    } else if (!Objects.equals(subscription.selector(), stored)
         && (subscription.selector() != null || subscriptions.hasCreated(subscription, group))) {
       retry.run(() -> administration.replaceSelector(caller, group, subscription.selector()));
     }

@@ -4,6 +4,7 @@ import io.restante.identifier.Identifiers;
 import io.restante.identifier.JmsNames;
 import io.restante.keys.Sha256;
 import io.restante.resource.Temporary;
+import io.restante.selector.Publisher;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.TopicAddress;
 import java.util.Optional;
@@ -21,6 +22,13 @@ public record Subscription(
   /** Returns the identity as it is stored. It does not depend on the name of the topic. */
   public byte[] mark() {
     return Sha256.of((isDurable ? "" : "/") + topic.domain() + afterDomain(clientId, name));
+  }
+
+  /**
+   * Returns true if either this subscription or a stored selector has {@code noLocal}, not both.
+   */
+  public boolean changesNoLocal(String storedSelector) {
+    return Publisher.isNamedIn(selector) != Publisher.isNamedIn(storedSelector);
   }
 
   /** Returns the text that follows the name of the domain in the mark. */

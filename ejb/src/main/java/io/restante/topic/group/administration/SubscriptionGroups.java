@@ -13,7 +13,9 @@ import io.restante.topic.GroupSettings;
 import io.restante.topic.GroupStart;
 import io.restante.topic.TopicSettings;
 import io.restante.topic.group.store.GroupEntry;
+import io.restante.topic.group.store.GroupProgress;
 import io.restante.topic.group.store.GroupStore;
+import io.restante.topic.group.store.StoredGroup;
 import io.restante.topic.store.Topic;
 import io.restante.topic.store.TopicStore;
 import jakarta.ejb.Stateless;
@@ -24,6 +26,7 @@ import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 import java.util.List;
 import java.util.function.Function;
+import org.jboss.logging.Logger;
 
 /**
  * The groups of durable subscriptions. A group that a subscription has created has its mark, and
@@ -34,6 +37,8 @@ import java.util.function.Function;
  */
 @Stateless
 public class SubscriptionGroups {
+
+  private static final Logger LOG = Logger.getLogger(SubscriptionGroups.class);
 
   private static final Sql OF_ANOTHER =
       new Sql("SELECT g.id FROM topic_group g WHERE g.id = ? AND g.subscription <> ?");
@@ -93,6 +98,32 @@ public class SubscriptionGroups {
       MARK.execute(entities, subscription.mark(), store.find(address).orElseThrow().id());
     }
     return address;
+  }
+
+  /**
+   * Moves a group to the end of its topic, because a change of {@code noLocal} makes a new
+   * subscription. The group keeps its settings, its dead letters and an administrator's pause.
+   *
+   * <p>Locks the counters of the topic, and then the progress. One commit stores the selector and
+   * the position, so a repetition skips no further event.
+   */
+  public void restart(Caller caller, Subscription subscription, GroupAddress address) {
+    StoredGroup locked =
+        topics
+            .find(address.topic())
+            .flatMap(entry -> topics.lockToChange(entry.id()))
+            .flatMap(topic -> store.find(address))
+            .flatMap(entry -> store.lock(entry.id()))
+            .orElseThrow(NotFoundException::new);
+    administration.replaceSelector(caller, address, subscription.selector());
+    if (subscription.changesNoLocal(locked.group().settings().filter().selector())) {
+      GroupProgress progress = locked.progress();
+      boolean resumes = progress.pause() != GroupProgress.Pause.ADMINISTRATOR;
+      administration.seek(caller, address, GroupStart.END, progress.generation(), resumes);
+      LOG.warnf(
+          "The subscriber of the group %s of the topic %s in the domain %s has changed noLocal. The group moves from position %d to the end of the topic.",
+          address.group(), address.topic().topic(), address.domain(), progress.checkpoint());
+    }
   }
 
   /** Returns the groups that the subscription has created for other topics. Takes no lock. */
