@@ -1,6 +1,7 @@
 package io.restante.config;
 
 import java.lang.management.ManagementFactory;
+import java.util.Set;
 import javax.management.JMException;
 import javax.management.MBeanServer;
 import javax.management.NotificationListener;
@@ -8,16 +9,25 @@ import javax.management.ObjectName;
 import org.jboss.logging.Logger;
 
 /**
- * Whether WildFly starts or stops. The resource adapter reads the same MBean with its own class.
+ * Whether WildFly starts, is suspended or stops. The resource adapter reads the same MBean with its
+ * own class.
  */
 public final class ProcessState {
   private static final Logger LOG = Logger.getLogger(ProcessState.class);
   private static final String MBEAN = "jboss.root:type=state";
 
+  private static final Set<String> NOT_RUNNING =
+      Set.of("starting", "pre-suspend", "suspending", "suspended", "stopping");
+
   private ProcessState() {}
 
   public static boolean isStarting() {
     return is("starting");
+  }
+
+  /** Returns true from the beginning of a suspension or a stop, and until the end of a start. */
+  public static boolean isSuspended() {
+    return NOT_RUNNING.contains(read("RunningState"));
   }
 
   /** Runs a task when the server has drained, and begins to stop. Returns what cancels this. */
@@ -33,8 +43,12 @@ public final class ProcessState {
   }
 
   private static boolean is(String state) {
-    boolean[] answer = {false};
-    call((server, name) -> answer[0] = state.equals(server.getAttribute(name, "ProcessState")));
+    return state.equals(read("ProcessState"));
+  }
+
+  private static String read(String attribute) {
+    String[] answer = {""};
+    call((server, name) -> answer[0] = String.valueOf(server.getAttribute(name, attribute)));
     return answer[0];
   }
 

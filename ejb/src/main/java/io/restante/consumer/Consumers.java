@@ -27,6 +27,7 @@ public class Consumers implements OverviewPart {
   @Produces
   MaintenanceTask task() {
     return MaintenanceTask.at("8/10", "report the consumers of this node", this::report)
+        .urgent()
         .alsoInAPause();
   }
 

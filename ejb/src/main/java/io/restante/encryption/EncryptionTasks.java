@@ -19,6 +19,7 @@ class EncryptionTasks {
   @Produces
   MaintenanceTask confirmKey() {
     return MaintenanceTask.at("5", "confirm the encryption key", () -> keys.confirm())
+        .urgent()
         .alsoInAPause();
   }
 

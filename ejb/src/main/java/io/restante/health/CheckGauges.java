@@ -20,7 +20,7 @@ class CheckGauges {
           "Result of a readiness check: 0 is UP, 1 is DEGRADED, 2 is DOWN");
 
   private static final List<String> CHECKS =
-      List.of("database", "schema", "clock", "nodes", "dispatch", "messaging");
+      List.of("database", "schema", "clock", "nodes", "dispatch", "messaging", "timers");
 
   private final Map<String, Check.Status> results = new ConcurrentHashMap<>();
 

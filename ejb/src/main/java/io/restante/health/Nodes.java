@@ -35,6 +35,7 @@ public class Nodes implements OverviewPart {
   MaintenanceTask task(Nodes nodes) {
     gauges.register();
     return MaintenanceTask.at("6/10", "report the readiness of this node", nodes::report)
+        .urgent()
         .alsoInAPause();
   }
 

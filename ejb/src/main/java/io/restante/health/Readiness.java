@@ -6,6 +6,7 @@ import io.restante.database.SchemaMigration;
 import io.restante.database.Start;
 import io.restante.database.pool.Pools;
 import io.restante.dispatch.DispatchGate;
+import io.restante.job.TimerWatchdog;
 import io.restante.node.NodeReporter;
 import io.restante.outbox.Broker;
 import io.restante.pipeline.RunningBatches;
@@ -23,8 +24,8 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Checks the database, whether it takes writes, the schema, the clock, the other nodes and the
- * broker. Without the broker the node serves all requests, and events wait in the outbox.
+ * Checks the database, whether it takes writes, the schema, the clock, the other nodes, the timers
+ * and the broker. Without the broker the node serves all requests, and events wait in the outbox.
  */
 @ApplicationScoped
 public class Readiness {
@@ -52,6 +53,7 @@ public class Readiness {
   @Inject private RunningBatches batches;
   @Inject private Ticker ticker;
   @Inject private DispatchGate gate;
+  @Inject private TimerWatchdog watchdog;
 
   private final CachedValue<List<Check>> checks =
       new CachedValue<>(this::check, MEMORY, () -> ticker.nanos());
@@ -76,7 +78,8 @@ public class Readiness {
             clock(before, database, clock.instant()),
             nodes(),
             dispatch(),
-            messaging());
+            messaging(),
+            timers());
       }
     } catch (SQLException e) {
       return List.of(Check.down("database", reason(e)), messaging());
@@ -118,6 +121,13 @@ public class Readiness {
     return gate.isRunning()
         ? Check.up("dispatch", null)
         : Check.degraded("dispatch", start.isComplete() ? gate.state().name() : null);
+  }
+
+  private Check timers() {
+    return watchdog
+        .lateness()
+        .map(late -> Check.degraded("timers", "late by " + late.toSeconds() + " s"))
+        .orElseGet(() -> Check.up("timers", null));
   }
 
   private Check messaging() {

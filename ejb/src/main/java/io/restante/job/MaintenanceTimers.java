@@ -31,22 +31,35 @@ import java.util.Map;
 @ConcurrencyManagement(ConcurrencyManagementType.BEAN)
 @TransactionManagement(TransactionManagementType.BEAN)
 public class MaintenanceTimers {
-  private final Map<String, MaintenanceTask> tasks = new HashMap<>();
+  private final Map<String, WatchedTask> tasks = new HashMap<>();
 
   @Inject @Any private Instance<MaintenanceTask> produced;
   @Inject private DispatchGate gate;
+  @Inject private TimerWatchdog watchdog;
   @Resource private TimerService timers;
 
   /** Creates the tasks. So a wrong setting of a task stops the deployment. */
   @PostConstruct
   void createTasks() {
-    produced.forEach(task -> tasks.put(task.name(), task));
+    produced.forEach(
+        task -> tasks.put(task.name(), new WatchedTask(task, () -> runUnlessPaused(task))));
   }
 
-  /** Starts the timers. */
+  /** Starts the timers and their watchdog. */
   public void start() {
+    Map<WatchedTask, Timer> started = new HashMap<>();
     tasks.forEach(
-        (name, task) -> timers.createCalendarTimer(task.schedule(), new TimerConfig(name, false)));
+        (name, watched) ->
+            started.put(
+                watched,
+                timers.createCalendarTimer(
+                    watched.task().schedule(), new TimerConfig(name, false))));
+    watchdog.watch(started);
+  }
+
+  @Timeout
+  void run(Timer timer) {
+    tasks.get((String) timer.getInfo()).runByTimer();
   }
 
   /**
@@ -54,10 +67,7 @@ public class MaintenanceTimers {
    * container would try again at once and log two stack traces, with the text of the database,
    * which may contain data. All other failures are left to the container.
    */
-  @Timeout
-  void run(Timer timer) {
-    String name = (String) timer.getInfo();
-    MaintenanceTask task = tasks.get(name);
+  private void runUnlessPaused(MaintenanceTask task) {
     if (!task.runsInAPause() && !gate.isRunning()) {
       return;
     }
@@ -67,7 +77,7 @@ public class MaintenanceTimers {
       if (!DatabaseErrors.isOfDatabase(failure)) {
         throw failure;
       }
-      FailureLog.failed("The task \"" + name + "\"", failure);
+      FailureLog.failed("The task \"" + task.name() + "\"", failure);
     }
   }
 }

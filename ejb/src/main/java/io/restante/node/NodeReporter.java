@@ -30,6 +30,7 @@ public class NodeReporter {
   @Produces
   MaintenanceTask task(NodeReporter reporter) {
     return MaintenanceTask.at("4/10", "report that this node runs", reporter::report)
+        .urgent()
         .alsoInAPause();
   }
 

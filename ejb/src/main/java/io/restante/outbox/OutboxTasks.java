@@ -25,9 +25,10 @@ class OutboxTasks {
   @Produces
   MaintenanceTask reconcile(OutboxService events) {
     return MaintenanceTask.at(
-        "9/10",
-        "reconcile outbox events",
-        () -> BoundedSweep.run(events::reconcile, RECONCILED_BATCHES));
+            "9/10",
+            "reconcile outbox events",
+            () -> BoundedSweep.run(events::reconcile, RECONCILED_BATCHES))
+        .urgent();
   }
 
   @Produces

@@ -14,6 +14,7 @@ class ResourceTasks {
             "*/2",
             "refresh known resources",
             () -> directories.forEach(ResourceDirectory::forgetChanged))
+        .urgent()
         .alsoInAPause();
   }
 }

@@ -18,7 +18,8 @@ class GroupTasks {
 
   @Produces
   MaintenanceTask expire(GroupMaintenance groups) {
-    return MaintenanceTask.at("8/10", "park events without attempts left", groups::parkExhausted);
+    return MaintenanceTask.at("8/10", "park events without attempts left", groups::parkExhausted)
+        .urgent();
   }
 
   @Produces
