@@ -63,7 +63,7 @@ public abstract class EventConsumer implements MessageListener {
 
   /**
    * Carries out an event. There is no transaction around this call, and it may block. An exception
-   * is a failed attempt.
+   * ends the attempt: see {@link OutboxEvent#aborted}.
    *
    * <p>The implementation must mark the event as done: in the transaction of the effect, or by
    * {@link OutboxService#done} after an effect outside the database.
@@ -76,7 +76,7 @@ public abstract class EventConsumer implements MessageListener {
     } catch (MissingKeyException elsewhere) {
       events.returnUncounted(event.id());
     } catch (RuntimeException failure) {
-      events.failed(event.id(), code(failure));
+      events.aborted(event.id(), code(failure));
     }
   }
 

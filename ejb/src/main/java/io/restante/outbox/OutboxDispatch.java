@@ -63,15 +63,25 @@ public class OutboxDispatch {
       return;
     }
     unwritten.write();
+    BoundedSweep.run(this::publishEachType, BATCHES);
+  }
+
+  /**
+   * Publishes one batch of each due type, so that a backlog of one type does not delay the others.
+   * Returns the size of the largest batch.
+   */
+  private int publishEachType(int limit) {
     List<EventType> due = events.due();
     if (due.isEmpty()) {
-      return;
+      return 0;
     }
+    int largest = 0;
     try (EventPublisher publisher = broker.open()) {
       for (EventType type : due) {
-        BoundedSweep.run(limit -> publish(publisher, type, limit), BATCHES);
+        largest = Math.max(largest, publish(publisher, type, limit));
       }
     }
+    return largest;
   }
 
   private int publish(EventPublisher publisher, EventType type, int limit) {

@@ -136,7 +136,10 @@ class OutboxEvent {
    * this row until then.
    */
   void claim(Instant now) {
-    attempts++;
+    // An earlier claim that has expired was no call.
+    if (!countsOnlyCalls() || leaseUntil == null) {
+      attempts++;
+    }
     leaseUntil = now.plus(LEASE);
     coalesceKey = null;
   }
@@ -175,10 +178,37 @@ class OutboxEvent {
 
   /** Ends an attempt, and does not count it. The event is due again at the given time. */
   void hold(Instant until) {
+    // The reconciler may have ended the attempt already.
+    if (state == State.PUBLISHED || leaseUntil != null) {
+      attempts = Math.max(0, attempts - 1);
+    }
     state = State.PENDING;
     leaseUntil = null;
-    attempts = Math.max(0, attempts - 1);
     availableAt = until;
+  }
+
+  /** Ends an attempt as {@link #hold} does, and records why. */
+  void postpone(String reason, Instant until) {
+    lastError = reason;
+    hold(until);
+  }
+
+  /**
+   * Ends an attempt that Restante could not complete. For a webhook, the attempt does not count,
+   * because its receiver has not failed.
+   */
+  void aborted(String error, Instant now) {
+    if (!countsOnlyCalls()) {
+      failed(error, now);
+    } else if (error.equals(lastError)) {
+      returnUncounted(now);
+    } else {
+      postpone(error, now.plus(pause(SHORTEST_PAUSE)));
+    }
+  }
+
+  private boolean countsOnlyCalls() {
+    return type == EventType.WEBHOOK;
   }
 
   /** Marks the event as done. An effect in the database is in the same transaction. */

@@ -84,9 +84,32 @@ public class OutboxService {
     store.lock(eventId).filter(OutboxEvent::isOpen).ifPresent(event -> event.done(clock.instant()));
   }
 
-  /** Records a failed attempt. Has no effect if the event is finished. */
-  public void failed(long eventId, String error) {
-    failed(eventId, error, Duration.ZERO);
+  /**
+   * Marks an event as done, because another event of its subject does its work. The subject is
+   * compared, because a restored database gives the ids that a node remembers to other events.
+   */
+  public void covered(EventType type, long subjectId, long eventId) {
+    store
+        .lock(eventId)
+        .filter(
+            event -> event.isOpen() && event.due().type() == type && event.subjectId() == subjectId)
+        .ifPresent(event -> event.done(clock.instant()));
+  }
+
+  /** Ends an attempt that Restante could not complete. Has no effect if the event is finished. */
+  public void aborted(long eventId, String error) {
+    store
+        .lock(eventId)
+        .filter(OutboxEvent::isOpen)
+        .ifPresent(event -> aborted(event, error, clock.instant()));
+  }
+
+  /** Ends an attempt, and does not count it. The event is published again after the delay. */
+  public void postpone(long eventId, String reason, Duration delay) {
+    store
+        .lock(eventId)
+        .filter(OutboxEvent::isOpen)
+        .ifPresent(event -> event.postpone(reason, clock.instant().plus(delay)));
   }
 
   /** Records a failed attempt, after which the next one waits at least for the given time. */
@@ -97,7 +120,8 @@ public class OutboxService {
         .filter(OutboxEvent::isOpen)
         .ifPresent(
             event -> {
-              failed(event, error, now);
+              event.failed(error, now);
+              reportIfDead(event, error, now);
               event.notBefore(now.plus(leastPause));
             });
   }
@@ -124,7 +148,8 @@ public class OutboxService {
   }
 
   /**
-   * Takes back published events that were not carried out in time. This counts as a failed attempt.
+   * Takes back published events that were not carried out in time. This counts as a failed attempt,
+   * except for a webhook.
    *
    * @return how many
    */
@@ -133,7 +158,7 @@ public class OutboxService {
     int taken = 0;
     for (EventType type : EventType.values()) {
       List<OutboxEvent> late = store.lockDue(OutboxEvent.State.PUBLISHED, type, now, limit - taken);
-      late.forEach(event -> failed(event, OutboxEvent.NOT_HANDLED, now));
+      late.forEach(event -> aborted(event, OutboxEvent.NOT_HANDLED, now));
       taken += late.size();
     }
     return taken;
@@ -152,8 +177,12 @@ public class OutboxService {
     return done + store.prune(OutboxEvent.State.DEAD, now.minus(config.deadMaxAge()), limit - done);
   }
 
-  private void failed(OutboxEvent event, String error, Instant now) {
-    event.failed(error, now);
+  private void aborted(OutboxEvent event, String error, Instant now) {
+    event.aborted(error, now);
+    reportIfDead(event, error, now);
+  }
+
+  private void reportIfDead(OutboxEvent event, String error, Instant now) {
     if (event.isDead()) {
       LOG.warnf(
           "Outbox event %d is dead after its last attempt failed with %s. It can be retried by POST"

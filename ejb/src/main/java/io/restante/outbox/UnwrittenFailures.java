@@ -28,7 +28,7 @@ class UnwrittenFailures {
   /** Records the failed attempts. Throws the error of the database if it still refuses them. */
   void write() {
     for (long eventId : List.copyOf(eventIds)) {
-      events.failed(eventId, ErrorCode.UNAVAILABLE.name());
+      events.aborted(eventId, ErrorCode.UNAVAILABLE.name());
       eventIds.remove(eventId);
     }
   }

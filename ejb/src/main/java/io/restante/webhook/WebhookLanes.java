@@ -1,9 +1,12 @@
 package io.restante.webhook;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
@@ -14,34 +17,62 @@ import java.util.function.LongSupplier;
  * The webhook calls that wait for their hosts. A slow host delays only its own calls:
  *
  * <ul>
- *   <li>Each host and port has a lane, with up to {@value #AT_ONCE} calls at the same time.
+ *   <li>Each host and port has a lane, with up to {@value #AT_ONCE} calls at the same time. The
+ *       lanes take turns on the threads.
  *   <li>If a host does not answer {@value #FAILURES} times in a row, it gets no calls for ten
  *       seconds. Then it gets one call at a time until it answers.
- *   <li>Calls that cannot wait are refused. Their outbox events stay open, so they are tried again
- *       later.
+ *   <li>A lane holds the calls that its host answers in ten seconds. Further events are postponed:
+ *       they wait in the database, and return at the rate of the host.
  * </ul>
  *
  * <p>A mailbox has only one waiting call. It also covers later events of the mailbox, because it
- * begins after they were committed.
+ * begins after they were committed. Of two postponed events, the later one covers the earlier one.
  *
  * <p>All this is in memory. After a crash, the outbox publishes the events again.
  */
 final class WebhookLanes {
   static final int AT_ONCE = 4;
   static final int MAX_OF_HOST = 1_000;
-  static final int MAX_CALLS = 10_000;
   static final int MAX_HOSTS = 1_000;
   static final int FAILURES = 3;
   static final Duration REST = Duration.ofSeconds(10);
 
+  /** While so many calls run, a host gets only one thread. The other threads are for more hosts. */
+  static final int SHARED_THREADS = 32;
+
+  /**
+   * While so many calls wait, a lane takes only {@value #AT_ONCE}. Waiting calls count for the
+   * outbox's limit of published events, which must have room for other hosts.
+   */
+  static final int SHARED_CALLS = 1_000;
+
   static final String BUSY = "HOST_BUSY";
   static final String RESTS = "HOST_RESTS";
 
+  private static final int MAX_CALLS = 10_000;
+  private static final int MAX_POSTPONED = 50_000;
+  private static final long LONGEST_WAIT = Duration.ofSeconds(10).toNanos();
+  private static final long UNKNOWN_CALL = Duration.ofMillis(200).toNanos();
+
+  /**
+   * The rate of a host is trusted for this time. Events beyond it return after {@link #SHORT_GAP}
+   * each, so that a host that has recovered does not wait for hours.
+   */
+  private static final long FORECAST = Duration.ofMinutes(1).toNanos();
+
+  private static final long SHORT_GAP = Duration.ofMillis(20).toNanos();
+
   private final Map<String, Lane> lanes = new HashMap<>();
+
+  /** The last postponed event of each mailbox. A forgotten entry costs one more call. */
+  private final Cache<Long, Postponed> postponed =
+      Caffeine.newBuilder().maximumSize(MAX_POSTPONED).executor(Runnable::run).build();
+
   private final Executor threads;
   private final Sender sender;
   private final LongSupplier nanos;
   private int waiting;
+  private int running;
 
   /**
    * @param threads runs the calls
@@ -62,38 +93,23 @@ final class WebhookLanes {
      */
     boolean send(long mailboxId, long eventId);
 
-    /** Finishes an event that a waiting call covers. */
+    /** Finishes an event that the call of another event covers. */
     void covered(long mailboxId, long eventId);
 
-    /** Records that an event was refused. */
-    void refuse(long mailboxId, long eventId, String code);
+    /** Lets an event wait in the database. This is no attempt. */
+    void postpone(long mailboxId, long eventId, String code, Duration delay);
   }
 
-  /** Adds an event to the lane of its host, unless a waiting call covers it or it is refused. */
+  /** Adds an event to the lane of its host, unless a waiting call covers it or it is postponed. */
   void add(String host, long mailboxId, long eventId) {
-    Long before = null;
-    String refusal = null;
-    boolean start = false;
+    List<Runnable> afterLock = new ArrayList<>();
     synchronized (this) {
       if (lanes.size() >= MAX_HOSTS) {
         lanes.values().removeIf(Lane::isIdle);
       }
-      Lane lane = lanes.computeIfAbsent(host, h -> new Lane());
-      before = lane.waiting.get(mailboxId);
-      refusal = before == null ? lane.refusal() : null;
-      if (before == null && refusal == null) {
-        lane.waiting.put(mailboxId, eventId);
-        waiting++;
-        start = lane.startsAnother();
-      }
+      lanes.computeIfAbsent(host, Lane::new).add(new Waiting(mailboxId, eventId), afterLock);
     }
-    if (before != null && before != eventId) {
-      sender.covered(mailboxId, eventId);
-    } else if (refusal != null) {
-      sender.refuse(mailboxId, eventId, refusal);
-    } else if (start) {
-      start(host);
-    }
+    afterLock.forEach(Runnable::run);
   }
 
   /** Returns the number of waiting calls. */
@@ -101,111 +117,185 @@ final class WebhookLanes {
     return waiting;
   }
 
-  private void start(String host) {
+  private void start(Lane lane) {
     try {
-      threads.execute(() -> run(host));
+      threads.execute(() -> run(lane));
     } catch (RejectedExecutionException stopping) {
-      end(host);
-    }
-  }
-
-  private void run(String host) {
-    try {
-      for (Waiting next = next(host); next != null; next = next(host)) {
-        boolean answered = sender.send(next.mailboxId(), next.eventId());
-        refuse(answered(host, answered));
+      synchronized (this) {
+        lane.leave();
       }
-    } catch (RuntimeException failure) {
-      end(host);
-      throw failure;
     }
   }
 
-  /** Returns the next call, or null if this thread must leave the lane. */
-  private synchronized Waiting next(String host) {
-    Lane lane = lanes.get(host);
-    Waiting next = lane.next();
-    if (next == null) {
-      end(host);
-    } else {
-      waiting--;
+  /** Makes one call. The next call of the lane queues behind those of other hosts. */
+  private void run(Lane lane) {
+    List<Runnable> afterLock = new ArrayList<>();
+    Waiting next;
+    synchronized (this) {
+      next = lane.next();
     }
-    return next;
-  }
-
-  private synchronized void end(String host) {
-    Lane lane = lanes.get(host);
-    lane.running--;
-    if (lane.isIdle() && lane.failures == 0) {
-      lanes.remove(host);
+    try {
+      if (next != null) {
+        long begun = nanos.getAsLong();
+        boolean answered = sender.send(next.mailboxId(), next.eventId());
+        synchronized (this) {
+          lane.measure(answered, nanos.getAsLong() - begun);
+        }
+      }
+    } finally {
+      synchronized (this) {
+        lane.proceed(afterLock);
+      }
+      afterLock.forEach(Runnable::run);
     }
-  }
-
-  /** Records whether the host has answered. Returns the waiting calls to refuse. */
-  private synchronized List<Waiting> answered(String host, boolean answered) {
-    Lane lane = lanes.get(host);
-    List<Waiting> refused = lane.answered(answered);
-    waiting -= refused.size();
-    return refused;
-  }
-
-  private void refuse(List<Waiting> refused) {
-    refused.forEach(w -> sender.refuse(w.mailboxId(), w.eventId(), RESTS));
   }
 
   private record Waiting(long mailboxId, long eventId) {}
 
+  private record Postponed(String host, long eventId, long returnsAt) {}
+
   /** The calls to one host. The lock of {@link WebhookLanes} guards it. */
   private final class Lane {
-    /** The waiting event of each mailbox. */
-    private final Map<Long, Long> waiting = new LinkedHashMap<>();
+    private final String host;
+    private final Deque<Long> mailboxes = new ArrayDeque<>();
 
-    private int running;
+    /** The waiting event of each mailbox. */
+    private final Map<Long, Long> events = new HashMap<>();
+
+    private int calls;
     private int failures;
     private long restsUntil;
 
-    String refusal() {
-      if (rests()) {
-        return RESTS;
+    /** When the lane was last empty. */
+    private long busySince;
+
+    /** The moving average of the time of a call, or 0 before the first one. */
+    private long callNanos;
+
+    /** When the last postponed event returns. */
+    private long lastReturn = nanos.getAsLong();
+
+    Lane(String host) {
+      this.host = host;
+    }
+
+    void add(Waiting event, List<Runnable> afterLock) {
+      Long before = events.get(event.mailboxId());
+      if (before != null) {
+        if (before != event.eventId()) {
+          afterLock.add(() -> sender.covered(event.mailboxId(), event.eventId()));
+        }
+      } else if (hasRoom()) {
+        if (mailboxes.isEmpty()) {
+          busySince = nanos.getAsLong();
+        }
+        mailboxes.add(event.mailboxId());
+        events.put(event.mailboxId(), event.eventId());
+        waiting++;
+        startCalls(1, afterLock);
+      } else {
+        postpone(event, afterLock);
       }
-      boolean full = waiting.size() >= MAX_OF_HOST || WebhookLanes.this.waiting >= MAX_CALLS;
-      return full ? BUSY : null;
     }
 
-    boolean startsAnother() {
-      boolean another = running < (failures == 0 ? AT_ONCE : 1);
-      running += another ? 1 : 0;
-      return another;
-    }
-
+    /** Returns the next call, or null if this thread must leave the lane. */
     Waiting next() {
-      var entries = waiting.entrySet().iterator();
-      if (!entries.hasNext() || (failures > 0 && running > 1)) {
-        return null;
-      }
-      Map.Entry<Long, Long> first = entries.next();
-      entries.remove();
-      return new Waiting(first.getKey(), first.getValue());
+      return mailboxes.isEmpty() || (failures > 0 && calls > 1)
+          ? null
+          : take(mailboxes.removeFirst());
     }
 
-    List<Waiting> answered(boolean answered) {
-      if (answered) {
-        failures = 0;
-        return List.of();
+    void measure(boolean answered, long time) {
+      callNanos = Math.max(1, callNanos == 0 ? time : (3 * callNanos + time) / 4);
+      failures = answered ? 0 : failures + 1;
+      if (failures >= FAILURES) {
+        restsUntil = nanos.getAsLong() + REST.toNanos();
       }
-      failures++;
-      if (failures < FAILURES) {
-        return List.of();
+    }
+
+    /** Ends a turn: starts the next calls, and postpones the events that no longer fit. */
+    void proceed(List<Runnable> afterLock) {
+      leave();
+      int capacity = capacity();
+      startCalls(Math.min(capacity, mailboxes.size()), afterLock);
+      // A few slow calls, as at the cold start of a receiver, postpone no event of the lane.
+      boolean isBehind = rests() || nanos.getAsLong() - busySince >= LONGEST_WAIT;
+      while (isBehind && mailboxes.size() > capacity) {
+        postpone(take(mailboxes.removeLast()), afterLock);
       }
-      restsUntil = nanos.getAsLong() + REST.toNanos();
-      List<Waiting> refused = new ArrayList<>();
-      waiting.forEach((mailboxId, eventId) -> refused.add(new Waiting(mailboxId, eventId)));
-      waiting.clear();
-      return refused;
+      if (isIdle() && failures == 0 && lastReturn <= nanos.getAsLong()) {
+        lanes.remove(host);
+      }
+    }
+
+    void leave() {
+      calls--;
+      running--;
     }
 
     boolean isIdle() {
-      return running == 0 && waiting.isEmpty() && !rests();
+      return calls == 0 && mailboxes.isEmpty() && !rests();
+    }
+
+    private void startCalls(int wanted, List<Runnable> afterLock) {
+      for (int i = 0; i < wanted && calls < atOnce(); i++) {
+        calls++;
+        running++;
+        afterLock.add(() -> start(this));
+      }
+    }
+
+    private Waiting take(long mailboxId) {
+      waiting--;
+      return new Waiting(mailboxId, events.remove(mailboxId));
+    }
+
+    /** Keeps one event of a mailbox, so that new mail does not raise the backlog of a dead host. */
+    private void postpone(Waiting event, List<Runnable> afterLock) {
+      long now = nanos.getAsLong();
+      long mailboxId = event.mailboxId();
+      Postponed other = postponed.getIfPresent(mailboxId);
+      boolean otherWaits = other != null && other.host().equals(host) && other.returnsAt() > now;
+      if (otherWaits && other.eventId() != event.eventId()) {
+        afterLock.add(() -> sender.covered(mailboxId, Math.min(other.eventId(), event.eventId())));
+        if (other.eventId() > event.eventId()) {
+          return;
+        }
+      }
+      long returnsAt = otherWaits ? other.returnsAt() : nextReturn(now);
+      postponed.put(mailboxId, new Postponed(host, event.eventId(), returnsAt));
+      String code = rests() ? RESTS : BUSY;
+      afterLock.add(
+          () ->
+              sender.postpone(mailboxId, event.eventId(), code, Duration.ofNanos(returnsAt - now)));
+    }
+
+    private long nextReturn(long now) {
+      // Each further pause of a host doubles the gap, up to 1.28 seconds.
+      long gap = rests() ? SHORT_GAP << Math.min(6, failures - FAILURES) : gap();
+      long earliest = rests() ? restsUntil : now + gap * mailboxes.size() / 2;
+      lastReturn =
+          Math.max(lastReturn, earliest)
+              + (lastReturn - now < FORECAST ? gap : Math.min(gap, SHORT_GAP));
+      return lastReturn;
+    }
+
+    private boolean hasRoom() {
+      return mailboxes.size() < capacity()
+          && waiting < (mailboxes.size() < AT_ONCE ? MAX_CALLS : SHARED_CALLS);
+    }
+
+    private int capacity() {
+      return rests() ? 0 : (int) Math.max(AT_ONCE, Math.min(MAX_OF_HOST, LONGEST_WAIT / gap()));
+    }
+
+    /** Returns the expected time from one call to the next. */
+    private long gap() {
+      return Math.max(1, (callNanos == 0 ? UNKNOWN_CALL : callNanos) / AT_ONCE);
+    }
+
+    private int atOnce() {
+      return failures == 0 && running < SHARED_THREADS ? AT_ONCE : 1;
     }
 
     private boolean rests() {

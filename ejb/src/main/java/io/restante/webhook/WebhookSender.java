@@ -8,6 +8,7 @@ import io.restante.http.RequestedWaits;
 import io.restante.keys.MissingKeyException;
 import io.restante.metrics.Meters;
 import io.restante.metrics.Metric;
+import io.restante.outbox.EventType;
 import io.restante.outbox.OutboxService;
 import io.restante.time.Ticker;
 import jakarta.annotation.PostConstruct;
@@ -32,7 +33,7 @@ import java.util.concurrent.TimeUnit;
  */
 @ApplicationScoped
 class WebhookSender implements WebhookLanes.Sender {
-  private static final int THREADS = 32;
+  private static final int THREADS = 2 * WebhookLanes.SHARED_THREADS;
   private static final long IDLE_SECONDS = 30;
 
   /** The principal that registered the webhook may no longer receive from the mailbox. */
@@ -130,13 +131,17 @@ class WebhookSender implements WebhookLanes.Sender {
 
   @Override
   public void covered(long mailboxId, long eventId) {
-    finish(eventId);
+    try {
+      retry.run(() -> events.covered(EventType.WEBHOOK, mailboxId, eventId));
+    } catch (RuntimeException failure) {
+      FailureLog.failed(RECORDING, failure);
+    }
   }
 
   @Override
-  public void refuse(long mailboxId, long eventId, String code) {
+  public void postpone(long mailboxId, long eventId, String code, Duration delay) {
     try {
-      events.failed(eventId, code);
+      events.postpone(eventId, code, delay);
       calls("refused").increment();
     } catch (RuntimeException failure) {
       FailureLog.failed(RECORDING, failure);
@@ -187,7 +192,7 @@ class WebhookSender implements WebhookLanes.Sender {
     retry.run(() -> deliveries.recordFailure(mailboxId, code));
   }
 
-  /** Marks an event as done without a call: there is no receiver, or another call covers it. */
+  /** Marks an event as done without a call, because there is no receiver. */
   private void finish(long eventId) {
     retry.run(() -> events.done(eventId));
   }

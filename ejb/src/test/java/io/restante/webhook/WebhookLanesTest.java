@@ -2,13 +2,17 @@ package io.restante.webhook;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class WebhookLanesTest {
@@ -19,6 +23,7 @@ class WebhookLanesTest {
   private final List<String> refused = new ArrayList<>();
   private final Set<Long> silent = new HashSet<>();
   private final AtomicInteger running = new AtomicInteger();
+  private final Map<Long, Long> returns = new HashMap<>();
   private long nanos;
   private Runnable whileSending = () -> {};
 
@@ -41,7 +46,8 @@ class WebhookLanesTest {
             }
 
             @Override
-            public void refuse(long mailboxId, long eventId, String code) {
+            public void postpone(long mailboxId, long eventId, String code, Duration delay) {
+              returns.put(eventId, nanos + delay.toNanos());
               refused.add(mailboxId + " " + eventId + " " + code);
             }
           },
@@ -142,18 +148,51 @@ class WebhookLanesTest {
   }
 
   @Test
-  void callsAboveTheLimitAreRefused() {
-    for (long mailbox = 1; mailbox <= WebhookLanes.MAX_OF_HOST + 5; mailbox++) {
-      lanes.add("host", mailbox, mailbox);
-    }
-    lanes.add("host", 1, 99_999);
+  void backlogOfASlowHostReturnsAtItsRate() {
+    whileSending = () -> nanos += Duration.ofSeconds(2).toNanos();
+    LongStream.rangeClosed(1, 2_500).forEach(mailbox -> lanes.add("slow", mailbox, mailbox));
+    threads.remove().run();
+    assertThat(lanes.waiting()).as("after one slow call").isEqualTo(199);
+    LongStream.range(0, 4).forEach(call -> threads.remove().run());
 
-    assertThat(refused).hasSize(5).allMatch(r -> r.endsWith(WebhookLanes.BUSY));
-    assertThat(lanes.waiting()).isEqualTo(WebhookLanes.MAX_OF_HOST);
+    assertThat(lanes.waiting()).as("the calls of ten seconds").isEqualTo(20);
+    assertThat(refused).hasSize(2_475).allMatch(r -> r.endsWith(WebhookLanes.BUSY));
+
+    for (int round = 0; round < 5_000 && sent.size() < 2_500; round++) {
+      runAll();
+      nanos += Duration.ofSeconds(1).toNanos();
+      List<Long> due = returns.keySet().stream().filter(id -> returns.get(id) <= nanos).toList();
+      due.forEach(returns::remove);
+      due.forEach(id -> lanes.add("slow", id, id));
+    }
+    assertThat(sent).hasSize(2_500).doesNotHaveDuplicates();
+    assertThat(refused.size() / Duration.ofNanos(nanos).toSeconds()).as("a second").isLessThan(50);
+  }
+
+  @Test
+  void manySlowHostsLeaveRoomAndAThreadForAnother() {
+    LongStream.range(0, 20_000).forEach(id -> lanes.add("slow" + id / 1_000, id, id));
+    lanes.add("other", -1, -1);
+
+    assertThat(lanes.waiting()).isLessThan(WebhookLanes.SHARED_CALLS + 100);
+    int started = threads.size();
+    assertThat(started).isLessThan(2 * WebhookLanes.SHARED_THREADS);
     runAll();
-    assertThat(sent).hasSize(WebhookLanes.MAX_OF_HOST);
-    assertThat(covered).containsExactly("1 99999");
-    assertThat(lanes.waiting()).isZero();
+    assertThat(sent.subList(0, started)).contains("-1 -1");
+  }
+
+  @Test
+  void latestPostponedEventCoversTheOthersAndKeepsTheirTime() {
+    silent.addAll(List.of(1L, 2L, 3L));
+    List.of(1L, 2L, 3L).forEach(mailbox -> lanes.add("host", mailbox, mailbox));
+    runAll();
+
+    List.of(41L, 42L, 42L, 40L).forEach(event -> lanes.add("host", 4, event));
+
+    assertThat(covered).containsExactly("4 41", "4 40");
+    assertThat(returns.get(42L))
+        .isEqualTo(returns.get(41L))
+        .isGreaterThan(WebhookLanes.REST.toNanos());
   }
 
   private void runAll() {
