@@ -86,11 +86,18 @@ public class DomainService {
     }
   }
 
+  /**
+   * Returns domains in the order of their names.
+   *
+   * @param after the last name of the batch before, or null
+   */
   @TransactionAttribute(TransactionAttributeType.SUPPORTS)
-  public List<DomainState> list(Caller caller) {
+  public List<DomainState> list(Caller caller, String after, int limit) {
     access.requireAdministrator(caller, "domain.list");
     return entities
-        .createQuery("select d from Domain d order by d.name", Domain.class)
+        .createQuery("select d from Domain d where d.name > :after order by d.name", Domain.class)
+        .setParameter("after", after == null ? "" : after)
+        .setMaxResults(limit)
         .getResultStream()
         .map(Domain::state)
         .toList();

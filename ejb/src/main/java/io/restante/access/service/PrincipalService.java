@@ -103,10 +103,15 @@ public class PrincipalService {
     forgetAfterCommit(principalId);
   }
 
+  /**
+   * Returns principals, oldest first.
+   *
+   * @param after the last id of the batch before, or null
+   */
   @TransactionAttribute(TransactionAttributeType.SUPPORTS)
-  public List<PrincipalState> list(Caller caller) {
+  public List<PrincipalState> list(Caller caller, String after, int limit) {
     access.requireAdministrator(caller, "principal.list");
-    return store.all().stream().map(Principal::state).toList();
+    return store.oldest(after, limit).stream().map(Principal::state).toList();
   }
 
   /** A page of principals, and how many the filter selects. */
@@ -200,10 +205,17 @@ public class PrincipalService {
     return issued;
   }
 
+  /**
+   * Returns tokens of a principal, oldest first.
+   *
+   * @param after the last id of the batch before, or null
+   */
   @TransactionAttribute(TransactionAttributeType.SUPPORTS)
-  public List<TokenState> tokens(Caller caller, String principalId) {
+  public List<TokenState> tokens(Caller caller, String principalId, String after, int limit) {
     access.requireAdministrator(caller, "token.list");
-    return store.tokensOf(store.require(principalId)).stream().map(AccessToken::state).toList();
+    return store.tokensOf(store.require(principalId), after, limit).stream()
+        .map(AccessToken::state)
+        .toList();
   }
 
   public void revokeToken(Caller caller, String principalId, String tokenId) {

@@ -43,9 +43,14 @@ class PrincipalStore {
     entities.persist(entity);
   }
 
-  List<Principal> all() {
+  /**
+   * Returns principals, oldest first: after the one with an id, or from the first if it is null.
+   */
+  List<Principal> oldest(String after, int limit) {
     return entities
-        .createQuery("select p from Principal p order by p.id", Principal.class)
+        .createQuery("select p from Principal p where p.id > :after order by p.id", Principal.class)
+        .setParameter("after", after == null ? 0L : require(after).id())
+        .setMaxResults(limit)
         .getResultList();
   }
 
@@ -157,11 +162,14 @@ class PrincipalStore {
     return !LOCK_ANOTHER_ADMINISTRATOR.list(entities, Row::text, principal.id()).isEmpty();
   }
 
-  List<AccessToken> tokensOf(Principal principal) {
+  /** Returns tokens, oldest first: after the one with an id, or from the first if it is null. */
+  List<AccessToken> tokensOf(Principal principal, String after, int limit) {
     return entities
         .createQuery(
-            "select t from AccessToken t where t.principal = :principal order by t.id",
+            "select t from AccessToken t where t.principal = :principal and t.id > :after order by t.id",
             AccessToken.class)
+        .setParameter("after", after == null ? 0L : requireToken(principal, after).id())
+        .setMaxResults(limit)
         .setParameter("principal", principal)
         .getResultList();
   }

@@ -5,9 +5,11 @@ import io.restante.access.service.Authorization;
 import io.restante.access.service.PrincipalFilter;
 import io.restante.access.service.PrincipalService;
 import io.restante.access.service.PrincipalState;
+import io.restante.access.service.TokenState;
 import io.restante.error.ValidationFailedException;
 import io.restante.ratelimit.RateLimit;
 import io.restante.resource.Cursors;
+import io.restante.web.connection.LongLists;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Responses;
 import io.restante.web.idempotency.Writes;
@@ -53,6 +55,7 @@ public class PrincipalResource {
   @Inject private PrincipalService principals;
   @Inject private Cursors cursors;
   @Inject private Writes writes;
+  @Inject private LongLists lists;
 
   @POST
   @Extension(name = OpenApiRefusals.ALSO, value = "CONFLICT")
@@ -98,7 +101,12 @@ public class PrincipalResource {
       @Context HttpServletRequest http) {
     Caller caller = RequestFacts.of(http).caller();
     if (Stream.of(prefix, limit, cursor, domain, resource).allMatch(Objects::isNull)) {
-      return new PrincipalView.Page(views(principals.list(caller)), null, null, null);
+      Iterable<PrincipalView> all =
+          lists.of(
+              (after, batch) -> principals.list(caller, after, batch),
+              PrincipalState::principalId,
+              PrincipalView::of);
+      return new PrincipalView.Page(all, null, null, null);
     }
     PrincipalFilter filter =
         new PrincipalFilter(Objects.requireNonNullElse(prefix, ""), domain, resource);
@@ -243,10 +251,12 @@ public class PrincipalResource {
       description = "Shows ids, labels and times, never the tokens.")
   public PrincipalView.Tokens tokens(
       @PathParam("principal") String principal, @Context HttpServletRequest http) {
+    Caller caller = RequestFacts.of(http).caller();
     return new PrincipalView.Tokens(
-        principals.tokens(RequestFacts.of(http).caller(), principal).stream()
-            .map(PrincipalView.Token::of)
-            .toList());
+        lists.of(
+            (after, batch) -> principals.tokens(caller, principal, after, batch),
+            TokenState::tokenId,
+            PrincipalView.Token::of));
   }
 
   @POST

@@ -37,7 +37,7 @@ public record PrincipalView(
   /** All principals, or a page of them with the other components. */
   @Schema(name = "PrincipalList")
   public record Page(
-      List<PrincipalView> principals, Long total, Boolean hasMore, String nextCursor) {}
+      Iterable<PrincipalView> principals, Long total, Boolean hasMore, String nextCursor) {}
 
   /** The grants of a principal, with the policy epoch that a change must name. */
   public record Grants(long policyEpoch, List<GrantsRequest.Item> grants, List<String> warnings) {
@@ -121,5 +121,5 @@ public record PrincipalView(
 
   /** The tokens of a principal. */
   @Schema(name = "TokenList")
-  public record Tokens(List<Token> tokens) {}
+  public record Tokens(Iterable<Token> tokens) {}
 }

@@ -7,6 +7,7 @@ import io.restante.resource.Change;
 import io.restante.resource.DomainService;
 import io.restante.resource.DomainState;
 import io.restante.web.call.Call;
+import io.restante.web.connection.LongLists;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Responses;
 import io.restante.web.idempotency.Writes;
@@ -42,6 +43,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 public class DomainResource {
   @Inject private DomainService domains;
   @Inject private Writes writes;
+  @Inject private LongLists lists;
 
   @PUT
   @Path("{domain}")
@@ -93,6 +95,9 @@ public class DomainResource {
   @Operation(operationId = "listDomains", summary = "List all domains")
   public DomainView.Page list(@Context HttpServletRequest http) {
     return new DomainView.Page(
-        domains.list(RequestFacts.of(http).caller()).stream().map(DomainView::of).toList());
+        lists.of(
+            (after, batch) -> domains.list(RequestFacts.of(http).caller(), after, batch),
+            DomainState::name,
+            DomainView::of));
   }
 }

@@ -2,7 +2,6 @@ package io.restante.web.domain;
 
 import io.restante.resource.DomainState;
 import java.time.Instant;
-import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /** A domain. */
@@ -14,5 +13,5 @@ public record DomainView(String domain, Instant createdAt) {
 
   /** All domains. */
   @Schema(name = "DomainList")
-  public record Page(List<DomainView> domains) {}
+  public record Page(Iterable<DomainView> domains) {}
 }
