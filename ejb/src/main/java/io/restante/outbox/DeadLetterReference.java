@@ -107,6 +107,11 @@ public record DeadLetterReference(
 
   /** Returns the line for the log. An id of the inbox may have any characters. */
   String sentence() {
+    if (resource != null && resource.startsWith("mailboxes/")) {
+      // The name of a mailbox is personal.
+      return "A new dead letter of a mailbox in the domain %s has the id %d, the reason %s and %d failed attempts. To find it, run: restantectl list outbox"
+          .formatted(domain, id, reason, attempts);
+    }
     return "A new dead letter in %s/%s has the id %s, the reason %s and %d failed attempts."
         .formatted(domain, resource, messageId == null ? id : messageId, reason, attempts)
         .replaceAll("[^ -~]", "?");

@@ -72,10 +72,10 @@ public class WebhookDelivery {
         .ifPresent(
             mailbox ->
                 LOG.warn(
-                    mailbox,
+                    mailbox.domain(),
                     () ->
-                        "The webhook of %s/%s has failed: %s."
-                            .formatted(mailbox.domain(), mailbox.resource(), code)));
+                        "A webhook in the domain %s has failed: %s. To find it, run: restantectl list mailboxes --domain %s"
+                            .formatted(mailbox.domain(), code, mailbox.domain())));
   }
 
   private DueWebhook due(MailboxWebhook webhook, MailboxAddress address) {

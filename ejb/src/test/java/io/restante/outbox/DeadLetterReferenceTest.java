@@ -27,6 +27,11 @@ class DeadLetterReferenceTest {
   }
 
   @Test
+  void lineForTheLogNamesNoMailbox() {
+    assertThat(FULL.sentence()).contains("main", "restantectl list outbox").doesNotContain("bob");
+  }
+
+  @Test
   void unknownPropertiesAreLeftOut() {
     DeadLetterReference gone =
         new DeadLetterReference("ack", null, null, null, 17, 0, "INTERNAL", 10, SEEN);

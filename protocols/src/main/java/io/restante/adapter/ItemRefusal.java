@@ -3,6 +3,7 @@ package io.restante.adapter;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.identifier.Address;
+import io.restante.mailbox.MailboxAddress;
 import io.restante.protocol.resource.Addresses;
 import io.restante.protocol.resource.TemporaryResources;
 import java.util.Set;
@@ -21,11 +22,18 @@ final class ItemRefusal extends RestanteException {
   ItemRefusal(Address resource, RestanteException refusal) {
     super(
         refusal.code(),
-        Addresses.of(resource)
+        subject(resource)
             + " has refused the message or its acknowledgement. "
             + refusal.getMessage(),
         TemporaryResources.hasTemporaryName(resource) ? null : refusal.retryAfter().orElse(null));
     this.resource = resource;
+  }
+
+  /** The server logs the cause of a rollback, and the name of a mailbox is personal. */
+  private static String subject(Address resource) {
+    return resource instanceof MailboxAddress
+        ? "A mailbox in the domain " + resource.domain()
+        : Addresses.of(resource);
   }
 
   Address resource() {

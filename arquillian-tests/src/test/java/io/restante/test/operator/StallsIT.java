@@ -153,6 +153,8 @@ class StallsIT extends BrowserCase {
   }
 
   private void assertShown(String in, String subject, String cause, String inTheLog) {
+    // The log has the domain in place of the name of a mailbox.
+    String logged = subject.startsWith("box-") ? in : subject;
     await()
         .atMost(Duration.ofMinutes(1))
         .pollInterval(Duration.ofMillis(300))
@@ -161,7 +163,7 @@ class StallsIT extends BrowserCase {
               assertThat(ctl().ok("status -d " + in).lines())
                   .anyMatch(line -> line.contains(subject) && line.contains(cause));
               assertThat(log.lines())
-                  .anyMatch(line -> line.contains(subject) && line.contains(inTheLog));
+                  .anyMatch(line -> line.contains(logged) && line.contains(inTheLog));
             });
     tab.signIn(TestServer.adminToken(), in + "/").shows(subject);
     assertThat(tab.row(subject).allInnerTexts()).anyMatch(row -> row.contains(cause));

@@ -125,6 +125,19 @@ class PrivacyIT {
   }
 
   @Test
+  void warningsNameTheDomainAndNoMailbox() throws IOException {
+    String log =
+        Files.readString(TestServer.process().serverLog(), StandardCharsets.ISO_8859_1)
+            .substring((int) logBegin);
+    String command = "restantectl list mailboxes --domain " + fixture.domain();
+
+    assertThat(log.lines())
+        .noneMatch(line -> line.matches(".*box-[0-9a-f]{12}.*"))
+        .anyMatch(line -> line.contains("MAILBOX_FULL") && line.contains(command))
+        .anyMatch(line -> line.contains("CONNECT_FAILED") && line.contains(command));
+  }
+
+  @Test
   void accessLogHasNoConfidentialData() throws IOException {
     Path logs = TestServer.process().serverLog().getParent();
     StringBuilder text = new StringBuilder();

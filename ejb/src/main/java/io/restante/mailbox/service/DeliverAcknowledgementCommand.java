@@ -52,7 +52,7 @@ record DeliverAcknowledgementCommand(long eventId, Acknowledgement acknowledgeme
     if (mailboxes.pending(identity).isPresent() || mailboxes.quarantined(identity).isPresent()) {
       return false;
     }
-    mailboxes.requireRoom(target, acknowledgement.draft());
+    mailboxes.requireRoom(target, acknowledgement.draft(), () -> mailboxes.domainOf(target));
     mailboxes.tombstone(identity).ifPresent(mailboxes::forget);
     mailboxes.accept(target, acknowledgement.draft());
     return true;

@@ -38,6 +38,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 
 /**
  * The mailboxes that a transaction has locked, and the envelopes that its commands need. Each
@@ -209,6 +210,11 @@ public final class LockedMailboxes implements Participant {
             ResourceKind.MAILBOX.resource(id), mailbox(id).reservations(), identity.inMailbox());
   }
 
+  /** Reads the name of the domain of a locked mailbox. */
+  String domainOf(Mailbox mailbox) {
+    return stores.mailboxes().address(mailbox.id()).orElseThrow().domain();
+  }
+
   MailboxConfig config() {
     return stores.config();
   }
@@ -216,21 +222,24 @@ public final class LockedMailboxes implements Participant {
   /**
    * Requires that the mailbox, and the share of the sender, have room for an envelope.
    *
+   * @param domain the domain of the mailbox, for the log. The name of a mailbox is personal
    * @throws RestanteException MAILBOX_FULL if one has none. The error does not say which
    */
-  void requireRoom(Mailbox mailbox, EnvelopeDraft draft) {
+  void requireRoom(Mailbox mailbox, EnvelopeDraft draft, Supplier<String> domain) {
     long bytes = draft.body().length();
     boolean isWithinShare =
         draft.kind() == EnvelopeKind.ACK
             || senders.hasRoom(mailbox, draft.sender(), new Room(1, bytes));
     if (!isWithinShare || !mailbox.hasRoomFor(bytes)) {
+      String name = domain.get();
       FULL.warn(
-          mailbox.id(),
+          name,
           () ->
-              "The mailbox %s refuses an envelope: MAILBOX_FULL. %s"
+              "A mailbox in the domain %s refuses an envelope: MAILBOX_FULL. %s To find it, run: restantectl list mailboxes --domain %s"
                   .formatted(
-                      mailbox.name(),
-                      isWithinShare ? "It has no room." : "The sender has used its share."));
+                      name,
+                      isWithinShare ? "It has no room." : "The sender has used its share.",
+                      name));
       throw new RestanteException(
           ErrorCode.MAILBOX_FULL,
           "The mailbox is full. Repeat the request later.",

@@ -166,7 +166,7 @@ record SubmitCommand(
     mailbox.requireCanFit(item.body().length());
     EnvelopeDraft draft =
         EnvelopeDraft.of(sender, item.submission(), item.body(), item.acknowledgeTo());
-    mailboxes.requireRoom(mailbox, draft);
+    mailboxes.requireRoom(mailbox, draft, () -> item.submission().mailbox().domain());
     return draft;
   }
 

@@ -2,6 +2,7 @@ package io.restante.client.outbox;
 
 import io.restante.client.concurrent.Deadline;
 import io.restante.client.concurrent.Loop;
+import io.restante.client.monitor.LogNames;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Set;
@@ -87,7 +88,7 @@ final class Sender {
       LOG.log(
           Level.WARNING,
           "The outbox retries {0} after {1}.",
-          target.name(),
+          LogNames.of(target.name()),
           failure.getClass().getName());
       pause();
     } finally {

@@ -7,6 +7,7 @@ import io.restante.client.http.Request;
 import io.restante.client.http.Transport;
 import io.restante.client.json.JsonObject;
 import io.restante.client.monitor.Listeners;
+import io.restante.client.monitor.LogNames;
 import io.restante.client.outbox.PendingRows.Row;
 import io.restante.client.outbox.PendingRows.Stored;
 import io.restante.client.request.ItemResult;
@@ -90,7 +91,7 @@ record Transfer(PendingRows rows, Transport transport, Listeners listeners, Back
     LOG.log(
         row.attempts() == 0 ? Level.WARNING : Level.DEBUG,
         "The outbox retries {0} after {1}.",
-        target.name(),
+        LogNames.of(target.name()),
         failure.codeName());
   }
 
@@ -99,7 +100,7 @@ record Transfer(PendingRows rows, Transport transport, Listeners listeners, Back
       LOG.log(
           Level.WARNING,
           "{0} has rejected item {1,number,#} of the outbox with {2}. Retry or delete it.",
-          target.name(),
+          LogNames.of(target.name()),
           row.id(),
           failure.codeName());
       listeners.report(listener -> listener.itemRejected(target.name(), row.id(), failure));

@@ -5,6 +5,7 @@ import io.restante.client.lifecycle.Started;
 import io.restante.client.mapper.PayloadMapper;
 import io.restante.client.monitor.HandlerOutcome;
 import io.restante.client.monitor.Listeners;
+import io.restante.client.monitor.LogNames;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 
@@ -28,7 +29,7 @@ public record WorkerContext(
   }
 
   String threadName(String role) {
-    return "restante-" + role + ':' + resource;
+    return "restante-" + role + ':' + LogNames.of(resource);
   }
 
   void handled(HandlerOutcome outcome, long beganNanos) {
@@ -38,13 +39,19 @@ public record WorkerContext(
 
   void handlerFailed(String id, int attempt, Throwable failure) {
     report(
-        "A handler of " + resource + " has failed for " + id + ", in attempt " + attempt + ".",
+        "A handler of "
+            + LogNames.of(resource)
+            + " has failed for "
+            + id
+            + ", in attempt "
+            + attempt
+            + ".",
         failure);
   }
 
   /** Reports the failure of a function that describes the failure of a handler. */
   void functionFailed(Throwable failure) {
-    report("The nackReason or nackDetail of " + resource + " has failed.", failure);
+    report("The nackReason or nackDetail of " + LogNames.of(resource) + " has failed.", failure);
   }
 
   /** Logs only class and stack trace, because the message of an exception often quotes the body. */

@@ -96,7 +96,8 @@ final class StepLoop {
               : backoff.after(failures),
           failures);
       if (failures == 1) {
-        Events.warn(thread.getName() + " has failed for " + due.key() + " and will retry", failure);
+        // The key may be the name of a device, which is personal.
+        Events.warn(thread.getName() + " has failed and will retry", failure);
       }
       onFailure.accept(due.key(), failure);
     }

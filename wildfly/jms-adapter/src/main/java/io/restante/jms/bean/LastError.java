@@ -31,7 +31,10 @@ final class LastError {
     if (!text.equals(logged) && System.nanoTime() - loggedAt >= INTERVAL.toNanos()) {
       logged = text;
       loggedAt = System.nanoTime();
-      LOG.warnf("The message-driven bean %s has an error. %s", bean, text);
+      // The name of a mailbox is personal.
+      LOG.warnf(
+          "The message-driven bean %s has an error. %s",
+          bean, text.replaceAll("mailboxes/\\S+", "mailboxes/*"));
     }
   }
 }
