@@ -72,6 +72,11 @@ public final class Allowance {
       return resize(wanted);
     }
 
+    /** Lets the wait fail now. Has no effect on a granted share. */
+    public void endWait() {
+      granted.cancel(false);
+    }
+
     /** Gives the bytes back, or ends the wait for them. Further calls have no effect. */
     public void release() {
       synchronized (Allowance.this) {

@@ -15,14 +15,17 @@ import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jboss.logging.Logger;
 
 /**
@@ -39,7 +42,7 @@ public class Arrivals {
   private static final Logger LOG = Logger.getLogger(Arrivals.class);
   private static final Duration INTERVAL = Duration.ofMillis(40);
   private static final Duration AFTER_FAILURE = Duration.ofSeconds(1);
-  private static final Duration SUSPENSION_CHECK = Duration.ofSeconds(1);
+  private static final Duration SUSPENSION_CHECK = Duration.ofMillis(500);
 
   /** The greatest number of one kind in a comparison. The next comparisons read the others. */
   private static final int RESOURCES = 1_000;
@@ -51,7 +54,8 @@ public class Arrivals {
   private final Map<ResourceKind, Iterator<ResourceId>> unread = new EnumMap<>(ResourceKind.class);
   private ExecutorService thread;
   private long suspensionChecked = System.nanoTime();
-  private boolean suspended;
+  private final AtomicLong endsOfWaits = new AtomicLong();
+  private final List<Runnable> otherWaits = new CopyOnWriteArrayList<>();
 
   /** For the container. */
   protected Arrivals() {}
@@ -109,6 +113,16 @@ public class Arrivals {
     return waiting(resource.kind()).getOrDefault(resource, Set.of()).size();
   }
 
+  /** Registers a task that ends waits of another kind. It runs often, and must not block. */
+  public void whileSuspended(Runnable endWaits) {
+    otherWaits.add(endWaits);
+  }
+
+  /** Returns a number that rises when a suspension ends all waits. */
+  long endsOfWaits() {
+    return endsOfWaits.get();
+  }
+
   private void compareIn(Duration delay) {
     CompletableFuture.delayedExecutor(delay.toMillis(), TimeUnit.MILLISECONDS, thread)
         .execute(this::compare);
@@ -134,17 +148,25 @@ public class Arrivals {
     }
   }
 
-  /** Ends all waits when a suspension begins, because the stop of a node waits for its requests. */
+  /**
+   * Ends all waits during a suspension, because the stop of a node waits for its requests. Each
+   * check does so, because the server takes new requests until its message-driven beans have
+   * stopped.
+   */
   private void noticeSuspension(long now) {
     if (now - suspensionChecked < SUSPENSION_CHECK.toNanos()) {
       return;
     }
     suspensionChecked = now;
-    boolean before = suspended;
-    suspended = !waiting.values().stream().allMatch(Map::isEmpty) && Suspension.hasBegun();
-    if (suspended && !before) {
-      waiting.values().forEach(ofKind -> ofKind.keySet().forEach(this::committed));
+    if (Suspension.hasBegun()) {
+      endWaits();
     }
+  }
+
+  void endWaits() {
+    endsOfWaits.incrementAndGet();
+    waiting.values().forEach(ofKind -> ofKind.keySet().forEach(this::committed));
+    otherWaits.forEach(Runnable::run);
   }
 
   /**

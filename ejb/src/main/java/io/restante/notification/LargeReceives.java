@@ -3,11 +3,14 @@ package io.restante.notification;
 import io.restante.body.Allowance;
 import io.restante.body.LargeMessages;
 import io.restante.config.Own;
+import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.concurrent.ManagedExecutorService;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntFunction;
 
 /** Repeats a receive that has met a large message, as soon as the node has memory for it. */
@@ -15,6 +18,14 @@ import java.util.function.IntFunction;
 public class LargeReceives {
   @Inject private LargeMessages memory;
   @Inject @Own private ManagedExecutorService executor;
+  @Inject private Arrivals arrivals;
+
+  private final Set<Allowance.Share> shares = ConcurrentHashMap.newKeySet();
+
+  @PostConstruct
+  void start() {
+    arrivals.whileSuspended(() -> shares.forEach(Allowance.Share::endWait));
+  }
 
   /** The result of one attempt of a receive. */
   public interface Result {
@@ -27,7 +38,7 @@ public class LargeReceives {
   /**
    * Returns a result, or else that of a second attempt with the memory that the first one needs. If
    * the second one gets messages, the client holds the memory. The stage fails with OVERLOADED if
-   * the wait for the memory is too long.
+   * the wait for the memory is too long, or if the server is suspended.
    *
    * @param attempt gets the bytes of its memory. It runs later, so it must check the grants again
    */
@@ -38,6 +49,7 @@ public class LargeReceives {
       return CompletableFuture.completedStage(first);
     }
     Allowance.Share share = memory.outgoing().ask(bytes);
+    shares.add(share);
     return share
         .granted()
         .thenComposeAsync(
@@ -48,6 +60,7 @@ public class LargeReceives {
             client.executor(executor))
         .whenComplete(
             (result, failure) -> {
+              shares.remove(share);
               if (failure == null && result.hasMessages()) {
                 client.holds(share::release);
               } else {

@@ -17,11 +17,15 @@ public final class LongPoll {
   private final long end;
   private final WaitingClient client;
   private final Executor usual;
+  private final Arrivals arrivals;
+  private final long endsBefore;
 
-  LongPoll(Duration wait, WaitingClient client, Executor usual) {
+  LongPoll(Duration wait, WaitingClient client, Executor usual, Arrivals arrivals) {
     this.end = System.nanoTime() + wait.toNanos();
     this.client = client;
     this.usual = usual;
+    this.arrivals = arrivals;
+    this.endsBefore = arrivals.endsOfWaits();
   }
 
   public WaitingClient client() {
@@ -38,8 +42,11 @@ public final class LongPoll {
     return !left().isZero();
   }
 
+  /** Returns the remaining time. A suspension of the server ends it. */
   public Duration left() {
-    return Duration.ofNanos(Math.max(0, end - System.nanoTime()));
+    return arrivals.endsOfWaits() != endsBefore
+        ? Duration.ZERO
+        : Duration.ofNanos(Math.max(0, end - System.nanoTime()));
   }
 
   /**

@@ -39,7 +39,7 @@ public class LongPolls {
 
   /** Begins the time of a receive, which runs its own rounds. */
   public LongPoll begin(Duration wait, WaitingClient client) {
-    return new LongPoll(wait, client, executor);
+    return new LongPoll(wait, client, executor, arrivals);
   }
 
   /** Returns the first result that was found, or the last one when the time is over. */

@@ -25,6 +25,20 @@ class ArrivalsTest {
   private final Arrivals arrivals = new Arrivals(database);
 
   @Test
+  void suspensionEndsThePollsThatHaveBegun() {
+    LongPoll earlier = new LongPoll(LONG, () -> true, Runnable::run, arrivals);
+    CompletableFuture<Void> arrival = arrivals.listen(QUEUE).await(1, LONG).toCompletableFuture();
+
+    arrivals.endWaits();
+
+    assertThat(arrival).isCompleted();
+    assertThat(earlier.waits()).isFalse();
+    assertThat(new LongPoll(LONG, () -> true, Runnable::run, arrivals).waits())
+        .as("a client that polls again does not spin")
+        .isTrue();
+  }
+
+  @Test
   void consumersThatHaveSeenAnEarlierSequenceAreNotified() {
     CompletableFuture<Void> behind = await(MAILBOX, 4);
     CompletableFuture<Void> upToDate = await(MAILBOX, 5);

@@ -3,10 +3,12 @@ package io.restante.web.stream;
 import io.restante.config.Own;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
+import io.restante.notification.Arrivals;
 import io.restante.notification.StreamLimits;
 import io.restante.web.connection.SlowClients;
 import io.restante.web.request.Authentication;
 import io.restante.web.request.RequestFacts;
+import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.concurrent.ManagedExecutorService;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -41,6 +43,7 @@ public class EventStreams {
 
   @Inject private Authentication authentication;
   @Inject private StreamLimits limits;
+  @Inject private Arrivals arrivals;
 
   @Inject @Own private ManagedExecutorService executor;
 
@@ -76,7 +79,12 @@ public class EventStreams {
     stream.send(List.of(sse.newEventBuilder().comment("restante").build()));
   }
 
-  /** Ends all streams when the server stops. The clients reconnect, to this node or another one. */
+  @PostConstruct
+  void start() {
+    arrivals.whileSuspended(this::stop);
+  }
+
+  /** Ends all streams. The clients reconnect, to this node or another one. */
   @PreDestroy
   void stop() {
     open.forEach(Stream::end);
