@@ -1,0 +1,2 @@
+/** The application whose archive and answers each baseline with an adapter keeps. */
+package io.restante.test.jms.recorded;
