@@ -58,6 +58,7 @@ import java.util.random.RandomGenerator;
  *     has had fewer such moves, at most 1,000. Without this setting, it moves once. Null and 0 are
  *     as in {@code maxInFlightPerKey}
  */
+@SuppressWarnings("deprecation") // Ranges is deprecated only for applications.
 public record QueuePolicy(
     int maxAttempts,
     long maxStoredMessages,
