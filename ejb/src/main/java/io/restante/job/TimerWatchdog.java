@@ -19,7 +19,7 @@ import org.jboss.logging.Logger;
 
 /**
  * Notices late EJB timers, and runs the urgent tasks on its own threads meanwhile. WildFly has one
- * pool for the timers and the asynchronous calls of all applications (ADR 72).
+ * pool for the timers and the asynchronous calls of all applications (ADR 69).
  */
 @ApplicationScoped
 public class TimerWatchdog {

@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
- * Tells a database from its copies, which have the same id (ADR 69).
+ * Tells a database from its copies, which have the same id (ADR 68).
  *
  * <p>A marker is a row "aborted" with a new id. Each commit names a marker that was stored before
  * it, so a copy from before that marker cannot answer for the commit. The insert locks only its own
