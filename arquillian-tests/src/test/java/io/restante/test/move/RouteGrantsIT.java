@@ -91,6 +91,27 @@ record RouteGrantsIT(TestDomain domain, RestQueue source, RestQueue target) {
   }
 
   @Test
+  void managerCannotDeleteThePushThatKeepsMessagesFromExpiring() {
+    source.put(Map.of("expiryQueue", target.name())).expect(200);
+    String push = source.path() + "/push";
+    source.caller().put(push, Map.of("url", "http://127.0.0.1:9/")).expect(201);
+
+    assertThat(manager().caller().delete(push).expect(403).text()).contains(target.name());
+    trusted().caller().delete(push).expect(204);
+  }
+
+  @Test
+  void removalOfAProtectionNeedsTheGrantsOfTheRoute() {
+    source.put(Map.of("deadLetterQueue", target.name())).expect(200);
+    RestQueue manager =
+        source.as(domain.principalWith("queue:manage", "protected:read", "protected:write"));
+    manager.put(Map.of("protected", Map.of("fields", List.of("/card")))).expect(200);
+
+    assertThat(manager.put(Map.of("protected", Map.of("fields", List.of()))).expect(403).text())
+        .contains(target.name());
+  }
+
+  @Test
   void managerOfAGroupCannotSendMoreEventsToItsDeadLetterQueue(RestGroup group) {
     group.put(Map.of("deadLetterQueue", target.name())).expect(200);
     group.publish("done");
