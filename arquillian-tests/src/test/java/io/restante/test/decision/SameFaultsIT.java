@@ -220,6 +220,17 @@ class SameFaultsIT {
     assertBooks("PgXa", replies, new Books(1, 1));
   }
 
+  @Test
+  void datasourceThatOnlyReadsDoesNotDecideBesideAnother() {
+    deploy(Broker.RESTANTE);
+    String replies = broker.queue(host);
+
+    ledger.commit(
+        "sql PgXa SET TRANSACTION READ ONLY;sql RestanteDS SELECT 1;send %s x".formatted(replies));
+
+    assertBooks("PgXa", replies, new Books(0, 1));
+  }
+
   /** The step {@code idle} is before the preparation, and {@code work} after it. */
   @ParameterizedTest
   @CsvSource({"Maria, idle", "MariaXa, idle", "RestanteDS, idle", "Maria, work", "MariaXa, work"})

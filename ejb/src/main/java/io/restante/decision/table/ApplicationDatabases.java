@@ -264,12 +264,12 @@ public class ApplicationDatabases {
             .sorted(Comparator.comparing(server::nameOf))
             .toList()) {
       try {
-        Optional<PoolConnection> connection =
-            connectionOf(resource).filter(ApplicationDatabases::isWritable);
+        Optional<PoolConnection> connection = connectionOf(resource);
         Optional<TableCheck.Result> table =
             connection
                 .map(usable -> usable.database().check().result(!areXa))
-                .filter(result -> result.obstacle() == null && !result.isInMemory());
+                .filter(result -> result.obstacle() == null && !result.isInMemory())
+                .filter(result -> isWritable(connection.get(), result.dialect()));
         if (table.isPresent()) {
           return Optional.of(deciding(transaction, resource, connection.get(), table.get()));
         }
@@ -283,11 +283,20 @@ public class ApplicationDatabases {
     return Optional.empty();
   }
 
-  private static boolean isWritable(PoolConnection connection) {
+  private static boolean isWritable(PoolConnection connection, Dialect dialect) {
     Datasource datasource = connection.database().datasource();
     try (Connection handle = datasource.ofTransaction()) {
-      return !handle.isReadOnly();
+      // PostgreSQL's driver does not see SET TRANSACTION READ ONLY.
+      return !handle.isReadOnly()
+          && (dialect != Dialect.POSTGRESQL
+              || new SqlSession(handle, dialect, 0)
+                  .column("SHOW transaction_read_only", 0)
+                  .contains("off"));
     } catch (SQLException failure) {
+      if (DecisionFailure.ofRollback(datasource.name(), failure).isPresent()) {
+        // The insert of the decision reports this, and so no other datasource commits the messages.
+        return true;
+      }
       throw DecisionFailure.of(datasource.name(), failure);
     }
   }
