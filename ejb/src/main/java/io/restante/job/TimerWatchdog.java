@@ -18,8 +18,8 @@ import java.util.concurrent.TimeUnit;
 import org.jboss.logging.Logger;
 
 /**
- * Notices late EJB timers, and runs the urgent tasks on its own threads meanwhile. WildFly has one
- * pool for the timers and the asynchronous calls of all applications (ADR 69).
+ * Notices late EJB timers, and then runs the urgent tasks on its own threads. WildFly has one pool
+ * for the timers and the asynchronous calls of all applications (ADR 69).
  */
 @ApplicationScoped
 public class TimerWatchdog {

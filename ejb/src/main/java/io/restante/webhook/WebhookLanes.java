@@ -37,12 +37,15 @@ final class WebhookLanes {
   static final int FAILURES = 3;
   static final Duration REST = Duration.ofSeconds(10);
 
-  /** While so many calls run, a host gets only one thread. The other threads are for more hosts. */
+  /**
+   * While this number of calls runs, a host gets only one thread. The other threads are for more
+   * hosts.
+   */
   static final int SHARED_THREADS = 32;
 
   /**
-   * While so many calls wait, a lane takes only {@value #AT_ONCE}. Waiting calls count for the
-   * outbox's limit of published events, which must have room for other hosts.
+   * While this number of calls waits, a lane takes only {@value #AT_ONCE}. Waiting calls count for
+   * the outbox's limit of published events, which must have room for other hosts.
    */
   static final int SHARED_CALLS = 1_000;
 

@@ -15,7 +15,7 @@ import org.xnio.IoUtils;
 
 /**
  * Lists of any length in one response, in bounded memory. The next batch is read when the client
- * has taken the one before. Meanwhile, the request holds its thread, but no connection to the
+ * has taken the one before. In this time, the request holds its thread, but no connection to the
  * database.
  */
 @ApplicationScoped
