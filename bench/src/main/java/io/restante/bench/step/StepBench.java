@@ -14,7 +14,6 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -61,9 +60,7 @@ public final class StepBench {
 
   public void run(Path directory, List<String> names) {
     List<Case> cases = cases(names);
-    try (StepDatabases databases =
-        new StepDatabases(
-            servers.database(), cases.stream().map(Case::unit).collect(Collectors.toSet()))) {
+    try (StepDatabases databases = databases(servers, cases)) {
       run(directory, cases, databases);
     }
   }
@@ -90,19 +87,25 @@ public final class StepBench {
     cases.forEach(this::compare);
   }
 
-  /** Measures an earlier build in the place of Artemis, in the cases on {@code RestanteDS}. */
+  /** Measures an earlier build in the place of Artemis. Each build has its own databases. */
   public void runBeside(Servers earlier, List<String> names) {
     cpuOfPeer = () -> earlier.cpu().server().plus(earlier.cpu().database());
-    List<Case> cases =
-        cases(names).stream().filter(load -> load.unit().equals("restante")).toList();
-    try (StepDatabases none = new StepDatabases(servers.database(), Set.of())) {
+    List<Case> cases = cases(names);
+    try (StepDatabases ours = databases(servers, cases);
+        StepDatabases theirs = databases(earlier, cases)) {
       measure(
-          cases, List.of(restante(servers, none, THIS_BUILD), restante(earlier, none, "earlier")));
+          cases,
+          List.of(restante(servers, ours, THIS_BUILD), restante(earlier, theirs, "earlier")));
     }
     for (Case load : cases) {
       String figure = "step." + load.name();
       figures.ratio(figure + ".vsEarlier", figure + ".restante", figure + ".earlier");
     }
+  }
+
+  private static StepDatabases databases(Servers servers, List<Case> cases) {
+    return new StepDatabases(
+        servers.database(), cases.stream().map(Case::unit).collect(Collectors.toSet()));
   }
 
   /** An XA datasource has no goal. */
