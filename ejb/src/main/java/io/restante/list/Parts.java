@@ -2,9 +2,19 @@ package io.restante.list;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /** Cuts a list into parts, for commands and statements that take a limited number of items. */
 public final class Parts {
+  private static final int READ_AT_ONCE = 500;
+
+  /** A table whose rows have positive ids. */
+  public interface Table<T> {
+    /** Returns the rows after an id, in the order of their ids. */
+    List<T> after(long id, int limit);
+  }
+
   private Parts() {}
 
   /** Returns views of the list in its order. Each but the last has {@code size} items. */
@@ -14,5 +24,19 @@ public final class Parts {
       parts.add(all.subList(from, Math.min(all.size(), from + size)));
     }
     return parts;
+  }
+
+  /**
+   * Returns all rows of a table. Reads the first part at once, and each other when it is needed.
+   */
+  public static <T> Stream<T> read(Table<T> table, ToLongFunction<T> id) {
+    return Stream.iterate(
+            table.after(0, READ_AT_ONCE),
+            part -> !part.isEmpty(),
+            part ->
+                part.size() < READ_AT_ONCE
+                    ? List.of()
+                    : table.after(id.applyAsLong(part.get(part.size() - 1)), READ_AT_ONCE))
+        .flatMap(List::stream);
   }
 }

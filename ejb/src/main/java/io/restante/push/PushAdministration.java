@@ -10,6 +10,7 @@ import io.restante.error.NotFoundException;
 import io.restante.identifier.Address;
 import io.restante.identifier.Identifiers;
 import io.restante.keys.Keys;
+import io.restante.list.Parts;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.route.Routes;
 import io.restante.resource.Change;
@@ -21,9 +22,11 @@ import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
 import java.time.Clock;
-import java.util.Comparator;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.LongAdder;
 
 /**
  * Sets, shows and deletes pushes. A change locks the counters of the queue or group, and then the
@@ -113,13 +116,21 @@ public class PushAdministration {
     // Refuses a caller without any grant in the domain, and then a domain that does not exist.
     access.patterns(caller, List.of(Capability.QUEUE_MANAGE), domain, "pushes");
     domains.requireId(domain);
-    List<StoredPush> all =
-        store.in(domain).stream()
-            .filter(push -> push.source().resource().startsWith(prefix))
-            .filter(push -> sources.of(push.source()).mayManage(caller))
-            .sorted(Comparator.comparing(push -> push.source().resource()))
-            .toList();
-    return new PushList(all.stream().limit(LISTED).map(this::state).toList(), all.size());
+    NavigableMap<String, StoredPush> first = new TreeMap<>();
+    LongAdder total = new LongAdder();
+    Parts.Table<StoredPush> ofDomain = (after, limit) -> store.in(domain, after, limit);
+    Parts.read(ofDomain, push -> push.row().id())
+        .filter(push -> push.source().resource().startsWith(prefix))
+        .filter(push -> sources.of(push.source()).mayManage(caller))
+        .forEach(
+            push -> {
+              total.increment();
+              first.put(push.source().resource(), push);
+              if (first.size() > LISTED) {
+                first.pollLastEntry();
+              }
+            });
+    return new PushList(first.values().stream().map(this::state).toList(), total.sum());
   }
 
   /** Deletes a push. Calls that run are completed. */

@@ -16,6 +16,7 @@ import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
+import jakarta.persistence.TypedQuery;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -58,13 +59,15 @@ public class PushStore {
   @Inject private Clock clock;
 
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
-  public List<StoredPush> all() {
-    return entities.createQuery(WITH_SOURCE, StoredPush.class).getResultList();
+  public List<StoredPush> after(long id, int limit) {
+    return part("", id, limit).getResultList();
   }
 
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
-  public List<StoredPush> in(String domain) {
-    return where("d.name", domain);
+  public List<StoredPush> in(String domain, long after, int limit) {
+    return part(" and d.name = :domain", after, limit)
+        .setParameter("domain", domain)
+        .getResultList();
   }
 
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
@@ -171,6 +174,14 @@ public class PushStore {
   /** Locks a push that was read before. Returns nothing if it does not exist any more. */
   private Optional<Push> lockAgain(StoredPush read) {
     return lock(read.row().id()).filter(read.row()::isSame);
+  }
+
+  private TypedQuery<StoredPush> part(String condition, long after, int limit) {
+    return entities
+        .createQuery(
+            WITH_SOURCE + " where p.id > :after" + condition + " order by p.id", StoredPush.class)
+        .setParameter("after", after)
+        .setMaxResults(limit);
   }
 
   private List<StoredPush> where(String field, Object value) {

@@ -4,6 +4,7 @@ import io.restante.backoff.SendThreads;
 import io.restante.config.Settings;
 import io.restante.job.MaintenanceTask;
 import io.restante.keys.Keys;
+import io.restante.list.Parts;
 import io.restante.metrics.Meters;
 import io.restante.metrics.Metric;
 import io.restante.time.StopLimit;
@@ -15,9 +16,12 @@ import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
 import java.time.Clock;
 import java.util.HashMap;
-import java.util.List;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
 
 /**
  * Keeps a {@link Pusher} running for each push, on every node. There is no leader: the leases
@@ -95,25 +99,37 @@ public class Pushers {
   /** Starts the pushes that are new, or whose back-off has ended. Does not wait for their calls. */
   void startDue() {
     ids.readUnlessKnown();
-    List<StoredPush> all = store.all();
-    failing.set(all.stream().filter(push -> push.backOff().isFailing()).count());
-    follow(all);
+    Set<Long> deleted = runningIds();
+    LongAdder backOffs = new LongAdder();
+    Parts.read(store::after, push -> push.row().id())
+        .forEach(
+            push -> {
+              deleted.remove(push.row().id());
+              backOffs.add(push.backOff().isFailing() ? 1 : 0);
+              follow(push);
+            });
+    deleted.forEach(this::end);
+    failing.set(backOffs.sum());
   }
 
-  private synchronized void follow(List<StoredPush> all) {
+  private synchronized Set<Long> runningIds() {
+    return new HashSet<>(pushers.keySet());
+  }
+
+  private synchronized void follow(StoredPush push) {
     if (node == null) {
       return;
     }
-    Map<Long, Pusher> others = new HashMap<>(pushers);
-    pushers.clear();
-    for (StoredPush push : all) {
-      long id = push.row().id();
-      boolean continues = others.containsKey(id) && others.get(id).runs(push);
-      pushers.put(
-          id, continues ? others.remove(id) : new Pusher(node, sources.of(push.source()), push));
-      pushers.get(id).update(push);
+    long id = push.row().id();
+    if (!pushers.containsKey(id) || !pushers.get(id).runs(push)) {
+      end(id);
+      pushers.put(id, new Pusher(node, sources.of(push.source()), push));
     }
-    others.values().forEach(Pusher::end);
+    pushers.get(id).update(push);
+  }
+
+  private synchronized void end(long id) {
+    Optional.ofNullable(pushers.remove(id)).ifPresent(Pusher::end);
   }
 
   /** Leases no more. Returns null if the node does not run. */

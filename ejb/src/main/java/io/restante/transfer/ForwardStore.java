@@ -40,8 +40,13 @@ public class ForwardStore {
   @Inject private Clock clock;
 
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
-  public List<Forward> all() {
-    return entities.createQuery("select f from Forward f", Forward.class).getResultList();
+  public List<Forward> after(long queueId, int limit) {
+    return entities
+        .createQuery(
+            "select f from Forward f where f.queueId > :after order by f.queueId", Forward.class)
+        .setParameter("after", queueId)
+        .setMaxResults(limit)
+        .getResultList();
   }
 
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)

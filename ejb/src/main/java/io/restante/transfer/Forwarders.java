@@ -2,6 +2,7 @@ package io.restante.transfer;
 
 import io.restante.backoff.SendThreads;
 import io.restante.job.MaintenanceTask;
+import io.restante.list.Parts;
 import io.restante.metrics.Meters;
 import io.restante.metrics.Metric;
 import io.restante.notification.Arrivals;
@@ -22,13 +23,14 @@ import jakarta.inject.Inject;
 import java.time.Clock;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Stream;
 
 /**
  * Keeps a {@link Forwarder} running for each forward, on every node. There is no leader: the leases
@@ -67,24 +69,31 @@ public class Forwarders {
    * Starts the forwards that are new, or whose back-off has ended. Does not wait for their batches.
    */
   public void startDue() {
-    List<Forward> all = store.all();
+    Stream<Forward> all = Parts.read(store::after, Forward::queueId);
     Set<String> changedPeers = peers.takeChanged();
-    failing.set(all.stream().filter(forward -> forward.backOff().isFailing()).count());
     Set<Long> deleted = new HashSet<>(forwarders.keySet());
-    all.forEach(forward -> deleted.remove(forward.queueId()));
+    LongAdder backOffs = new LongAdder();
+    all.forEach(
+        forward -> {
+          deleted.remove(forward.queueId());
+          backOffs.add(forward.backOff().isFailing() ? 1 : 0);
+          startIfDue(forward, changedPeers);
+        });
     deleted.forEach(id -> forwarders.remove(id).stop());
-    for (Forward forward : all) {
-      Optional<String> peer = Optional.ofNullable(forward.target().peer());
-      boolean retries =
-          forward.backOff().isFailing() && peer.filter(changedPeers::contains).isPresent();
-      if (retries) {
-        store.retry(forward.queueId());
-      }
-      if (retries || forward.backOff().isDue(clock.instant())) {
-        forwarders
-            .computeIfAbsent(forward.queueId(), id -> new Forwarder(id, batches, arrivals, clock))
-            .runOn(scheduler, peer);
-      }
+    failing.set(backOffs.sum());
+  }
+
+  private void startIfDue(Forward forward, Set<String> changedPeers) {
+    Optional<String> peer = Optional.ofNullable(forward.target().peer());
+    boolean retries =
+        forward.backOff().isFailing() && peer.filter(changedPeers::contains).isPresent();
+    if (retries) {
+      store.retry(forward.queueId());
+    }
+    if (retries || forward.backOff().isDue(clock.instant())) {
+      forwarders
+          .computeIfAbsent(forward.queueId(), id -> new Forwarder(id, batches, arrivals, clock))
+          .runOn(scheduler, peer);
     }
   }
 

@@ -69,7 +69,17 @@ final class MemoryPushStore extends PushStore {
   }
 
   @Override
-  public List<StoredPush> all() {
+  public List<StoredPush> after(long id, int limit) {
+    return all().stream().filter(push -> push.row().id() > id).limit(limit).toList();
+  }
+
+  /** All queues are in one domain. */
+  @Override
+  public List<StoredPush> in(String domain, long after, int limit) {
+    return after(after, limit);
+  }
+
+  List<StoredPush> all() {
     return rows.values().stream().map(Entry::stored).toList();
   }
 

@@ -275,7 +275,7 @@ final class MemoryQueue implements PushSource {
 
   @Override
   public boolean mayManage(Caller caller) {
-    throw new UnsupportedOperationException();
+    return true;
   }
 
   @Override

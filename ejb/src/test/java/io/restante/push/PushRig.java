@@ -60,6 +60,14 @@ final class PushRig {
   private final List<Node> nodes = new ArrayList<>();
   private final List<Renewal> renewals = new ArrayList<>();
 
+  final PushSources sources =
+      new PushSources() {
+        @Override
+        PushSource of(Address address) {
+          return queues.get(address);
+        }
+      };
+
   private record Renewal(Runnable task, Instant at, CompletableFuture<Void> end) {}
 
   /** The time and the tasks of all nodes and of their database. */
@@ -95,13 +103,6 @@ final class PushRig {
   }
 
   Node startNode(int slots, PushClient client) {
-    PushSources sources =
-        new PushSources() {
-          @Override
-          PushSource of(Address address) {
-            return queues.get(address);
-          }
-        };
     MeterRegistry meters = new SimpleMeterRegistry();
     CallIds ids = inject(new CallIds(), store, versions);
     Pushers pushers = inject(new Pushers(), store, sources, ids, new Meters(meters));
