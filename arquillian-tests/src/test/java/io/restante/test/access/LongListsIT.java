@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import io.restante.test.fixture.TestDomain;
+import io.restante.test.harness.LiveSettings;
 import io.restante.test.harness.RestClient;
 import io.restante.test.harness.TestServer;
 import io.restante.test.request.Rows;
@@ -13,6 +14,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.net.URLConnection;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -85,12 +87,40 @@ class LongListsIT {
     }
   }
 
+  @Test
+  void domainsOfMcpAreReadAsTheClientTakesThem() throws Exception {
+    Rows.change("INSERT INTO domain (name, created_at) SELECT " + NAME + ", NOW()" + NUMBERS);
+    String call =
+        """
+        {"jsonrpc": "2.0", "id": 1, "method": "tools/call",
+         "params": {"name": "list_resources", "arguments": {"kind": "domain"}}}""";
+    URLConnection request = request("/mcp");
+    request.setRequestProperty("Content-Type", "application/json");
+    request.setRequestProperty("MCP-Protocol-Version", "2025-11-25");
+    request.setDoOutput(true);
+    LiveSettings settings = TestServer.settings().set("restante.mcp", "read").apply();
+    try (settings) {
+      request.getOutputStream().write(call.getBytes(StandardCharsets.UTF_8));
+      try (InputStream list = request.getInputStream()) {
+        admin.put("/domains/zz-long-last", "{}").expect(201);
+
+        assertComplete(list, "domain");
+      }
+    } finally {
+      Rows.change("DELETE FROM domain WHERE name LIKE 'zz-long-%'");
+    }
+  }
+
   private static InputStream open(String path) throws IOException {
+    return request(path).getInputStream();
+  }
+
+  private static URLConnection request(String path) throws IOException {
     URLConnection request = URI.create(TestServer.baseUri() + path).toURL().openConnection();
     request.setRequestProperty("Authorization", "Bearer " + TestServer.adminToken());
     request.setRequestProperty("Accept", "application/json");
     request.setReadTimeout(60_000);
-    return request.getInputStream();
+    return request;
   }
 
   private static void assertComplete(InputStream list, String field) throws IOException {

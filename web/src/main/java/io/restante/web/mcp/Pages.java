@@ -23,12 +23,15 @@ final class Pages {
    * route can make the cursor that continues the shorter page.
    */
   static CompletionStage<ToolResult> read(RouteCall call) {
+    if (!call.route().queryParameters().containsKey("limit")) {
+      return call.send();
+    }
     return call.send()
         .thenCompose(
             page -> {
               int excess = page.body().bytes().length - MAX_BYTES;
               List<UnreadJson> items = excess > 0 ? items(page) : List.of();
-              if (items.size() <= 1 || !call.route().queryParameters().containsKey("limit")) {
+              if (items.size() <= 1) {
                 return CompletableFuture.completedStage(page);
               }
               String limit = Integer.toString(fitting(items, excess));

@@ -1,8 +1,10 @@
 package io.restante.web.mcp;
 
 import io.restante.error.ErrorCode;
+import io.restante.web.domain.DomainView;
 import io.restante.web.error.Problem;
 import io.restante.web.error.ProblemMapper;
+import io.restante.web.json.QuotedJson;
 import io.restante.web.json.UnreadJson;
 import jakarta.ws.rs.core.Response;
 import java.nio.charset.StandardCharsets;
@@ -12,14 +14,17 @@ import java.util.Map;
 /**
  * The response of a route, as the result of a tool.
  *
- * @param body the response body, or the problem document of a refusal
+ * @param value the JSON of the response or of a refusal, or a long list that is not read yet
  */
-record ToolResult(int status, UnreadJson body) {
+record ToolResult(int status, Object value) {
 
   private static final int FIRST_PROBLEM = 400;
 
   /** Converts the value that the method of a route returns. */
   static ToolResult of(Object returned) {
+    if (returned instanceof DomainView.Page page && !(page.domains() instanceof List)) {
+      return new ToolResult(200, page);
+    }
     if (!(returned instanceof Response response)) {
       return new ToolResult(200, UnreadJson.of(returned));
     }
@@ -35,6 +40,10 @@ record ToolResult(int status, UnreadJson body) {
     return new ToolResult(problem.status(), UnreadJson.of(problem));
   }
 
+  UnreadJson body() {
+    return value instanceof UnreadJson json ? json : UnreadJson.of(value);
+  }
+
   boolean isRefusal() {
     return status >= FIRST_PROBLEM;
   }
@@ -47,14 +56,15 @@ record ToolResult(int status, UnreadJson body) {
   ToolResult inField(String name) {
     return isRefusal() && !isAbsent()
         ? this
-        : of(Map.of(name, isAbsent() ? UnreadJson.NULL : body));
+        : of(Map.of(name, isAbsent() ? UnreadJson.NULL : value));
   }
 
   /** Returns the result of {@code tools/call}. Some clients show a model only the text. */
   Map<String, Object> document() {
+    Object text = value instanceof UnreadJson json ? json.text() : new QuotedJson(value);
     return Map.of(
-        "content", List.of(Map.of("type", "text", "text", body.text())),
-        "structuredContent", body,
+        "content", List.of(Map.of("type", "text", "text", text)),
+        "structuredContent", value,
         "isError", isRefusal());
   }
 }
