@@ -21,8 +21,10 @@ record Events(SessionListener listener) {
    */
   static void warn(String problem, Throwable failure) {
     boolean own = failure instanceof StoreException || failure instanceof RestanteClientException;
+    String text = own ? failure.getMessage() : failure.getClass().getName();
+    // After its table, the name of a damaged row has that of a device, which is personal.
     LOG.log(
         System.Logger.Level.WARNING,
-        problem + ": " + (own ? failure.getMessage() : failure.getClass().getName()));
+        problem + ": " + text.replaceFirst("(The row \\w+/)\\S+", "$1*"));
   }
 }
