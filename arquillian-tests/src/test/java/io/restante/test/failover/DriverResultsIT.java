@@ -218,6 +218,20 @@ class DriverResultsIT {
   }
 
   @Test
+  void routineThatRollsBackAndCommitsHasItsOwnWarning() throws SQLException {
+    routine("ROLLBACK; INSERT INTO staging VALUES (1); COMMIT");
+    try (Connection connection = transaction()) {
+      execute(connection, "/* restante */ " + IDS, "TRUNCATE staging");
+      connection.commit();
+      execute(connection, BOOK, "CALL work()", SEND);
+      connection.commit();
+
+      assertThat(query(connection, IDS)).isEqualTo("[1, 2, 3, 5]");
+      assertThat(warnings).hasSize(2).last().asString().contains("without the rows");
+    }
+  }
+
+  @Test
   void rollbacksOfEarlierTransactionsAndOfTheFirstRoutineFailNoCommit() throws SQLException {
     routine("ROLLBACK");
     try (Connection connection = transaction()) {

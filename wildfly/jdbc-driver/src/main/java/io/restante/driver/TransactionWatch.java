@@ -4,6 +4,7 @@ import java.lang.System.Logger.Level;
 import java.sql.SQLException;
 import java.sql.SQLNonTransientConnectionException;
 import java.sql.SQLTransactionRollbackException;
+import java.util.HashSet;
 import java.util.Set;
 
 /**
@@ -36,11 +37,15 @@ final class TransactionWatch {
 
   private static final String BY_SQL =
       "A statement of the application has ended the transaction, by ROLLBACK or in a routine.";
+  private static final String COMMITTED_IN_PART =
+      "A transaction with messages is not atomic: SQL of the application has committed a part of it. After a failure, that part can be stored twice. Move COMMIT, START TRANSACTION and DDL such as TRUNCATE out of the transaction and its routines.";
+  private static final String ROLLED_BACK_IN_PART =
+      "A transaction with messages is not atomic: SQL of the application has both committed and rolled back. Messages can be sent and acknowledged without the rows that were rolled back. Let a routine report its failure with RESIGNAL, or roll back to a savepoint.";
 
   private final SessionCounters counters = new SessionCounters();
+  private final Set<String> warnings = new HashSet<>();
 
   private boolean timeoutRollsBack;
-  private boolean hasWarned;
   private boolean open;
   private boolean hasStatementOfRestante;
   private boolean rolledBackBySql;
@@ -226,11 +231,11 @@ final class TransactionWatch {
 
   /** Forgets the transaction, because its commit or rollback follows. */
   void end() {
-    if (committedBySql && hasStatementOfRestante && !hasWarned) {
-      hasWarned = true;
-      LOG.log(
-          Level.WARNING,
-          "A transaction with messages is not atomic: SQL of the application has committed a part of it. After a failure, that part can be stored twice. Move COMMIT, START TRANSACTION and DDL such as TRUNCATE out of the transaction and its routines.");
+    if (committedBySql && hasStatementOfRestante) {
+      String warning = rolledBackBySql ? ROLLED_BACK_IN_PART : COMMITTED_IN_PART;
+      if (warnings.add(warning)) {
+        LOG.log(Level.WARNING, warning);
+      }
     }
     open = false;
     doubt = null;
