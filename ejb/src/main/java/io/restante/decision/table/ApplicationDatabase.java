@@ -7,7 +7,6 @@ import io.restante.prepared.CommitId;
 import io.restante.prepared.PreparedCommit;
 import java.sql.SQLException;
 import java.time.Clock;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -15,10 +14,8 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -33,7 +30,6 @@ import java.util.stream.Stream;
 public final class ApplicationDatabase implements Decisions {
   private static final int READ_AT_ONCE = 200;
   private static final int DELETED_AT_ONCE = 2_000;
-  private static final Duration WAIT = Duration.ofSeconds(15);
 
   private final Datasource datasource;
   private final Supplier<String> installation;
@@ -88,12 +84,12 @@ public final class ApplicationDatabase implements Decisions {
     lastId = databaseId;
     DatabaseMarkers.Marker marker = markers.forCommit(databaseId, now);
     try {
-      marker.stored().copy().orTimeout(WAIT.toMillis(), TimeUnit.MILLISECONDS).join();
+      foreground.await(marker.stored());
       return marker.id();
-    } catch (CompletionException failure) {
+    } catch (DecisionFailure failure) {
       // The next check tells a lasting fault of the table from an outage.
       check.forget();
-      throw DecisionFailure.unavailable(datasource.name(), failure.getCause());
+      throw failure;
     }
   }
 
@@ -102,16 +98,10 @@ public final class ApplicationDatabase implements Decisions {
    */
   Optional<String> outage() {
     try {
-      foreground
-          .run(DecisionTable::databaseId)
-          .orTimeout(WAIT.toMillis(), TimeUnit.MILLISECONDS)
-          .join();
+      foreground.await(foreground.run(DecisionTable::databaseId));
       return Optional.empty();
-    } catch (CompletionException late) {
-      DecisionFailure failure =
-          late.getCause() instanceof DecisionFailure known
-              ? known
-              : DecisionFailure.unavailable(datasource.name(), late.getCause());
+    } catch (DecisionFailure late) {
+      DecisionFailure failure = late.getCause() instanceof DecisionFailure known ? known : late;
       boolean isUserRefused =
           DatabaseErrors.rootCause(failure)
               .map(SQLException::getSQLState)

@@ -27,6 +27,7 @@ final class Line {
   private static final int WAITING_TASKS = 10_000;
   private static final int STATEMENT_SECONDS = 2;
   private static final Duration SILENCE = Duration.ofSeconds(5);
+  private static final Duration WAIT = Duration.ofSeconds(15);
   private static final Duration IDLE = Duration.ofMinutes(1);
 
   /** After a failed login, the tasks of this time fail at once. */
@@ -80,6 +81,19 @@ final class Line {
           DecisionFailure.outage(
               "The datasource %s is removed, or too much work waits for it."
                   .formatted(datasource.name())));
+    }
+  }
+
+  /**
+   * Waits for the result of a task. A timeout does not end the task, which others may share.
+   *
+   * @throws DecisionFailure UNAVAILABLE, whose cause is the timeout or the failure of the task
+   */
+  <T> T await(CompletableFuture<T> task) {
+    try {
+      return task.copy().orTimeout(WAIT.toMillis(), TimeUnit.MILLISECONDS).join();
+    } catch (CompletionException failure) {
+      throw DecisionFailure.unavailable(datasource.name(), failure.getCause());
     }
   }
 

@@ -35,7 +35,9 @@ final class ServerInternals {
   private final TransactionManager transactions;
   private final TransactionSynchronizationRegistry registry;
   private final Map<Signature, Optional<Method>> methods = new ConcurrentHashMap<>();
-  private final Map<Class<?>, Field> delegates = new ConcurrentHashMap<>();
+
+  /** Has only classes of the server, so it keeps no class loader of an application. */
+  private final Map<Signature, Optional<Field>> fields = new ConcurrentHashMap<>();
 
   private record Signature(Class<?> type, String name, int parameters) {}
 
@@ -81,17 +83,27 @@ final class ServerInternals {
    */
   boolean hasLastSynchronizationOf(Class<?> owner) {
     try {
-      List<?> all = (List<?>) field(registry.getResource(field(registry, "key")), "preJcaSyncs");
+      List<?> all = (List<?>) read(registry.getResource(read(registry, "key")), "preJcaSyncs");
       return all.get(all.size() - 1).getClass().getNestHost() == owner;
     } catch (ReflectiveOperationException | RuntimeException unknown) {
       return false;
     }
   }
 
-  private static Object field(Object target, String name) throws ReflectiveOperationException {
-    Field field = target.getClass().getDeclaredField(name);
-    field.setAccessible(true);
-    return field.get(target);
+  private Object read(Object target, String name) throws IllegalAccessException {
+    return field(target.getClass(), name).get(target);
+  }
+
+  private Field field(Class<?> type, String name) {
+    return fields
+        .computeIfAbsent(
+            new Signature(type, name, 0),
+            same ->
+                Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
+                    .flatMap(each -> Stream.of(each.getDeclaredFields()))
+                    .filter(field -> field.getName().equals(name) && field.trySetAccessible())
+                    .findFirst())
+        .orElseThrow(() -> new Missing(name, null));
   }
 
   /** Returns the JNDI name of a resource, or else the name of its class. */
@@ -111,17 +123,7 @@ final class ServerInternals {
 
   /** Returns the field through which an enlisted XA resource of a pool calls its connection. */
   XaDelegate delegateOf(Object resource) {
-    return new XaDelegate(
-        resource,
-        delegates.computeIfAbsent(
-            resource.getClass(),
-            type ->
-                Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
-                    .flatMap(each -> Stream.of(each.getDeclaredFields()))
-                    .filter(
-                        field -> field.getName().equals("xaResource") && field.trySetAccessible())
-                    .findFirst()
-                    .orElseThrow(() -> new Missing("xaResource", null))));
+    return new XaDelegate(resource, field(resource.getClass(), "xaResource"));
   }
 
   record XaDelegate(Object resource, Field field) {

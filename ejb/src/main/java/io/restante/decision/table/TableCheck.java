@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
 import org.jboss.logging.Logger;
 
 /**
@@ -22,7 +21,6 @@ import org.jboss.logging.Logger;
 final class TableCheck {
   private static final Logger LOG = Logger.getLogger(TableCheck.class);
   private static final Duration FRESH = Duration.ofSeconds(10);
-  private static final Duration WAIT = Duration.ofSeconds(15);
 
   /** The SQL states of rollbacks and of waits for locks. */
   private static final String CONFLICTS = "(40|55)...";
@@ -73,12 +71,12 @@ final class TableCheck {
       }
       return known;
     }
-    return await(renew());
+    return line.await(renew());
   }
 
   /** Returns the id of the database, if it has this {@link DecisionTable#location}. */
   Optional<String> databaseIdAt(List<String> location) {
-    return await(
+    return line.await(
         line.run(
             table -> table.location().equals(location) ? table.databaseId() : Optional.empty()));
   }
@@ -102,14 +100,6 @@ final class TableCheck {
     return datasource instanceof Datasource.OfRestante
         ? OF_RESTANTE.databaseId()
         : table.databaseId().orElse(null);
-  }
-
-  private <T> T await(CompletableFuture<T> task) {
-    try {
-      return task.copy().orTimeout(WAIT.toMillis(), TimeUnit.MILLISECONDS).join();
-    } catch (CompletionException failure) {
-      throw DecisionFailure.unavailable(datasource.name(), failure.getCause());
-    }
   }
 
   private synchronized CompletableFuture<Result> renew() {
