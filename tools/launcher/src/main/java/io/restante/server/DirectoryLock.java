@@ -6,7 +6,6 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.Optional;
 
 /**
  * A lock that allows only one launcher for a data directory. The operating system releases it when
@@ -20,8 +19,13 @@ final class DirectoryLock implements AutoCloseable {
     this.channel = channel;
   }
 
-  /** Locks the directory. Returns nothing if another process has locked it. */
-  static Optional<DirectoryLock> take(Path directory) {
+  /**
+   * Locks the directory, and stops the WildFly that a killed launcher has left there.
+   *
+   * @param advice the last sentence of the error
+   * @throws IllegalStateException if another process has locked the directory
+   */
+  static DirectoryLock takeOver(Path directory, String advice) {
     try {
       Directories.createPrivate(directory);
       FileChannel channel =
@@ -30,9 +34,13 @@ final class DirectoryLock implements AutoCloseable {
       FileLock lock = channel.tryLock();
       if (lock == null) {
         channel.close();
-        return Optional.empty();
+        throw new IllegalStateException(
+            "Restante is already running on %s. %s".formatted(directory, advice));
       }
-      return Optional.of(new DirectoryLock(channel));
+      if (WildFlyServer.stopLeftover(directory.resolve("wildfly"))) {
+        Output.say("Stopped the WildFly of an earlier run");
+      }
+      return new DirectoryLock(channel);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -17,16 +17,8 @@ final class DowngradeCommand {
     Path base = settings.data().resolve("wildfly");
     try {
       requireOwner(base);
-      DirectoryLock lock =
-          DirectoryLock.take(settings.data())
-              .orElseThrow(
-                  () ->
-                      new IllegalStateException(
-                          "Restante is running on %s. Stop it first".formatted(settings.data())));
+      DirectoryLock lock = DirectoryLock.takeOver(settings.data(), "Stop it first");
       try (lock) {
-        if (WildFlyServer.stopLeftover(base)) {
-          Output.say("Stopped the WildFly of an earlier run");
-        }
         new KeptConfiguration(WildFlyHome.of(distribution), base)
             .downgrade(scripts, settings.variables());
       }

@@ -43,12 +43,8 @@ final class RunNode {
   /** Runs the node, and returns when it has been stopped. */
   static void run(Distribution distribution, NodeSettings settings) {
     DirectoryLock lock =
-        DirectoryLock.take(settings.data())
-            .orElseThrow(
-                () ->
-                    new IllegalStateException(
-                        "Restante is already running on %s. Give each node its own %s"
-                            .formatted(settings.data(), Launcher.DATA_DIRECTORY)));
+        DirectoryLock.takeOver(
+            settings.data(), "Give each node its own " + Launcher.DATA_DIRECTORY);
     try (lock) {
       new RunNode(WildFlyHome.of(distribution), settings).runUntilStopped();
     }
@@ -56,9 +52,6 @@ final class RunNode {
 
   private void runUntilStopped() {
     Runtime.getRuntime().addShutdownHook(new Thread(this::stop, "stop-restante"));
-    if (WildFlyServer.stopLeftover(base)) {
-      Output.say("Stopped the WildFly of an earlier run");
-    }
     Optional<MetricsPort> metrics = settings.openMetrics();
     try {
       requireFree(settings.listeners());

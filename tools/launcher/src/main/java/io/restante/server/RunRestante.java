@@ -44,15 +44,11 @@ public final class RunRestante {
   }
 
   static void run(RunOptions options) {
+    // A leftover WildFly stops before its database, so that it can end cleanly.
     DirectoryLock lock =
-        DirectoryLock.take(options.data())
-            .orElseThrow(
-                () ->
-                    new IllegalStateException(
-                        "Restante is already running on "
-                            + options.data()
-                            + ". Its addresses are in run.json there. Stop it, or choose another"
-                            + " data directory"));
+        DirectoryLock.takeOver(
+            options.data(),
+            "Its addresses are in run.json there. Stop it, or choose another data directory");
     try (lock) {
       new RunRestante(options).runUntilStopped();
     }
@@ -86,10 +82,6 @@ public final class RunRestante {
 
   private synchronized void prepareDatabase() {
     requireNotStopping();
-    // Before its database, which stops with the next statements, so that it can end cleanly.
-    if (WildFlyServer.stopLeftover(file("wildfly"))) {
-      Output.say("Stopped the WildFly of an earlier run");
-    }
     boolean isNew = !Files.exists(file("mariadb"));
     // The user may have chosen a data directory that others can read.
     Directories.createPrivate(file("mariadb"));
