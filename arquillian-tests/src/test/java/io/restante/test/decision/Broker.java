@@ -61,7 +61,6 @@ enum Broker {
   }
 
   private static ModelNode onQueue(String operation, String name) {
-    return Management.operation(
-        operation, "subsystem", "messaging-activemq", "server", "default", "jms-queue", name);
+    return Management.onArtemis(operation, "jms-queue", name);
   }
 }

@@ -22,8 +22,8 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.jboss.dmr.ModelNode;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -41,9 +41,9 @@ class DatabaseSetupsIT {
       " FROM pg_stat_activity WHERE wait_event = 'SyncRep'";
 
   @TempDir private static Path directory;
-  private static OwnServer own;
-  private static ShopDatabase postgres;
-  private static ShopDatabase mariadb;
+  @AutoClose private static OwnServer own;
+  @AutoClose private static ShopDatabase postgres;
+  @AutoClose private static ShopDatabase mariadb;
   private static Ledger ledger;
 
   private final String text = TestDomain.unique("t");
@@ -69,13 +69,6 @@ class DatabaseSetupsIT {
                 .statement("GRANT ALL ON *.* TO restante@127.0.0.1")
                 .start());
     ledger = new Ledger(Host.of(own, 0), Map.of());
-  }
-
-  @AfterAll
-  static void stop() throws IOException {
-    own.close();
-    postgres.close();
-    mariadb.close();
   }
 
   @BeforeEach
@@ -432,15 +425,7 @@ class DatabaseSetupsIT {
           .name();
     }
     String name = broker.queue(host);
-    ModelNode add =
-        Management.operation(
-            "add",
-            "subsystem",
-            "messaging-activemq",
-            "server",
-            "default",
-            "address-setting",
-            "jms.queue." + name);
+    ModelNode add = Management.onArtemis("add", "address-setting", "jms.queue." + name);
     add.get("max-delivery-attempts").set(1_000);
     add.get("redelivery-delay").set(500);
     host.add(add);

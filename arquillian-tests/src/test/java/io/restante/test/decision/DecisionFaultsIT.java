@@ -33,8 +33,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -56,9 +56,9 @@ class DecisionFaultsIT {
   private static final Duration RECOVERY = Duration.ofSeconds(15);
 
   @TempDir private static Path directory;
-  private static OwnServer own;
-  private static ShopDatabase postgres;
-  private static ShopDatabase mariadb;
+  @AutoClose private static OwnServer own;
+  @AutoClose private static ShopDatabase postgres;
+  @AutoClose private static ShopDatabase mariadb;
 
   private final String prefix = TestDomain.unique("t");
   private final List<Host> hosts = new ArrayList<>();
@@ -77,13 +77,6 @@ class DecisionFaultsIT {
       Host lasting = Host.of(own, node);
       DATASOURCES.forEach(name -> database(name).addTo(lasting, name));
     }
-  }
-
-  @AfterAll
-  static void stop() throws IOException {
-    own.close();
-    postgres.close();
-    mariadb.close();
   }
 
   @BeforeEach

@@ -40,6 +40,11 @@ public final class Management implements AutoCloseable {
     return operation;
   }
 
+  /** Returns an operation for a resource of Artemis, such as a {@code jms-queue}. */
+  public static ModelNode onArtemis(String name, String type, String resource) {
+    return operation(name, "subsystem", "messaging-activemq", "server", "default", type, resource);
+  }
+
   /**
    * Executes an operation and returns its result. If it fails, the error has the server's response.
    */
@@ -85,9 +90,7 @@ public final class Management implements AutoCloseable {
 
   /** Pauses or resumes a JMS queue, so that its outbox events stay unfinished. */
   public void switchJmsQueue(String name, String queue) {
-    execute(
-        operation(
-            name, "subsystem", "messaging-activemq", "server", "default", "jms-queue", queue));
+    execute(onArtemis(name, "jms-queue", queue));
   }
 
   @Override

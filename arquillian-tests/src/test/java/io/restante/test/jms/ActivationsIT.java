@@ -250,15 +250,7 @@ class ActivationsIT {
   }
 
   private void defineInArtemis(String jndiName) {
-    ModelNode add =
-        Management.operation(
-            "add",
-            "subsystem",
-            "messaging-activemq",
-            "server",
-            "default",
-            "jms-queue",
-            application.name());
+    ModelNode add = Management.onArtemis("add", "jms-queue", application.name());
     add.get("entries").add(jndiName);
     try (Management management = own.management(0)) {
       management.execute(add);

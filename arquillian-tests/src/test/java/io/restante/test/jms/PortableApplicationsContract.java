@@ -164,15 +164,7 @@ abstract class PortableApplicationsContract {
   }
 
   final long addedInArtemis(String queue) {
-    ModelNode read =
-        Management.operation(
-            "read-attribute",
-            "subsystem",
-            "messaging-activemq",
-            "server",
-            "default",
-            "runtime-queue",
-            "jms.queue." + queue);
+    ModelNode read = Management.onArtemis("read-attribute", "runtime-queue", "jms.queue." + queue);
     read.get("name").set("messages-added");
     return management().execute(read).asLong();
   }

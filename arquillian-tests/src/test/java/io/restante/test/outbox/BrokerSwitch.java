@@ -1,6 +1,5 @@
 package io.restante.test.outbox;
 
-import static io.restante.test.harness.Management.operation;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -57,15 +56,7 @@ final class BrokerSwitch {
   private void perform(String change) {
     rules.add(RULE.formatted(change));
     try (Management management = own.management(0)) {
-      management.execute(
-          operation(
-              "count-messages",
-              "subsystem",
-              "messaging-activemq",
-              "server",
-              "default",
-              "jms-queue",
-              "restante.expiry"));
+      management.execute(Management.onArtemis("count-messages", "jms-queue", "restante.expiry"));
     }
   }
 

@@ -72,14 +72,7 @@ public final class ShopArchive {
   /** Returns the number of orders at the broker, also in delivery or in prepared transactions. */
   public static long waiting(Management management) {
     ModelNode count =
-        operation(
-            "read-attribute",
-            "subsystem",
-            "messaging-activemq",
-            "server",
-            "default",
-            "runtime-queue",
-            "jms.queue.restante.test.orders");
+        Management.onArtemis("read-attribute", "runtime-queue", "jms.queue.restante.test.orders");
     count.get("name").set("message-count");
     return management.execute(count).asLong();
   }
