@@ -17,6 +17,7 @@ public final class ServerRules {
   private final int port = Ports.free();
   private final Submit submit = new Submit("localhost", port);
   private final AtomicInteger count = new AtomicInteger();
+  private RuleVerifier verifier;
 
   ServerRules() {}
 
@@ -36,8 +37,9 @@ public final class ServerRules {
     return count.incrementAndGet();
   }
 
-  /** Adds rules to the present ones. */
+  /** Adds rules to the current ones. Fails if {@link RuleVerifier} refuses a rule. */
   public void add(String rules) {
+    verify(rules);
     ScriptText script = new ScriptText("rules " + nextNumber(), rules);
     String answer;
     try {
@@ -48,6 +50,14 @@ public final class ServerRules {
     if (answer.contains("ERROR") || answer.contains("exception")) {
       throw new IllegalStateException(answer);
     }
+  }
+
+  private synchronized void verify(String rules) {
+    if (verifier == null) {
+      // The modules of WildFly are complete only after the first start of a server.
+      verifier = RuleVerifier.ofServer();
+    }
+    verifier.verify(rules);
   }
 
   /** Removes all rules. */

@@ -28,14 +28,14 @@ class SharedPoolIT {
   private static final String RULES =
       """
       RULE hold a flush that has chosen an idle connection
-      CLASS SemaphoreConcurrentLinkedDequeManagedConnectionPool
+      CLASS org.jboss.jca.core.connectionmanager.pool.mcp.SemaphoreConcurrentLinkedDequeManagedConnectionPool
       METHOD flush
       AT INVOKE ConcurrentLinkedDeque.remove ALL
       IF flag("%1$s")
       DO %2$s
       ENDRULE
       RULE release the flush
-      CLASS Gates
+      CLASS io.restante.test.jms.scripted.Gates
       METHOD open
       IF $1.equals("%1$s")
       DO signalWake("%1$s")
