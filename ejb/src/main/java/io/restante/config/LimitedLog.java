@@ -26,8 +26,8 @@ public final class LimitedLog {
   private long begun;
   private long leftOut;
 
-  public LimitedLog(Class<?> category) {
-    this(Logger.getLogger(category)::warn, System::nanoTime);
+  public LimitedLog(Logger log) {
+    this(log::warn, System::nanoTime);
   }
 
   LimitedLog(Consumer<String> log, LongSupplier nanos) {

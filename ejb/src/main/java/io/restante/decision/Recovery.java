@@ -34,7 +34,7 @@ import org.jboss.logging.Logger;
  */
 final class Recovery {
   private static final Logger LOG = Logger.getLogger(Recovery.class);
-  private static final LimitedLog DOUBTS = new LimitedLog(Recovery.class);
+  private static final LimitedLog DOUBTS = new LimitedLog(LOG);
 
   /** A commit is probed when this many runs have seen it. That needs no common clock. */
   private static final int PROBED_AFTER = 3;

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.stream.Collectors;
+import org.jboss.logging.Logger;
 
 /**
  * Adds events to the outbox, and marks events as done, in the current transaction. The transaction
@@ -19,7 +20,8 @@ import java.util.stream.Collectors;
  */
 @ApplicationScoped
 public class Outbox {
-  private static final LimitedLog DEAD_LETTERS = new LimitedLog(DeadLetterReference.class);
+  private static final LimitedLog DEAD_LETTERS =
+      new LimitedLog(Logger.getLogger(DeadLetterReference.class));
 
   @Inject private OutboxStore store;
   @Inject private OutboxDispatch dispatch;

@@ -31,7 +31,7 @@ import org.jboss.logging.Logger;
 @Stateless
 public class PushStore {
   private static final Logger LOG = Logger.getLogger(PushStore.class);
-  private static final LimitedLog CALLS = new LimitedLog(PushStore.class);
+  private static final LimitedLog CALLS = new LimitedLog(LOG);
   private static final String WITH_SOURCE =
       """
       select new io.restante.push.StoredPush(

@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import org.jboss.logging.Logger;
 
 /**
  * Reads webhooks and records the results of their calls. Each step is a short transaction, and
@@ -28,7 +29,7 @@ import java.util.TreeSet;
 @Stateless
 @TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
 public class WebhookDelivery {
-  private static final LimitedLog LOG = new LimitedLog(WebhookDelivery.class);
+  private static final LimitedLog LOG = new LimitedLog(Logger.getLogger(WebhookDelivery.class));
 
   @Inject private WebhookStore store;
   @Inject private MailboxWebhooks mailboxes;

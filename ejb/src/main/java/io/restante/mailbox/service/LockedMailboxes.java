@@ -39,6 +39,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import org.jboss.logging.Logger;
 
 /**
  * The mailboxes that a transaction has locked, and the envelopes that its commands need. Each
@@ -51,7 +52,7 @@ public final class LockedMailboxes implements Participant {
   private static final int SWEEP = 500;
   private static final int MAX_SWEEPS = 20;
 
-  private static final LimitedLog FULL = new LimitedLog(LockedMailboxes.class);
+  private static final LimitedLog FULL = new LimitedLog(Logger.getLogger(LockedMailboxes.class));
 
   private final MailboxStores stores;
   private final UnitOfWork work;
