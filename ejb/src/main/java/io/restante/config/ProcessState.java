@@ -14,6 +14,8 @@ import org.jboss.logging.Logger;
  */
 public final class ProcessState {
   private static final Logger LOG = Logger.getLogger(ProcessState.class);
+  private static final Logger SUSPENSION_LOG =
+      Logger.getLogger("io.restante.notification.Suspension");
   private static final String MBEAN = "jboss.root:type=state";
 
   private static final Set<String> NOT_RUNNING =
@@ -27,7 +29,11 @@ public final class ProcessState {
 
   /** Returns true from the beginning of a suspension or a stop, and until the end of a start. */
   public static boolean isSuspended() {
-    return NOT_RUNNING.contains(read("RunningState"));
+    String state = read("RunningState");
+    if (state.isEmpty()) {
+      SUSPENSION_LOG.debug("The server does not show whether it is suspended.");
+    }
+    return NOT_RUNNING.contains(state);
   }
 
   /** Runs a task when the server has drained, and begins to stop. Returns what cancels this. */
