@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -20,13 +19,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Finds each released setting, variable, metric, audit action, JNDI name, JMS queue and script in
- * the sources of the product. Comments do not count.
- */
+/** Finds each name of the releases in the sources of the product. Comments do not count. */
 class ReleasedNamesTest {
   private static final Path SCRIPTS = Path.of("../jms-config/src/main/cli");
   private static final Path ZIP = Path.of("../release/src/main/zip");
+  private static final Path EAR_POM = Path.of("../ear/pom.xml");
 
   private static final Pattern COMMENT = Pattern.compile("(?m)^\\s*(#|//|/?\\*).*$");
 
@@ -41,6 +38,7 @@ class ReleasedNamesTest {
   private static final int MAX_PARTS = 4;
 
   private static final Set<String> TEXTS = new HashSet<>();
+  private static final Set<String> DECLARED = new HashSet<>();
 
   @BeforeAll
   static void readSources() throws IOException {
@@ -51,11 +49,21 @@ class ReleasedNamesTest {
     }
     for (String module :
         List.of(
-            "api", "ejb", "protocols", "web", "client", "jms-config", "tools/launcher", "ctl")) {
+            "api",
+            "ejb",
+            "protocols",
+            "web",
+            "wildfly",
+            "client",
+            "jms-config",
+            "tools/launcher",
+            "ctl")) {
       for (Path file : files(Path.of("..", module))) {
         if (file.toString()
             .matches(".*/src/main/.*(\\.java|/spring-configuration-metadata\\.json)")) {
-          JAVA_TEXT.matcher(code(file)).results().map(ReleasedNamesTest::text).forEach(TEXTS::add);
+          String code = code(file);
+          DECLARED.addAll(new DeclaredNames(file, code).lines());
+          JAVA_TEXT.matcher(code).results().map(ReleasedNamesTest::text).forEach(TEXTS::add);
         }
       }
     }
@@ -84,6 +92,13 @@ class ReleasedNamesTest {
         "metric restante_queue_unsound",
         "audit mailbox.destroy",
         "jndi java:global/restante/restante-ejb/LettersBean!io.restante.mailbox.Mailboxes",
+        "jndi java:global/restante/restante-ejb/MailboxesBean!io.restante.queue.Mailboxes",
+        "archive letters.ear",
+        "archive restante-letters.war",
+        "bean MaintenanceTask",
+        "logger io.restante.mailbox.Mailboxes",
+        "main-class io.restante.KeyFileCommand",
+        "task expire letters",
         "jms-queue restante.dlq.letters",
         "script 45-proxy.cli"
       })
@@ -93,11 +108,11 @@ class ReleasedNamesTest {
 
   private static boolean isThere(String line) {
     String name = line.substring(line.indexOf(' ') + 1);
-    Matcher bean = Pattern.compile("java:global/.*/(\\w+)!(.*)\\.(\\w+)").matcher(name);
-    if (bean.matches()) {
-      return Stream.of(".service.", ".bean.")
-          .anyMatch(
-              room -> implementsInterface(bean.group(2) + room + bean.group(1), bean.group(3)));
+    if (line.matches("(bean |logger |main-class |task |jndi java:global/).*")) {
+      return DECLARED.contains(line);
+    }
+    if (line.startsWith("archive ")) {
+      return isArchive(name);
     }
     if (line.startsWith("script ")) {
       return Files.exists(SCRIPTS.resolve(name)) || Files.exists(ZIP.resolve(name));
@@ -113,9 +128,12 @@ class ReleasedNamesTest {
     return isJoined(name, line.matches("(metric|setting|audit) .*") ? MAX_PARTS : 1);
   }
 
-  private static boolean implementsInterface(String bean, String simpleName) {
-    Path source = Path.of("../ejb/src/main/java", bean.replace('.', '/') + ".java");
-    return Files.exists(source) && code(source).contains("implements " + simpleName + " ");
+  private static boolean isArchive(String name) {
+    String pom = code(EAR_POM);
+    String base = name.replace(".ear", "");
+    return name.endsWith(".ear")
+        ? pom.contains("<finalName>" + base + "<") && pom.contains("<applicationName>" + base + "<")
+        : pom.contains("<bundleFileName>" + name + "<");
   }
 
   private static boolean isJoined(String name, int parts) {
