@@ -44,6 +44,19 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- The EAR also runs without the adapter, so it packs this small jar. -->
+    <dependency>
+      <groupId>io.restante</groupId>
+      <artifactId>restante-adapter</artifactId>
+      <version>${project.version}</version>
+      <classifier>prefetch</classifier>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>jakarta.platform</groupId>
       <artifactId>jakarta.jakartaee-api</artifactId>
@@ -81,15 +94,6 @@
   </dependencies>
 
   <build>
-    <resources>
-      <!-- The EAR also runs without the adapter, so it needs its own copy of these classes. -->
-      <resource>
-        <directory>../wildfly/jms-adapter/target/classes</directory>
-        <includes>
-          <include>io/restante/prefetch/*</include>
-        </includes>
-      </resource>
-    </resources>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

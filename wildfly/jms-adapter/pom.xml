@@ -62,4 +62,31 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <!-- A second jar, for the module protocols. The adapter's own jar keeps these classes, because the scripts
+               of administrators name the jars of its WildFly module. -->
+          <execution>
+            <id>prefetch</id>
+            <!-- With the phase "package", ./mvnw test would use all classes of the adapter in place of this jar. -->
+            <phase>process-classes</phase>
+            <goals>
+              <goal>jar</goal>
+            </goals>
+            <configuration>
+              <classifier>prefetch</classifier>
+              <includes>
+                <include>io/restante/prefetch/**</include>
+              </includes>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>
