@@ -38,6 +38,7 @@
     <module>ctl</module>
     <module>example</module>
     <module>release</module>
+    <module>tools/postgres</module>
     <module>bench</module>
     <module>arquillian-tests</module>
   </modules>
@@ -239,6 +240,11 @@
       <dependency>
         <groupId>io.restante</groupId>
         <artifactId>restante-server</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.restante</groupId>
+        <artifactId>restante-postgres</artifactId>
         <version>${project.version}</version>
       </dependency>
 

@@ -42,6 +42,11 @@
     </dependency>
     <dependency>
       <groupId>io.restante</groupId>
+      <artifactId>restante-postgres</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.restante</groupId>
       <artifactId>restante-api</artifactId>
       <scope>test</scope>
     </dependency>

@@ -34,6 +34,10 @@
     </dependency>
     <dependency>
       <groupId>io.restante</groupId>
+      <artifactId>restante-postgres</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.restante</groupId>
       <artifactId>restante-ear</artifactId>
       <type>ear</type>
       <scope>provided</scope>
