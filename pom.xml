@@ -184,7 +184,7 @@
       </dependency>
       <dependency>
         <groupId>io.restante</groupId>
-        <artifactId>restante-commit</artifactId>
+        <artifactId>restante-build-info</artifactId>
         <version>${project.version}</version>
         <scope>runtime</scope>
       </dependency>
@@ -206,7 +206,7 @@
       </dependency>
       <dependency>
         <groupId>io.restante</groupId>
-        <artifactId>restante-amqp</artifactId>
+        <artifactId>restante-protocols</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -217,7 +217,7 @@
       </dependency>
       <dependency>
         <groupId>io.restante</groupId>
-        <artifactId>restante-operator</artifactId>
+        <artifactId>restante-console</artifactId>
         <version>${project.version}</version>
         <type>war</type>
       </dependency>
@@ -239,7 +239,7 @@
       </dependency>
       <dependency>
         <groupId>io.restante</groupId>
-        <artifactId>restante-server</artifactId>
+        <artifactId>restante-launcher</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

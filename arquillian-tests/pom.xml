@@ -37,7 +37,7 @@
     </dependency>
     <dependency>
       <groupId>io.restante</groupId>
-      <artifactId>restante-server</artifactId>
+      <artifactId>restante-launcher</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -259,7 +259,7 @@
     <!-- The AMQP client that writes single frames. -->
     <dependency>
       <groupId>io.restante</groupId>
-      <artifactId>restante-amqp</artifactId>
+      <artifactId>restante-protocols</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>

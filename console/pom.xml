@@ -7,7 +7,7 @@
     <artifactId>restante</artifactId>
     <version>0.6.0</version>
   </parent>
-  <artifactId>restante-operator</artifactId>
+  <artifactId>restante-console</artifactId>
   <packaging>war</packaging>
   <name>Restante: console</name>
   <description>The Restante console: static files that call the REST API.</description>

@@ -58,7 +58,7 @@
     <!-- Preflight reads an environment file with the parser of bin/restante. -->
     <dependency>
       <groupId>io.restante</groupId>
-      <artifactId>restante-server</artifactId>
+      <artifactId>restante-launcher</artifactId>
       <exclusions>
         <exclusion>
           <groupId>*</groupId>
@@ -69,7 +69,7 @@
     <!-- Optional, so that a new commit does not compile the modules again that depend on this one. -->
     <dependency>
       <groupId>io.restante</groupId>
-      <artifactId>restante-commit</artifactId>
+      <artifactId>restante-build-info</artifactId>
       <optional>true</optional>
     </dependency>
     <!-- Only preflight connects to the database. -->
@@ -129,7 +129,7 @@
               </excludes>
             </filter>
             <filter>
-              <artifact>io.restante:restante-server</artifact>
+              <artifact>io.restante:restante-launcher</artifact>
               <includes>
                 <include>io/restante/server/EnvironmentFile*</include>
                 <include>io/restante/server/NodeVariables*</include>

@@ -25,12 +25,12 @@
     </dependency>
     <dependency>
       <groupId>io.restante</groupId>
-      <artifactId>restante-operator</artifactId>
+      <artifactId>restante-console</artifactId>
       <type>war</type>
     </dependency>
     <dependency>
       <groupId>io.restante</groupId>
-      <artifactId>restante-commit</artifactId>
+      <artifactId>restante-build-info</artifactId>
     </dependency>
   </dependencies>
 
@@ -61,7 +61,8 @@
             <!-- The longer context root has precedence, so JAX-RS does not get these paths. -->
             <webModule>
               <groupId>io.restante</groupId>
-              <artifactId>restante-operator</artifactId>
+              <artifactId>restante-console</artifactId>
+              <!-- This name is released: it is a part of paths in WildFly's CLI. -->
               <bundleFileName>restante-operator.war</bundleFileName>
               <contextRoot>/restante/operator</contextRoot>
             </webModule>

@@ -9,8 +9,8 @@
     <version>0.6.0</version>
   </parent>
 
-  <artifactId>restante-amqp</artifactId>
-  <name>Restante: amqp</name>
+  <artifactId>restante-protocols</artifactId>
+  <name>Restante: protocols</name>
   <description>The AMQP 1.0 endpoint and the engine of the resource adapter, a library of the module web.</description>
 
   <properties>

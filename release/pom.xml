@@ -33,7 +33,7 @@
     </dependency>
     <dependency>
       <groupId>io.restante</groupId>
-      <artifactId>restante-server</artifactId>
+      <artifactId>restante-launcher</artifactId>
     </dependency>
     <dependency>
       <groupId>io.restante</groupId>

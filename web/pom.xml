@@ -30,7 +30,7 @@
     </dependency>
     <dependency>
       <groupId>io.restante</groupId>
-      <artifactId>restante-amqp</artifactId>
+      <artifactId>restante-protocols</artifactId>
     </dependency>
     <dependency>
       <groupId>jakarta.platform</groupId>

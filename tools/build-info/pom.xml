@@ -10,8 +10,8 @@
   </parent>
 
   <!-- Depend on this jar only with the scope "runtime". Otherwise each commit would compile the module again. -->
-  <artifactId>restante-commit</artifactId>
-  <name>Restante: the commit</name>
+  <artifactId>restante-build-info</artifactId>
+  <name>Restante: build info</name>
   <description>One resource with the commit of the build, for the EAR and restantectl.</description>
 
   <dependencies>

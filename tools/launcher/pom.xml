@@ -9,8 +9,8 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
-  <artifactId>restante-server</artifactId>
-  <name>Restante: the server</name>
+  <artifactId>restante-launcher</artifactId>
+  <name>Restante: launcher</name>
   <description>Starts WildFly and an embedded MariaDB, for bin/restante, ./mvnw -Prun, the tests and the benchmark.</description>
 
   <properties>

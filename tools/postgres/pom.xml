@@ -16,7 +16,7 @@
   <dependencies>
     <dependency>
       <groupId>io.restante</groupId>
-      <artifactId>restante-server</artifactId>
+      <artifactId>restante-launcher</artifactId>
     </dependency>
   </dependencies>
 </project>

@@ -127,7 +127,7 @@
       <outputDirectory>lib/launcher</outputDirectory>
       <useProjectArtifact>false</useProjectArtifact>
       <includes>
-        <include>io.restante:restante-server</include>
+        <include>io.restante:restante-launcher</include>
         <include>io.restante:restante-jms-config</include>
         <include>org.mariadb.jdbc:mariadb-java-client</include>
         <include>org.wildfly.launcher:wildfly-launcher</include>
