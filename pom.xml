@@ -29,7 +29,7 @@
     <module>wildfly/jdbc-driver</module>
     <module>jms-config</module>
     <module>tools/launcher</module>
-    <!-- The clients come after server, so that ./mvnw -Prun starts Restante without building them. -->
+    <!-- The clients come after the launcher, so that ./mvnw -Prun starts Restante without building them. -->
     <module>client/inbox-guard</module>
     <module>client</module>
     <module>client/messaging</module>
@@ -432,7 +432,7 @@
         <version>2.43.0</version>
       </dependency>
 
-      <!-- WildFly, MariaDB and their launcher, for the module server. -->
+      <!-- WildFly, MariaDB and their launcher, for the module tools/launcher. -->
       <dependency>
         <groupId>org.wildfly</groupId>
         <artifactId>wildfly-dist</artifactId>
@@ -1114,7 +1114,7 @@
       </build>
     </profile>
     <profile>
-      <!-- ./mvnw -Prun builds and starts Restante. The module server has the last step. Steps that a start does not
+      <!-- ./mvnw -Prun builds and starts Restante. The launcher has the last step. Steps that a start does not
            need have no phase, so that Maven downloads neither their plugins nor the libraries of tests. -->
       <id>run</id>
       <properties>

@@ -97,7 +97,7 @@
       <groupId>org.apache.httpcomponents.client5</groupId>
       <artifactId>httpclient5</artifactId>
     </dependency>
-    <!-- Encodes AMQP messages, and speaks the protocol in the module amqp. The server's copy is older, and can be
+    <!-- Encodes AMQP messages, and speaks AMQP in the module protocols. The server's copy is older, and can be
          attacked before a login (CVE-2026-66274). -->
     <dependency>
       <groupId>org.apache.qpid</groupId>

@@ -49,8 +49,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * The endpoint with a real socket and the real services, frame by frame. The module amqp has the
- * rules that need neither as unit tests.
+ * The endpoint with a real socket and the real services, frame by frame. The module protocols has
+ * the rules that need neither as unit tests.
  */
 @Tag("slow")
 class FramesIT {

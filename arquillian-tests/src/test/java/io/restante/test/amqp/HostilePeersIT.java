@@ -36,7 +36,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Peers that waste what they can. REST and other AMQP clients go on, and all memory comes back.
- * These cases need real sockets, threads or services. The module amqp has the others as unit tests.
+ * These cases need real sockets, threads or services. The module protocols has the others as unit
+ * tests.
  */
 @Tag("slow")
 class HostilePeersIT {

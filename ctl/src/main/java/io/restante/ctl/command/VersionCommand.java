@@ -45,7 +45,7 @@ final class VersionCommand implements Action {
     return ExitCode.OK;
   }
 
-  /** Returns the resource of the module {@code commit}, or null if the build knew no commit. */
+  /** Returns the resource of the module {@code build-info}, or null if the build knew no commit. */
   private static String ownCommit() {
     try (InputStream resource =
         VersionCommand.class.getResourceAsStream("/META-INF/restante-commit")) {

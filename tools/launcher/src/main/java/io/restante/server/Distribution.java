@@ -51,7 +51,7 @@ public record Distribution(Path directory) {
     Path path = directory.resolve(name);
     if (!Files.isDirectory(path)) {
       String step =
-          isPacked() ? "Unpack the zip again" : "Build the module server, which unpacks it";
+          isPacked() ? "Unpack the zip again" : "Build the module tools/launcher, which unpacks it";
       throw new IllegalStateException(path + " is missing. " + step);
     }
     return path;
