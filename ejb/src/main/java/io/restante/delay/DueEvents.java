@@ -15,6 +15,7 @@ import io.restante.pipeline.Decision;
 import io.restante.queue.ReceiveRequest;
 import io.restante.queue.message.DelayedEvent;
 import io.restante.queue.message.Leased;
+import io.restante.queue.service.DueTransitions;
 import io.restante.queue.service.LockedQueue;
 import io.restante.queue.service.LockedQueues;
 import io.restante.queue.service.ReceiveCommand;
@@ -148,7 +149,7 @@ class DueEvents {
     @Override
     public List<Leased> execute(UnitOfWork work) {
       LockedQueue queue = LockedQueues.of(work).queue(command.queue());
-      queue.sweep(LockedQueue.SWEEP);
+      queue.timers().sweep(DueTransitions.SWEEP);
       return queue.hasLeases() ? List.of() : command.execute(work).leased();
     }
   }

@@ -75,6 +75,7 @@ record PublishDueCommand(QueueEntry queue, List<Item> items) implements Command<
         () ->
             queues
                 .queue(queue)
+                .leases()
                 .settle(
                     queues.requireDelivered(item.leased().key()),
                     item.leased().fence(),

@@ -109,7 +109,7 @@ class ParkedMessages {
             return letters.stream()
                 .filter(letter -> letter.version().equals(current.get(letter.key())))
                 .filter(sendsCopy)
-                .map(queue::moved)
+                .map(queue.actions()::moved)
                 .toList();
           });
     }

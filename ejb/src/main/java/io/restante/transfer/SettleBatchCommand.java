@@ -77,12 +77,13 @@ record SettleBatchCommand(QueueEntry source, List<Item> items)
     QueueMessage message = queues.requireDelivered(item.leased().key());
     long fence = item.leased().fence();
     return switch (outcome) {
-      case ACKED -> queue.settle(message, fence, Settlement.ACK, how(null));
+      case ACKED -> queue.leases().settle(message, fence, Settlement.ACK, how(null));
       case RELEASED ->
           item.result().mayBeStored()
-              ? queue.settle(message, fence, Settlement.RELEASE, how(null))
-              : queue.releaseUndelivered(message, fence);
-      case PARKED -> queue.settle(message, fence, Settlement.NACK, how(item.result().code()));
+              ? queue.leases().settle(message, fence, Settlement.RELEASE, how(null))
+              : queue.leases().releaseUndelivered(message, fence);
+      case PARKED ->
+          queue.leases().settle(message, fence, Settlement.NACK, how(item.result().code()));
     };
   }
 

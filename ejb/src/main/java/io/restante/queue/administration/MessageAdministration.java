@@ -229,8 +229,9 @@ public class MessageAdministration {
             entry,
             locked -> {
               List<QueueMessage> found = lists.unfinished(entry.id(), last.after(), BATCH);
-              long purged = found.stream().filter(message -> locked.purge(message, before)).count();
-              return last.next(found, before, purged + locked.purgeIntake(before));
+              long purged =
+                  found.stream().filter(message -> locked.actions().purge(message, before)).count();
+              return last.next(found, before, purged + locked.admission().purgeIntake(before));
             }));
   }
 

@@ -45,7 +45,7 @@ class MessageRedriver implements Redriver {
                 queue
                     .find(reference.messageId())
                     .filter(found -> isMeant(found, reference))
-                    .map(queue::redrive)
+                    .map(queue.actions()::redrive)
                     .orElse(false)));
   }
 

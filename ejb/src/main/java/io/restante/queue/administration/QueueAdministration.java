@@ -24,7 +24,7 @@ import io.restante.queue.intake.IntakeStore;
 import io.restante.queue.message.QueueCounterRow;
 import io.restante.queue.route.PolicyChange;
 import io.restante.queue.route.Routes;
-import io.restante.queue.service.LockedQueue;
+import io.restante.queue.service.DueTransitions;
 import io.restante.queue.service.QueueChange;
 import io.restante.queue.service.QueueDirectory;
 import io.restante.queue.store.MessageListStore;
@@ -337,9 +337,9 @@ public class QueueAdministration {
             locked -> {
               int swept;
               do {
-                swept = locked.sweep(LockedQueue.SWEEP);
-              } while (swept == LockedQueue.SWEEP);
-              return locked.hasRestInIntake();
+                swept = locked.timers().sweep(DueTransitions.SWEEP);
+              } while (swept == DueTransitions.SWEEP);
+              return locked.admission().hasRestInIntake();
             }));
   }
 

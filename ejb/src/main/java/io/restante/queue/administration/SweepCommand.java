@@ -39,8 +39,8 @@ record SweepCommand(QueueEntry queue, int limit) implements QueueCommand<Integer
     LockedQueue locked = queues.queue(queue);
     return queues.decide(
         () -> {
-          int swept = locked.sweep(limit);
-          return swept < limit ? locked.prune(limit) : swept;
+          int swept = locked.timers().sweep(limit);
+          return swept < limit ? locked.timers().prune(limit) : swept;
         });
   }
 }

@@ -32,6 +32,6 @@ record FollowUpCommand(QueueEntry queue, List<MessageMark> marks, boolean waitsF
 
   @Override
   public Boolean execute(UnitOfWork work) {
-    return LockedQueues.of(work).queue(queue).hasRestInIntake();
+    return LockedQueues.of(work).queue(queue).admission().hasRestInIntake();
   }
 }

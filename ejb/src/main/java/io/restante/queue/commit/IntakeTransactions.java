@@ -3,7 +3,6 @@ package io.restante.queue.commit;
 import io.restante.command.CommandTransaction;
 import io.restante.queue.intake.GateStore;
 import io.restante.queue.intake.IntakeStore;
-import io.restante.queue.service.LockedQueue;
 import io.restante.queue.service.QueueChange;
 import io.restante.queue.store.QueueEntry;
 import jakarta.ejb.Stateless;
@@ -32,7 +31,8 @@ public class IntakeTransactions {
   @TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
   public void endEpoch(QueueEntry queue) {
     if (gates.lockSoon(queue.id())
-        && !transaction.runWithCaller(new QueueChange<>(queue, LockedQueue::hasRestInIntake))) {
+        && !transaction.runWithCaller(
+            new QueueChange<>(queue, locked -> locked.admission().hasRestInIntake()))) {
       gates.nextEpoch(queue.id());
     }
   }

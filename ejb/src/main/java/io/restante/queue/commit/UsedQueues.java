@@ -10,7 +10,6 @@ import io.restante.installation.FeatureStore;
 import io.restante.notification.Arrivals;
 import io.restante.queue.intake.IntakeStore;
 import io.restante.queue.message.QueueCounterRow;
-import io.restante.queue.service.LockedQueue;
 import io.restante.queue.service.QueueChange;
 import io.restante.queue.store.QueueEntry;
 import io.restante.queue.store.QueueStore;
@@ -81,7 +80,7 @@ class UsedQueues {
   /** Lets a batch give the queue its gate. If that fails, the next transaction asks again. */
   void addGate(UsedQueue queue) {
     var unused =
-        bus.run(new QueueChange<>(queue.entry(), LockedQueue::addGate))
+        bus.run(new QueueChange<>(queue.entry(), locked -> locked.admission().addGate()))
             .whenComplete((answer, failure) -> queue.forgetLook());
   }
 

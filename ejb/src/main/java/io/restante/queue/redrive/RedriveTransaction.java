@@ -123,7 +123,7 @@ public class RedriveTransaction {
                         move.prepare(next);
                         return new MoveBatch(
                             read -> move.move(read, read.version(), null),
-                            move.source()::isOverdue,
+                            move.source().actions()::isOverdue,
                             () -> requireGrants(caller, entry, to));
                       })));
     }
@@ -177,7 +177,7 @@ public class RedriveTransaction {
   }
 
   private static Outcome redrive(LockedQueue queue, QueueMessage read) {
-    return queue.redrive(read) ? Outcome.REDRIVEN : Outcome.EXPIRED;
+    return queue.actions().redrive(read) ? Outcome.REDRIVEN : Outcome.EXPIRED;
   }
 
   private void requireGrants(Caller caller, QueueEntry source, QueueAddress to) {

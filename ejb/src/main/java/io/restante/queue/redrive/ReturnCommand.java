@@ -44,7 +44,7 @@ record ReturnCommand<T>(
       if (refusal != null) {
         throw Move.refusedBy(send.source(), refusal);
       }
-      return LockedQueues.of(work).decide(() -> queue.moved(copy));
+      return LockedQueues.of(work).decide(() -> queue.actions().moved(copy));
     }
   }
 

@@ -55,6 +55,9 @@ public final class AtomicAcknowledgement implements SingleItem<MessageState> {
     LockedQueue locked = queues.queue(queue);
     locked.requireIncarnation(queue);
     return queues.decide(
-        () -> locked.acknowledge(queues.requireDelivered(token.message()), token.fence(), digest));
+        () ->
+            locked
+                .leases()
+                .acknowledge(queues.requireDelivered(token.message()), token.fence(), digest));
   }
 }

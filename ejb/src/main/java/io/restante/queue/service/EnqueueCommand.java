@@ -171,12 +171,13 @@ record EnqueueCommand(
     }
     queues.requireFreeId(item.queue(), item.terms().messageId());
     MessageTerms terms = termsFor(item, queue.policy());
-    queue.requireValid(terms);
-    if (!queue.hasRoom(terms)) {
+    queue.admission().requireValid(terms);
+    if (!queue.admission().hasRoom(terms)) {
       throw QueueCounterRow.full();
     }
-    List<String> replaced = queue.replacedBy(terms).stream().map(QueueMessage::messageId).toList();
-    QueueMessage message = queues.decide(() -> queue.store(terms, item.body()));
+    List<String> replaced =
+        queue.recorder().replacedBy(terms).stream().map(QueueMessage::messageId).toList();
+    QueueMessage message = queues.decide(() -> queue.admission().store(terms, item.body()));
     queues.addSent(message);
     return receipt(message, false, replaced);
   }

@@ -41,7 +41,8 @@ record JointReads(QueueStores stores, MessageChanges changes, Instant now) {
       Map<Long, Instant> firstTimers = new LinkedHashMap<>();
       part.forEach(queue -> firstTimers.put(id(queue), queue.counters().starts().firstTimer()));
       Map<Long, TimerStore.Due> taken = stores.timers().takeFew(firstTimers, now);
-      part.forEach(queue -> Optional.ofNullable(taken.get(id(queue))).ifPresent(queue::apply));
+      part.forEach(
+          queue -> Optional.ofNullable(taken.get(id(queue))).ifPresent(queue.timers()::apply));
     }
   }
 
@@ -71,7 +72,7 @@ record JointReads(QueueStores stores, MessageChanges changes, Instant now) {
     List<QueueMessage> unread =
         range.keys().stream()
             .flatMap(key -> changes.find(key).stream())
-            .filter(queue.index()::isUnread)
+            .filter(queue.recorder().index()::isUnread)
             .toList();
     Long rest = range.end() < queue.counters().nextSequence() ? range.end() : null;
     queue

@@ -191,13 +191,14 @@ public final class LockedQueues implements Participant {
 
   @Override
   public void read() {
-    LockedQueue.Shared shared =
-        new LockedQueue.Shared(stores, changes, failures, leased, intake, replacements, work.now());
+    QueueTransactionContext shared =
+        new QueueTransactionContext(
+            stores, changes, failures, leased, intake, replacements, work.now());
     for (QueueStore.Locked queue : locked) {
       long id = queue.counters().queueId();
       queues.put(id, new LockedQueue(entries.get(id), queue, remembered(queue.counters()), shared));
     }
-    takingIn.forEach(id -> withGate(id).ifPresent(LockedQueue::takeIn));
+    takingIn.forEach(id -> withGate(id).ifPresent(queue -> queue.admission().takeIn()));
     if (needsSent || !work.mayInsertUnchecked()) {
       findDuplicates();
     }
@@ -238,7 +239,7 @@ public final class LockedQueues implements Participant {
 
   /** Makes room for the new messages before the first command, which must not write. */
   private void makeRoom(long queueId, Amount needed) {
-    consistent(queueId).ifPresent(queue -> queue.makeRoom(needed));
+    consistent(queueId).ifPresent(queue -> queue.admission().makeRoom(needed));
   }
 
   /**
@@ -283,7 +284,8 @@ public final class LockedQueues implements Participant {
         .find(key)
         .filter(message -> message.isMarked() && !leased.isBusy(key))
         .ifPresent(
-            message -> withGate(key.queueId()).ifPresent(queue -> queue.finishMarked(message)));
+            message ->
+                withGate(key.queueId()).ifPresent(queue -> queue.leases().finishMarked(message)));
   }
 
   private Optional<QueueMessage> rememberedLease(MessageKey key) {
@@ -367,7 +369,7 @@ public final class LockedQueues implements Participant {
   }
 
   private RestanteException notStored(SentId id) {
-    return queues.get(id.queueId()).hasRestInIntake() && intake.has(id)
+    return queues.get(id.queueId()).admission().hasRestInIntake() && intake.has(id)
         ? new RestanteException(
             ErrorCode.CONFLICT,
             "The message waits in the intake, because the queue is full. Make room, or purge the queue.")
@@ -406,7 +408,7 @@ public final class LockedQueues implements Participant {
         .ifPresent(earlier -> digests.put(earlier.messageId(), earlier.contentHash()));
     intake
         .storable(new IntakeRow(entry.id(), 0, work.now(), terms, body), digests)
-        .ifPresent(row -> addSent(queue(entry).store(row.terms(), row.body())));
+        .ifPresent(row -> addSent(queue(entry).admission().store(row.terms(), row.body())));
   }
 
   void addSent(QueueMessage message) {
@@ -458,7 +460,7 @@ public final class LockedQueues implements Participant {
 
   @Override
   public void mark(Mark mark, Set<Long> ids) {
-    ids.stream().filter(queues::containsKey).forEach(id -> queues.get(id).mark(mark));
+    ids.stream().filter(queues::containsKey).forEach(id -> queues.get(id).recorder().mark(mark));
     changes.mark(mark);
     failures.mark(mark);
     replacements.mark(mark);
@@ -477,13 +479,14 @@ public final class LockedQueues implements Participant {
     if (contradiction != null) {
       throw contradiction;
     }
-    List<LockedQueue> modified = queues.values().stream().filter(LockedQueue::isModified).toList();
+    List<LockedQueue> modified =
+        queues.values().stream().filter(queue -> queue.recorder().isModified()).toList();
     for (LockedQueue queue : modified) {
-      queue.updateHeads();
-      if (queue.isReceiving()) {
+      queue.recorder().updateHeads();
+      if (queue.recorder().isReceiving()) {
         receives(queue).complete();
       }
-      queue.complete();
+      queue.recorder().complete();
     }
     deleteVoidTimers(modified);
     changes.write();
@@ -491,11 +494,11 @@ public final class LockedQueues implements Participant {
     replacements.write();
     stores.queues().saveCounters(modified.stream().map(LockedQueue::counters).toList());
     storedReceives.write();
-    modified.forEach(queue -> queue.intents().forEach(work::add));
+    modified.forEach(queue -> queue.recorder().intents().forEach(work::add));
     queues.forEach(
         (id, queue) -> {
           ResourceId resource = ResourceKind.QUEUE.resource(id);
-          if (queue.canLeaseMore()) {
+          if (queue.recorder().canLeaseMore()) {
             work.notifyConsumers(resource);
           }
           if (work.isRemembering()) {
@@ -507,9 +510,10 @@ public final class LockedQueues implements Participant {
 
   /** For a single queue, this would be one more statement, for which its client waits. */
   private static void deleteVoidTimers(List<LockedQueue> modified) {
-    List<LockedQueue> emptied = modified.stream().filter(LockedQueue::hasOnlyVoidTimers).toList();
+    List<LockedQueue> emptied =
+        modified.stream().filter(queue -> queue.recorder().hasOnlyVoidTimers()).toList();
     if (emptied.size() > 1) {
-      emptied.forEach(queue -> queue.index().deleteTimers());
+      emptied.forEach(queue -> queue.recorder().index().deleteTimers());
     }
   }
 

@@ -42,9 +42,9 @@ public record MessageChange(
 
   QueueMessage applyTo(LockedQueue locked, QueueMessage message) {
     return switch (action) {
-      case REDRIVE -> locked.redrive(message, expected, notBefore);
-      case CANCEL -> locked.cancel(message, expected);
-      case PARK -> locked.park(message, expected);
+      case REDRIVE -> locked.actions().redrive(message, expected, notBefore);
+      case CANCEL -> locked.actions().cancel(message, expected);
+      case PARK -> locked.actions().park(message, expected);
     };
   }
 

@@ -90,7 +90,7 @@ public final class Move {
    * @throws RestanteException as a redrive or a send does. Then nothing was changed
    */
   public QueueMessage move(QueueMessage parked, MessageVersion expected, Instant notBefore) {
-    QueueMessage message = source.redrivable(parked);
+    QueueMessage message = source.actions().redrivable(parked);
     message.requireRedrivable(expected, source.now());
     if (message.hops() >= MessageOrigin.MAX_HOPS) {
       throw new RestanteException(
@@ -116,7 +116,7 @@ public final class Move {
       throw refusedBy(target.address(), refusal);
     }
     // If the counters of the source prove wrong, the copy must not be committed.
-    return queues.decide(() -> source.moved(parked));
+    return queues.decide(() -> source.actions().moved(parked));
   }
 
   /** Names the target in a refusal, because the caller would take it for one of the source. */

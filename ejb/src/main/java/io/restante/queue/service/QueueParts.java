@@ -102,9 +102,10 @@ public class QueueParts implements Part.Reader {
       }
       MessageTerms terms =
           command.termsFor(item, queue.policy()).ranked(queue.counters().nextSequence());
-      queue.requireValid(terms);
+      queue.admission().requireValid(terms);
       Sent sent = new Sent(item.queue(), terms, item.body());
-      if (!queue.hasRoom(terms) && !queue.hasRoom(growth(queues, sent, before))) {
+      if (!queue.admission().hasRoom(terms)
+          && !queue.admission().hasRoom(growth(queues, sent, before))) {
         throw QueueCounterRow.full();
       }
       return Optional.of(sent);
@@ -221,7 +222,7 @@ public class QueueParts implements Part.Reader {
     public Part hold(UnitOfWork work) {
       LockedQueues queues = LockedQueues.of(work);
       return new Acknowledged(
-          queue, key, queues.queue(queue).pin(queues.requireDelivered(key)).fence());
+          queue, key, queues.queue(queue).leases().pin(queues.requireDelivered(key)).fence());
     }
 
     @Override
@@ -240,6 +241,7 @@ public class QueueParts implements Part.Reader {
       PinSettlement end = PinSettlement.of(ending);
       queues
           .queue(queue)
+          .leases()
           .settle(
               queues.message(key).orElseThrow().unpinned(work.now()),
               fence,

@@ -80,7 +80,11 @@ final class QueueReceives {
     this.plain = new ReadyMessages(this::readUnread, this::readReady, bodies);
     this.ready =
         new ReadyTurns(
-            plain, queue.subqueues(), bodies, this::readSubqueues, queue.memory()::otherBody);
+            plain,
+            queue.recorder().subqueues(),
+            bodies,
+            this::readSubqueues,
+            queue.memory()::otherBody);
   }
 
   /** Announces a receive of this transaction, before the first one runs. */
@@ -103,7 +107,7 @@ final class QueueReceives {
     if (bodies.room() == 0) {
       return Page.POSTPONED;
     }
-    if (!queue.isReceiving()) {
+    if (!queue.recorder().isReceiving()) {
       beginFirstReceive();
     }
     while (page.isOpen() && page.bytes <= page.limit.request().maxBytes() && plain.maySetAside()) {
@@ -118,7 +122,7 @@ final class QueueReceives {
       }
       if (message.isExpired(queue.now())) {
         ready.setAside();
-        queue.applyDueTransition(message);
+        queue.timers().applyDueTransition(message);
         continue;
       }
       Optional<MessageBody> body = page.admit(message, () -> ready.body(wanted, room));
@@ -127,7 +131,7 @@ final class QueueReceives {
         page.lease(message, body.get());
       } else if (page.isOpen()) {
         ready.setAside();
-        queue.parkDamaged(message);
+        queue.leases().parkDamaged(message);
       }
     }
     return page.result(!plain.maySetAside());
@@ -197,7 +201,7 @@ final class QueueReceives {
     }
 
     void lease(QueueMessage message, MessageBody body) {
-      leased.add(new Leased(queue.lease(message, holder, length, forwards), body));
+      leased.add(new Leased(queue.leases().lease(message, holder, length, forwards), body));
       bytes += message.bytes();
     }
 

@@ -227,7 +227,7 @@ public record ReceiveCommand(
   }
 
   private static Instant next(LockedQueue locked, QueueReceives.Page page) {
-    return page.unfinished() ? locked.now() : locked.nextDue().orElse(null);
+    return page.unfinished() ? locked.now() : locked.timers().nextDue().orElse(null);
   }
 
   private StoredReceive stored(StoredReceive.Key key, QueueReceives.Page page, Instant now) {

@@ -59,7 +59,7 @@ final class SelectedLeases {
       }
       from = to;
     }
-    queue.passUnreadIfNoneWaits();
+    queue.recorder().passUnreadIfNoneWaits();
     return page.result(false).withGone(gone);
   }
 
@@ -91,7 +91,7 @@ final class SelectedLeases {
   /** Leases the first of some messages, passes it, or ends the receive. */
   private void offer(List<QueueMessage> next, Candidates candidates, QueueReceives.Filling page) {
     QueueMessage message = next.get(0);
-    if (!queue.hasRoomForKeyOf(message)) {
+    if (!queue.recorder().hasRoomForKeyOf(message)) {
       return;
     }
     Optional<MessageBody> body = page.admit(message, () -> firstBody(next, page.wanted()));
@@ -101,7 +101,7 @@ final class SelectedLeases {
     } else if (body.isPresent()) {
       gone.add(message.sequence());
     } else if (page.isOpen()) {
-      queue.parkDamaged(message);
+      queue.leases().parkDamaged(message);
     }
   }
 

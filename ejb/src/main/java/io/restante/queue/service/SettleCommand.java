@@ -107,7 +107,7 @@ record SettleCommand(
     locked.requireIncarnation(queue);
     QueueMessage message = queues.requireDelivered(item.token().message());
     return postpones
-        ? locked.postpone(message, item.token().fence(), item.delivery())
-        : locked.settle(message, item.token().fence(), settlement, item.delivery());
+        ? locked.leases().postpone(message, item.token().fence(), item.delivery())
+        : locked.leases().settle(message, item.token().fence(), settlement, item.delivery());
   }
 }

@@ -125,7 +125,7 @@ record DueSchedulesCommand(List<Planned> schedules) implements Command<Boolean> 
     Decision<Boolean> stored =
         Decision.from(
             () -> {
-              queue.cancel(last, last.version());
+              queue.actions().cancel(last, last.version());
               return send.execute(work);
             });
     if (stored.refusal() != null || !stored.result()) {

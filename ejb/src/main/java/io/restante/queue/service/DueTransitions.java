@@ -1,0 +1,127 @@
+package io.restante.queue.service;
+
+import io.restante.queue.MessageState;
+import io.restante.queue.QueuePolicy;
+import io.restante.queue.message.LeaseRate;
+import io.restante.queue.message.QueueCounterRow;
+import io.restante.queue.message.QueueMessage;
+import io.restante.queue.message.SearchStarts;
+import io.restante.queue.replace.Replacements;
+import io.restante.queue.store.LeasedRows;
+import io.restante.queue.store.MessageChanges;
+import io.restante.queue.store.TimerStore;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Applies the timers of a locked queue: expires leases and messages, makes scheduled messages
+ * ready, and deletes finished messages at their maximum age.
+ */
+public final class DueTransitions {
+  /**
+   * The most due timers that a send, a receive or a change of the queue handles at once. The
+   * batches of the timer task are larger.
+   */
+  public static final int SWEEP = 256;
+
+  /** How long consumers wait before they look again at a due message that is busy. */
+  private static final Duration AFTER_BUSY = Duration.ofMillis(250);
+
+  private final TransitionRecorder recorder;
+  private final LeaseRate rate;
+  private final QueueCounterRow counters;
+  private final QueuePolicy policy;
+  private final QueueStores stores;
+  private final MessageChanges changes;
+  private final LeasedRows leased;
+  private final Replacements replacements;
+  private final Instant now;
+  private boolean hasBusyDue;
+
+  DueTransitions(TransitionRecorder recorder, LeaseRate rate, QueueTransactionContext shared) {
+    this.recorder = recorder;
+    this.rate = rate;
+    this.counters = recorder.counters();
+    this.policy = recorder.policy();
+    this.stores = shared.stores();
+    this.changes = shared.changes();
+    this.leased = shared.leased();
+    this.replacements = shared.replacements();
+    this.now = shared.now();
+  }
+
+  /**
+   * Applies due transitions. A lease stays due while an application's transaction has locked its
+   * message.
+   *
+   * @param limit the greatest number of timers. There can be up to twice as many messages
+   * @return how many timers or messages there were. If it is less than the limit, no more are due
+   */
+  public int sweep(int limit) {
+    SearchStarts starts = counters.starts();
+    if (!starts.isDue(now)) {
+      return 0;
+    }
+    changes.write();
+    TimerStore.Due due = stores.timers().take(counters.queueId(), starts.firstTimer(), now, limit);
+    apply(due);
+    // A caller that continued would meet the busy messages again and again.
+    return due.complete() || hasBusyDue ? Math.min(due.messages().size(), limit - 1) : limit;
+  }
+
+  /** Applies the transitions of the timers that this transaction has taken. */
+  void apply(TimerStore.Due due) {
+    recorder.setModified();
+    counters.starts().beginTimersAt(due.next());
+    if (counters.hasGate()) {
+      leased.lock(
+          due.messages().stream().filter(this::hasExpiredLease).map(QueueMessage::key).toList(),
+          false);
+    }
+    replacements.readForDue(due.messages());
+    for (QueueMessage read : due.messages()) {
+      QueueMessage message = changes.track(read);
+      if (message.state().isTerminal()) {
+        recorder.retention().timerFired(message);
+      } else if (hasExpiredLease(message) && leased.isBusy(message.key())) {
+        recorder.index().keepDue(message);
+        hasBusyDue = true;
+      } else {
+        applyDueTransition(message);
+      }
+    }
+  }
+
+  private boolean hasExpiredLease(QueueMessage message) {
+    return message.state() == MessageState.LEASED && message.isDue(now);
+  }
+
+  /** Applies the transition of a message, if one is due. */
+  void applyDueTransition(QueueMessage message) {
+    QueueMessage after = message.applyDueTransition(policy, counters, stores.random(), now);
+    boolean becomesValue = message.isDeferredValue() && after.state() == MessageState.READY;
+    recorder.change(message, becomesValue ? replacements.activated(after, message.dueAt()) : after);
+  }
+
+  /** Deletes messages that were finished long ago. Returns how many rows it has read. */
+  public int prune(int limit) {
+    if (!recorder.retention().isDue()) {
+      return 0;
+    }
+    recorder.setModified();
+    return recorder.retention().prune(stores.lists(), limit);
+  }
+
+  /** Returns when the next transition may be due, or the rate allows a lease again. */
+  Optional<Instant> nextDue() {
+    SearchStarts starts = counters.starts();
+    Instant soonest = hasBusyDue ? now.plus(AFTER_BUSY) : now;
+    return Stream.concat(
+            Stream.ofNullable(starts.isDue(now) ? soonest : starts.firstTimer()),
+            rate.blockedUntil(now).stream())
+        .min(Comparator.naturalOrder());
+  }
+}

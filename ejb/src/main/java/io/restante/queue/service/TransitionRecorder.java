@@ -1,0 +1,258 @@
+package io.restante.queue.service;
+
+import io.restante.body.EncryptedBody;
+import io.restante.command.Mark;
+import io.restante.failure.FailureChanges;
+import io.restante.outbox.OutboxIntent;
+import io.restante.queue.MessageState;
+import io.restante.queue.QueuePolicy;
+import io.restante.queue.message.MessageTerms;
+import io.restante.queue.message.QueueCounterRow;
+import io.restante.queue.message.QueueMessage;
+import io.restante.queue.replace.Replacements;
+import io.restante.queue.store.MessageChanges;
+import io.restante.queue.store.MessageIndex;
+import io.restante.queue.store.MessageRetention;
+import io.restante.queue.store.QueueEntry;
+import io.restante.queue.store.QueueStore;
+import io.restante.queue.subqueue.Subqueues;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Records the new and changed messages of a locked queue, and keeps all derived state consistent
+ * with them: the counters, the rows by which messages are found, the replace keys, and the node's
+ * {@link QueueMemory}.
+ *
+ * <p>Every change of a message goes through {@link #add} or {@link #change}. So this class knows
+ * whether the transaction must write the queue, and whether it must notify consumers.
+ */
+final class TransitionRecorder {
+  private final QueueEntry entry;
+  private final QueueCounterRow counters;
+  private final QueuePolicy policy;
+  private final QueueStores stores;
+  private final MessageChanges changes;
+  private final FailureChanges failures;
+  private final Replacements replacements;
+  private final MessageIndex index;
+  private final Subqueues subqueues;
+  private final MessageRetention retention;
+  private final QueueMemory memory;
+  private final Instant now;
+  private final List<OutboxIntent> intents = new ArrayList<>();
+  private final long inFlightBefore;
+  private final boolean wasAtLimit;
+  private boolean modified;
+  private boolean hasNewMessages;
+  private boolean receiving;
+
+  TransitionRecorder(
+      QueueEntry entry,
+      QueueStore.Locked locked,
+      Optional<QueueMemory> remembered,
+      QueueTransactionContext shared) {
+    this.entry = entry;
+    this.counters = locked.counters();
+    this.policy = locked.queue().policy();
+    this.stores = shared.stores();
+    this.changes = shared.changes();
+    this.failures = shared.failures();
+    this.replacements = shared.replacements();
+    this.now = shared.now();
+    this.memory =
+        remembered.orElseGet(
+            () -> new QueueMemory(!MessageIndex.isInArrivalOrder(policy) || !counters.hasUnread()));
+    this.subqueues = new Subqueues(counters, policy, stores.subqueues(), memory.subqueues());
+    this.index = new MessageIndex(counters, policy, changes, subqueues, memory.timers());
+    this.retention =
+        new MessageRetention(counters, index, changes, stores.config().finishedMaxAge(), now);
+    this.inFlightBefore = counters.inFlightMessages();
+    this.wasAtLimit = !counters.hasRoomInFlight(policy.payloadLimitBytes(), policy);
+  }
+
+  /** Records a new message, which takes the place of the waiting messages that it replaces. */
+  QueueMessage add(MessageTerms terms, EncryptedBody body, Instant sentAt) {
+    List<QueueMessage> replaced = replacedBy(terms);
+    replaced.forEach(this::replace);
+    QueueMessage message =
+        QueueMessage.takeIn(
+            terms.ranked(counters.nextSequence() + 1).stored(policy, replaced, sentAt),
+            counters,
+            sentAt);
+
+    changes.add(message, body);
+    counters.count(null, message.state());
+    if (index.add(message)) {
+      hasNewMessages = true;
+      memory.add(message, body);
+    } else if (!message.subqueue().isPlain() && message.state() == MessageState.READY) {
+      memory.addOther(message, body);
+    }
+    modified = true;
+    return message;
+  }
+
+  /** Records a changed message. A new dead letter also gets a reference in the broker. */
+  QueueMessage change(QueueMessage before, QueueMessage after) {
+    if (before.version().equals(after.version())) {
+      return after;
+    }
+    changes.change(after);
+    counters.count(before.state(), after.state());
+    if (before.state().isParked() && !after.state().isParked()) {
+      failures.delete(entry.id(), after.sequence());
+    }
+    memory.change(after);
+    if ((before.state() == MessageState.READY && before.subqueue().isPlain() && !receiving)
+        || index.isUnread(after)) {
+      memory.forgetUnread();
+    }
+    hasNewMessages |= index.change(before, after);
+    modified = true;
+    if (after.state() == MessageState.DEAD_LETTERED) {
+      intents.add(DeadMessage.reference(entry, after).intent(now));
+    } else if (after.state().isTerminal()) {
+      retention.finished(after);
+    }
+    return before.isReplaceable() == after.isReplaceable() ? after : followKey(after);
+  }
+
+  /** Returns the waiting messages that a new one would replace. An expired one replaces none. */
+  List<QueueMessage> replacedBy(MessageTerms terms) {
+    return terms.replacement() == null || terms.isExpired(now)
+        ? List.of()
+        : replacements.replacedBy(entry.id(), terms);
+  }
+
+  /**
+   * Follows a message with a replace key that begins or ceases to wait. Returns it as it is then.
+   */
+  QueueMessage followKey(QueueMessage message) {
+    if (message.isWaiting()) {
+      replacements.add(message);
+      replacements.outdatedAfter(message).forEach(this::replace);
+    } else {
+      replacements.remove(message);
+    }
+    return changes.track(message);
+  }
+
+  private void replace(QueueMessage older) {
+    change(older, older.replaced(counters, now));
+  }
+
+  /**
+   * Brings the turns up to date, and makes the first message of each changed ordering key
+   * available.
+   */
+  void updateHeads() {
+    hasNewMessages |= subqueues.apply();
+    hasNewMessages |= index.updateHeads(stores.places());
+    hasNewMessages |= subqueues.apply();
+  }
+
+  /** Returns true if the limit of its fairness key allows the lease of a message. */
+  boolean hasRoomForKeyOf(QueueMessage message) {
+    hasNewMessages |= subqueues.apply();
+    return subqueues.hasRoomFor(message.subqueue());
+  }
+
+  /**
+   * Moves the start of receives behind all messages. Otherwise, in a queue that only has consumers
+   * with selectors, the first receive without one would read each finished message.
+   */
+  void passUnreadIfNoneWaits() {
+    if (modified && counters.waitingMessages() == 0) {
+      counters.readAll();
+    }
+  }
+
+  /** Records that a receive has begun to lease messages in their order. */
+  void setReceiving() {
+    receiving = true;
+  }
+
+  /** Returns true if a receive has begun to lease messages. */
+  boolean isReceiving() {
+    return receiving;
+  }
+
+  /** Makes the transaction write the queue, even if no message changes. */
+  void setModified() {
+    modified = true;
+  }
+
+  /** Returns true if the queue or its messages were changed. */
+  boolean isModified() {
+    return modified;
+  }
+
+  /**
+   * Returns true if the queue can lease messages that it could not lease before the transaction.
+   */
+  boolean canLeaseMore() {
+    return hasNewMessages || (wasAtLimit && counters.inFlightMessages() < inFlightBefore);
+  }
+
+  /** Returns true if the queue has timers, and it is known that none of them is needed. */
+  boolean hasOnlyVoidTimers() {
+    return counters.isEmpty()
+        && counters.starts().firstTimer() != null
+        && memory.timers().areComplete();
+  }
+
+  void mark(Mark mark) {
+    counters.mark(mark);
+    index.mark(mark);
+    subqueues.mark(mark);
+    mark.keep(intents);
+    boolean wasModified = modified;
+    boolean hadNewMessages = hasNewMessages;
+    mark.restore(
+        () -> {
+          modified = wasModified;
+          hasNewMessages = hadNewMessages;
+          memory.forget();
+        });
+  }
+
+  /** Writes the subqueues and completes the counters, after the last change. */
+  void complete() {
+    subqueues.write();
+    if (canLeaseMore()) {
+      counters.addArrival();
+    }
+    counters.newStamp();
+  }
+
+  List<OutboxIntent> intents() {
+    return intents;
+  }
+
+  QueuePolicy policy() {
+    return policy;
+  }
+
+  QueueCounterRow counters() {
+    return counters;
+  }
+
+  Subqueues subqueues() {
+    return subqueues;
+  }
+
+  QueueMemory memory() {
+    return memory;
+  }
+
+  MessageIndex index() {
+    return index;
+  }
+
+  MessageRetention retention() {
+    return retention;
+  }
+}
