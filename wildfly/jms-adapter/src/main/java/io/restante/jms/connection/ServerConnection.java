@@ -1,45 +1,33 @@
 package io.restante.jms.connection;
 
-import io.restante.jms.server.ServerState;
 import io.restante.jms.server.Transactions;
-import io.restante.jms.spi.OwnResource;
-import io.restante.jms.spi.Refusal;
-import io.restante.jms.spi.Registry;
-import jakarta.jms.ConnectionConsumer;
 import jakarta.jms.ConnectionMetaData;
-import jakarta.jms.Destination;
 import jakarta.jms.ExceptionListener;
 import jakarta.jms.InvalidClientIDException;
 import jakarta.jms.JMSException;
-import jakarta.jms.Queue;
 import jakarta.jms.QueueConnection;
-import jakarta.jms.QueueSession;
 import jakarta.jms.ResourceAllocationException;
-import jakarta.jms.ServerSessionPool;
-import jakarta.jms.Session;
-import jakarta.jms.Topic;
 import jakarta.jms.TopicConnection;
-import jakarta.jms.TopicSession;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
 import org.apache.qpid.jms.JmsConnectionMetaData;
 import org.apache.qpid.jms.JmsDestination;
 
-/** A connection. It holds only its sessions and its temporary destinations, so it needs no pool. */
-public final class ServerConnection implements QueueConnection, TopicConnection {
+/**
+ * The JMS connection of an application on this server. It holds only its sessions and its {@link
+ * TemporaryDestinations}, so it needs no pool.
+ *
+ * <p>The class repeats its interfaces for proxies that are built from {@code getInterfaces()}.
+ */
+public final class ServerConnection extends AbstractConnection
+    implements QueueConnection, TopicConnection {
 
-  private static final int MOST_TEMPORARY = 100;
   private static final int MOST_SESSIONS = 1_000;
 
   private final String user;
   private final Demarcation demarcation;
-
-  /** Each temporary destination has an owner of its own in the registry. */
-  private final Map<String, Object> temporary = new HashMap<>();
-
+  private final TemporaryDestinations temporary;
   private final List<ServerSession> sessions = new ArrayList<>();
   private volatile String clientId;
 
@@ -58,6 +46,7 @@ public final class ServerConnection implements QueueConnection, TopicConnection 
     this.demarcation = demarcation;
     this.user = user;
     this.clientId = clientId;
+    this.temporary = new TemporaryDestinations(user);
   }
 
   String user() {
@@ -93,7 +82,8 @@ public final class ServerConnection implements QueueConnection, TopicConnection 
     return clientId != null;
   }
 
-  private synchronized ServerSession open(ServerSession.Type type, int mode) throws JMSException {
+  @Override
+  synchronized ServerSession open(ServerSession.Type type, int mode) throws JMSException {
     requireOpen();
     sessions.removeIf(ServerSession::isClosed);
     if (demarcation != Demarcation.LOCAL && !sessions.isEmpty()) {
@@ -119,33 +109,19 @@ public final class ServerConnection implements QueueConnection, TopicConnection 
   }
 
   synchronized JmsDestination createTemporary(boolean isTopic) throws JMSException {
-    if (temporary.size() >= MOST_TEMPORARY) {
-      throw new ResourceAllocationException(
-          "A connection may have at most " + MOST_TEMPORARY + " temporary queues and topics.",
-          "RESOURCE_EXHAUSTED");
-    }
-    try {
-      OwnResource created =
-          ServerState.afterStart(() -> Registry.engine().createTemporary(user, isTopic));
-      Registry.keep(temporary.computeIfAbsent(created.name(), same -> new Object()), created);
-      return SharedConnection.get().temporary(created.name(), isTopic, this);
-    } catch (Refusal refusal) {
-      throw Errors.of(refusal);
-    }
+    String name = temporary.create(isTopic);
+    return SharedConnection.get().temporary(name, isTopic, this);
   }
 
   synchronized boolean hasCreated(JmsDestination destination) {
-    return temporary.containsKey(destination.getAddress());
+    return temporary.contains(destination.getAddress());
   }
 
   synchronized void delete(JmsDestination destination) throws JMSException {
     if (sessions.stream().anyMatch(session -> session.consumesFrom(destination))) {
       throw Errors.illegal("The temporary destination has a consumer. Close it first.");
     }
-    Object owner = temporary.remove(destination.getAddress());
-    if (owner != null) {
-      Registry.deleteTemporary(owner, user);
-    }
+    temporary.delete(destination.getAddress());
   }
 
   void setStarted(boolean wanted) throws JMSException {
@@ -160,31 +136,6 @@ public final class ServerConnection implements QueueConnection, TopicConnection 
   }
 
   @Override
-  public Session createSession() throws JMSException {
-    return createSession(Session.AUTO_ACKNOWLEDGE);
-  }
-
-  @Override
-  public Session createSession(int mode) throws JMSException {
-    return open(ServerSession.Type.ANY, mode);
-  }
-
-  @Override
-  public Session createSession(boolean isTransacted, int mode) throws JMSException {
-    return open(ServerSession.Type.ANY, SessionModes.of(isTransacted, mode));
-  }
-
-  @Override
-  public QueueSession createQueueSession(boolean isTransacted, int mode) throws JMSException {
-    return open(ServerSession.Type.QUEUE, SessionModes.of(isTransacted, mode));
-  }
-
-  @Override
-  public TopicSession createTopicSession(boolean isTransacted, int mode) throws JMSException {
-    return open(ServerSession.Type.TOPIC, SessionModes.of(isTransacted, mode));
-  }
-
-  @Override
   public void start() throws JMSException {
     setStarted(true);
   }
@@ -195,8 +146,7 @@ public final class ServerConnection implements QueueConnection, TopicConnection 
     for (ServerSession session : sessions) {
       session.close();
     }
-    temporary.values().forEach(owner -> Registry.deleteTemporary(owner, user));
-    temporary.clear();
+    temporary.deleteAll();
   }
 
   @Override
@@ -239,45 +189,5 @@ public final class ServerConnection implements QueueConnection, TopicConnection 
   public void setExceptionListener(ExceptionListener listener) throws JMSException {
     requireLocal("setExceptionListener");
     this.listener = listener;
-  }
-
-  @Override
-  public ConnectionConsumer createConnectionConsumer(
-      Destination source, String selector, ServerSessionPool pool, int messages)
-      throws JMSException {
-    throw Errors.forbidden("createConnectionConsumer");
-  }
-
-  @Override
-  public ConnectionConsumer createConnectionConsumer(
-      Queue queue, String selector, ServerSessionPool pool, int messages) throws JMSException {
-    throw Errors.forbidden("createConnectionConsumer");
-  }
-
-  @Override
-  public ConnectionConsumer createConnectionConsumer(
-      Topic topic, String selector, ServerSessionPool pool, int messages) throws JMSException {
-    throw Errors.forbidden("createConnectionConsumer");
-  }
-
-  @Override
-  public ConnectionConsumer createDurableConnectionConsumer(
-      Topic topic, String name, String selector, ServerSessionPool pool, int messages)
-      throws JMSException {
-    throw Errors.forbidden("createDurableConnectionConsumer");
-  }
-
-  @Override
-  public ConnectionConsumer createSharedConnectionConsumer(
-      Topic topic, String name, String selector, ServerSessionPool pool, int messages)
-      throws JMSException {
-    throw Errors.forbidden("createSharedConnectionConsumer");
-  }
-
-  @Override
-  public ConnectionConsumer createSharedDurableConnectionConsumer(
-      Topic topic, String name, String selector, ServerSessionPool pool, int messages)
-      throws JMSException {
-    throw Errors.forbidden("createSharedDurableConnectionConsumer");
   }
 }
