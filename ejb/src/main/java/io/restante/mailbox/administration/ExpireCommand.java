@@ -2,7 +2,7 @@ package io.restante.mailbox.administration;
 
 import io.restante.command.UnitOfWork;
 import io.restante.mailbox.service.LockedMailboxes;
-import io.restante.mailbox.service.LockedMailboxes.MailboxCommand;
+import io.restante.mailbox.service.MailboxCommand;
 import io.restante.mailbox.store.Mailbox;
 import io.restante.pipeline.RequestSize;
 

@@ -5,7 +5,6 @@ import io.restante.idempotency.StoredReplay;
 import io.restante.mailbox.AcknowledgeResult;
 import io.restante.mailbox.EnvelopeIdentity;
 import io.restante.mailbox.MailboxAddress;
-import io.restante.mailbox.service.LockedMailboxes.MailboxCommand;
 import io.restante.mailbox.store.EnvelopeHead;
 import io.restante.mailbox.store.Identity;
 import io.restante.mailbox.store.Tombstone;

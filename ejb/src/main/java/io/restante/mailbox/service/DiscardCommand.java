@@ -8,7 +8,6 @@ import io.restante.mailbox.DiscardReceipt;
 import io.restante.mailbox.DiscardStatus;
 import io.restante.mailbox.EnvelopeIdentity;
 import io.restante.mailbox.MailboxAddress;
-import io.restante.mailbox.service.LockedMailboxes.MailboxCommand;
 import io.restante.mailbox.store.EnvelopeDecryption;
 import io.restante.mailbox.store.EnvelopeHead;
 import io.restante.mailbox.store.Identity;

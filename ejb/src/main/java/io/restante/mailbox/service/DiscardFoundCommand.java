@@ -2,7 +2,6 @@ package io.restante.mailbox.service;
 
 import io.restante.command.UnitOfWork;
 import io.restante.mailbox.DiscardReason;
-import io.restante.mailbox.service.LockedMailboxes.MailboxCommand;
 import io.restante.mailbox.store.EnvelopeHead;
 import io.restante.mailbox.store.Tombstone;
 import java.util.List;

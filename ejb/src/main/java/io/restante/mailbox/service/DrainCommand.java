@@ -4,7 +4,6 @@ import io.restante.command.UnitOfWork;
 import io.restante.idempotency.StoredReplay;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.PendingEnvelope;
-import io.restante.mailbox.service.LockedMailboxes.MailboxCommand;
 import io.restante.mailbox.store.Mailbox;
 import io.restante.mailbox.store.PageBytes;
 import io.restante.mailbox.store.StoredEnvelope;

@@ -1,6 +1,5 @@
 package io.restante.mailbox.service;
 
-import io.restante.command.Command;
 import io.restante.command.Mark;
 import io.restante.command.Participant;
 import io.restante.command.UnitOfWork;
@@ -23,7 +22,6 @@ import io.restante.mailbox.store.PendingStore;
 import io.restante.mailbox.store.Room;
 import io.restante.mailbox.store.StoredEnvelope;
 import io.restante.mailbox.store.Tombstone;
-import io.restante.resource.ResourceId;
 import io.restante.resource.ResourceKind;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -447,18 +445,5 @@ public final class LockedMailboxes implements Participant {
     toDelete.clear();
     stores.envelopes().insert(accepted.values());
     accepted.clear();
-  }
-
-  /** A command that locks one mailbox. By default, it announces no further rows. */
-  public interface MailboxCommand<T> extends Command<T> {
-    long mailboxId();
-
-    @Override
-    default Collection<ResourceId> resources() {
-      return List.of(ResourceKind.MAILBOX.resource(mailboxId()));
-    }
-
-    @Override
-    default void announce(UnitOfWork work) {}
   }
 }

@@ -4,7 +4,7 @@ import io.restante.command.UnitOfWork;
 import io.restante.pipeline.RequestSize;
 import io.restante.queue.message.MessageMark;
 import io.restante.queue.service.LockedQueues;
-import io.restante.queue.service.LockedQueues.QueueCommand;
+import io.restante.queue.service.QueueCommand;
 import io.restante.queue.store.QueueEntry;
 import java.util.List;
 

@@ -2,7 +2,6 @@ package io.restante.queue.service;
 
 import io.restante.body.EncryptedBody;
 import io.restante.body.MessageBody;
-import io.restante.command.Command;
 import io.restante.command.Mark;
 import io.restante.command.Participant;
 import io.restante.command.UnitOfWork;
@@ -514,16 +513,6 @@ public final class LockedQueues implements Participant {
         modified.stream().filter(queue -> queue.recorder().hasOnlyVoidTimers()).toList();
     if (emptied.size() > 1) {
       emptied.forEach(queue -> queue.recorder().index().deleteTimers());
-    }
-  }
-
-  /** A command that locks one queue. */
-  public interface QueueCommand<T> extends Command<T> {
-    QueueEntry queue();
-
-    @Override
-    default Collection<ResourceId> resources() {
-      return List.of(queue().resource());
     }
   }
 }

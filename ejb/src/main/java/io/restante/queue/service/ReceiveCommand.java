@@ -10,7 +10,6 @@ import io.restante.queue.ReceiveRequest;
 import io.restante.queue.message.Candidates;
 import io.restante.queue.message.Leased;
 import io.restante.queue.message.PageLimit;
-import io.restante.queue.service.LockedQueues.QueueCommand;
 import io.restante.queue.store.MessageBodies;
 import io.restante.queue.store.QueueEntry;
 import java.time.Instant;

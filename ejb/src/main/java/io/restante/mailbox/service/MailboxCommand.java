@@ -1,0 +1,21 @@
+package io.restante.mailbox.service;
+
+import io.restante.command.Command;
+import io.restante.command.UnitOfWork;
+import io.restante.resource.ResourceId;
+import io.restante.resource.ResourceKind;
+import java.util.Collection;
+import java.util.List;
+
+/** A command that locks one mailbox. By default, it announces no further rows. */
+public interface MailboxCommand<T> extends Command<T> {
+  long mailboxId();
+
+  @Override
+  default Collection<ResourceId> resources() {
+    return List.of(ResourceKind.MAILBOX.resource(mailboxId()));
+  }
+
+  @Override
+  default void announce(UnitOfWork work) {}
+}
