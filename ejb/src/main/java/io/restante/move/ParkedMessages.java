@@ -9,6 +9,7 @@ import io.restante.queue.message.MessageKey;
 import io.restante.queue.message.MessageVersion;
 import io.restante.queue.message.QueueMessage;
 import io.restante.queue.route.Copies;
+import io.restante.queue.route.QueueRoutes;
 import io.restante.queue.route.Route;
 import io.restante.queue.route.Routes;
 import io.restante.queue.service.QueueChange;
@@ -58,7 +59,7 @@ class ParkedMessages {
 
     @Override
     public Routes.Source source() {
-      return Routes.Source.of(entry);
+      return QueueRoutes.source(entry);
     }
 
     @Override

@@ -12,7 +12,7 @@ import io.restante.identifier.Identifiers;
 import io.restante.keys.Keys;
 import io.restante.list.Parts;
 import io.restante.queue.QueueAddress;
-import io.restante.queue.route.Routes;
+import io.restante.queue.route.QueueRoutes;
 import io.restante.resource.Change;
 import io.restante.resource.DomainService;
 import io.restante.resource.ResourceId;
@@ -40,7 +40,7 @@ public class PushAdministration {
   @Inject private PushSources sources;
   @Inject private PushClient client;
   @Inject private AccessControl access;
-  @Inject private Routes routes;
+  @Inject private QueueRoutes routes;
   @Inject private DomainService domains;
   @Inject private AuditTrail audit;
   @Inject private MixedVersions versions;

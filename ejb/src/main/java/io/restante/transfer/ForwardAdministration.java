@@ -11,7 +11,7 @@ import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Identifiers;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.QueueOrdering;
-import io.restante.queue.route.Routes;
+import io.restante.queue.route.QueueRoutes;
 import io.restante.queue.store.QueueEntry;
 import io.restante.queue.store.QueueStore;
 import io.restante.resource.Change;
@@ -29,7 +29,7 @@ public class ForwardAdministration {
   @Inject private QueueStore queues;
   @Inject private Peers peers;
   @Inject private AccessControl access;
-  @Inject private Routes routes;
+  @Inject private QueueRoutes routes;
   @Inject private ProtectedContent protectedContent;
   @Inject private AuditTrail audit;
   @Inject private Clock clock;

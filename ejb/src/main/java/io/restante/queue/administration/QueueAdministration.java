@@ -23,6 +23,7 @@ import io.restante.queue.intake.GateStore;
 import io.restante.queue.intake.IntakeStore;
 import io.restante.queue.message.QueueCounterRow;
 import io.restante.queue.route.PolicyChange;
+import io.restante.queue.route.QueueRoutes;
 import io.restante.queue.route.Routes;
 import io.restante.queue.service.DueTransitions;
 import io.restante.queue.service.QueueChange;
@@ -63,6 +64,7 @@ public class QueueAdministration {
   @Inject private AllSubqueues subqueues;
   @Inject private WideInput wide;
   @Inject private Routes routes;
+  @Inject private QueueRoutes queueRoutes;
   @Inject private DomainService domains;
   @Inject private AccessControl access;
   @Inject private ProtectedContent protectedContent;
@@ -112,7 +114,7 @@ public class QueueAdministration {
           address,
           queue,
           policy.apply(earlier.toBuilder().deadLetterQueue(null).expiryQueue(null).build()));
-      routes.requireForChange(
+      queueRoutes.requireForChange(
           caller,
           source(address, queue),
           new PolicyChange(earlier, queue.policy()),
@@ -204,7 +206,7 @@ public class QueueAdministration {
         address,
         "queue.pause",
         queue -> {
-          routes.requireForDelay(caller, address, "A pause");
+          queueRoutes.requireForDelay(caller, address, "A pause");
           queue.pause(clock.instant());
         });
   }

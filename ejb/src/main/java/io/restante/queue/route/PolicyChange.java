@@ -2,7 +2,6 @@ package io.restante.queue.route;
 
 import io.restante.queue.OnExpiry;
 import io.restante.queue.QueuePolicy;
-import io.restante.queue.RetryPolicy;
 import java.util.Objects;
 import java.util.function.Function;
 
@@ -16,18 +15,10 @@ public record PolicyChange(QueuePolicy before, QueuePolicy after) {
     return policy.onExpiry() == OnExpiry.PARK ? policy.deadLetterQueue() : null;
   }
 
-  /** Returns true if a retry may come sooner, so that an outage uses up more attempts. */
-  public static boolean retriesSooner(RetryPolicy from, RetryPolicy to) {
-    return to.baseMillis() < from.baseMillis()
-        || to.maxMillis() < from.maxMillis()
-        || to.factor() < from.factor()
-        || to.jitter() != from.jitter();
-  }
-
   boolean failsMore() {
     return lowers(QueuePolicy::maxAttempts)
         || lowers(QueuePolicy::maxLeaseSeconds)
-        || retriesSooner(before.retry(), after.retry());
+        || Routes.retriesSooner(before.retry(), after.retry());
   }
 
   /** Senders can set an expiry too, so slower deliveries count without a default time to live. */
@@ -40,7 +31,7 @@ public record PolicyChange(QueuePolicy before, QueuePolicy after) {
         || lowers(QueuePolicy::maxLeasesPerSecond)
         || lowers(QueuePolicy::maxLeaseSeconds)
         || after.maxAttempts() > before.maxAttempts()
-        || retriesSooner(after.retry(), before.retry())
+        || Routes.retriesSooner(after.retry(), before.retry())
         || after.ordering() != before.ordering()
         || after.parkedHead() != before.parkedHead();
   }

@@ -6,15 +6,12 @@ import io.restante.access.Protection;
 import io.restante.access.service.AccessControl;
 import io.restante.body.WideInput;
 import io.restante.error.ErrorCode;
-import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Address;
 import io.restante.identifier.Identifiers;
 import io.restante.queue.QueueAddress;
-import io.restante.queue.QueuePolicy;
-import io.restante.queue.store.QueueEntry;
-import io.restante.queue.store.QueueStore;
+import io.restante.queue.RetryPolicy;
 import io.restante.resource.ResourceId;
 import io.restante.resource.ResourceKind;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -30,7 +27,7 @@ import java.util.Optional;
 @ApplicationScoped
 public class Routes {
   @Inject private RouteStore store;
-  @Inject private QueueStore queues;
+  @Inject private RouteTargets targets;
   @Inject private AccessControl access;
   @Inject private WideInput wide;
 
@@ -40,10 +37,14 @@ public class Routes {
    * @param content the queue, or the topic of the group
    */
   public record Source(
-      ResourceId resource, Address address, Address content, Protection protection) {
-    public static Source of(QueueEntry queue) {
-      return new Source(queue.resource(), queue.address(), queue.address(), queue.protection());
-    }
+      ResourceId resource, Address address, Address content, Protection protection) {}
+
+  /** Returns true if a retry may come sooner, so that an outage uses up more attempts. */
+  public static boolean retriesSooner(RetryPolicy from, RetryPolicy to) {
+    return to.baseMillis() < from.baseMillis()
+        || to.maxMillis() < from.maxMillis()
+        || to.factor() < from.factor()
+        || to.jitter() != from.jitter();
   }
 
   /**
@@ -79,38 +80,6 @@ public class Routes {
   }
 
   /**
-   * Requires the grants of the routes that get more messages after the change of a locked queue.
-   *
-   * @param uncovers whether the change removes a protection, which may have stopped the routes
-   */
-  public void requireForChange(Caller caller, Source queue, PolicyChange change, boolean uncovers) {
-    String dead = change.after().deadLetterQueue();
-    String expired = PolicyChange.expiryTarget(change.after());
-    boolean movesParked = uncovers || change.movesParked();
-    if (movesParked || change.failsMore()) {
-      requireGrants(caller, queue, dead, "This change");
-    }
-    if (movesParked || change.expiresMore()) {
-      requireGrants(caller, queue, expired, "This change");
-    }
-    if (movesParked && (dead != null || expired != null)) {
-      requireRedriver(caller, queue, "This change");
-    }
-  }
-
-  /** Requires the grants for an action that holds messages back, so that they may expire. */
-  public void requireForDelay(Caller caller, QueueEntry queue, QueuePolicy policy, String action) {
-    requireGrants(caller, Source.of(queue), PolicyChange.expiryTarget(policy), action);
-  }
-
-  /** Does the same with the policy that the caller's transaction reads. */
-  public void requireForDelay(Caller caller, QueueAddress address, String action) {
-    QueueEntry queue = queues.find(address).orElseThrow(NotFoundException::new);
-    requireForDelay(
-        caller, queue, queues.read(queue).orElseThrow(NotFoundException::new).policy(), action);
-  }
-
-  /**
    * Requires the grants of a route.
    *
    * @param target null if the source has no such route
@@ -139,14 +108,14 @@ public class Routes {
           "The principal that has set it lacks %s on %s. Grant it, or repeat the setting as another principal."
               .formatted(missing.capability().text(), missing.on().resource()));
     }
-    QueueEntry found =
-        queues
-            .find(target)
+    Protection found =
+        targets
+            .protection(target)
             .orElseThrow(
                 () ->
                     new RestanteException(
                         ErrorCode.NOT_FOUND, "The queue does not exist. Create it."));
-    requireProtection(source, found);
+    requireProtection(source, target, found);
     return target;
   }
 
@@ -160,7 +129,7 @@ public class Routes {
     wide.requireExpiryAndReplacement("deadLetterQueue and expiryQueue");
     requireNeeds(caller, source, target, setting + " moves messages in your name.");
     requireRedriver(caller, source, setting);
-    queues.find(target).ifPresent(found -> requireProtection(source, found));
+    targets.protection(target).ifPresent(found -> requireProtection(source, target, found));
   }
 
   private void requireNeeds(Caller caller, Source source, QueueAddress target, String why) {
@@ -168,8 +137,11 @@ public class Routes {
         .forEach(need -> access.requireAlso(caller, need.capability(), need.on(), why));
   }
 
-  /** A consumer could have finished the later messages itself, but not the parked ones. */
-  private void requireRedriver(Caller caller, Source source, String action) {
+  /**
+   * Requires the grant to redrive if the source has dead letters. A consumer could have finished
+   * the later messages itself, but not the parked ones.
+   */
+  public void requireRedriver(Caller caller, Source source, String action) {
     if (store.hasDeadLetters(source.resource())) {
       access.requireAlso(
           caller,
@@ -179,12 +151,12 @@ public class Routes {
     }
   }
 
-  private static void requireProtection(Source source, QueueEntry target) {
-    if (!target.protection().includes(source.protection())) {
+  private static void requireProtection(Source source, QueueAddress target, Protection ofTarget) {
+    if (!ofTarget.includes(source.protection())) {
       throw new RestanteException(
           ErrorCode.CONFLICT,
           "%s does not protect all fields and headers that %s protects. Protect them there first."
-              .formatted(target.address().resource(), source.content().resource()));
+              .formatted(target.resource(), source.content().resource()));
     }
   }
 

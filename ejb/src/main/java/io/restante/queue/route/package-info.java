@@ -1,5 +1,5 @@
 /**
- * Kinds layer. The settings {@code deadLetterQueue} and {@code expiryQueue} of queues and groups:
- * their principals and grants. The package {@code move} does the work.
+ * Kinds layer. The part of dead-letter routes that needs queues: the targets, the copies of moved
+ * messages, and the grants for changes of a queue.
  */
 package io.restante.queue.route;

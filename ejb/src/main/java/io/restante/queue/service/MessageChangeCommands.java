@@ -14,7 +14,7 @@ import io.restante.pipeline.Decision;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.message.MessageDetails;
 import io.restante.queue.message.QueueMessage;
-import io.restante.queue.route.Routes;
+import io.restante.queue.route.QueueRoutes;
 import io.restante.queue.store.QueueEntry;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -27,7 +27,7 @@ import java.util.function.Function;
 @ApplicationScoped
 public class MessageChangeCommands {
   @Inject private AccessControl access;
-  @Inject private Routes routes;
+  @Inject private QueueRoutes routes;
   @Inject private QueueReader reader;
   @Inject private ProtectedContent protectedContent;
   @Inject private QueueDirectory directory;

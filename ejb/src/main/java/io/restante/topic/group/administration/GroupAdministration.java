@@ -12,7 +12,6 @@ import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Identifiers;
-import io.restante.queue.route.PolicyChange;
 import io.restante.queue.route.Routes;
 import io.restante.resource.Change;
 import io.restante.resource.ResourceKind;
@@ -179,7 +178,7 @@ public class GroupAdministration {
   private static boolean failsMore(GroupSettings before, GroupSettings after) {
     return after.maxAttempts() < before.maxAttempts()
         || after.maxLeaseSeconds() < before.maxLeaseSeconds()
-        || PolicyChange.retriesSooner(before.retry(), after.retry())
+        || Routes.retriesSooner(before.retry(), after.retry())
         || !after.filter().equals(before.filter())
         || after.ordering() != before.ordering();
   }

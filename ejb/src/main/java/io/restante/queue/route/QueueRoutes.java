@@ -1,0 +1,59 @@
+package io.restante.queue.route;
+
+import io.restante.access.Caller;
+import io.restante.error.NotFoundException;
+import io.restante.queue.QueueAddress;
+import io.restante.queue.QueuePolicy;
+import io.restante.queue.store.QueueEntry;
+import io.restante.queue.store.QueueStore;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+
+/**
+ * Checks the grants for actions on a queue that may send more messages along its {@link Routes}: a
+ * change of its policy, or a delay in which messages may expire.
+ */
+@ApplicationScoped
+public class QueueRoutes {
+  @Inject private Routes routes;
+  @Inject private QueueStore queues;
+
+  /** Returns a queue as the source of its routes. */
+  public static Routes.Source source(QueueEntry queue) {
+    return new Routes.Source(
+        queue.resource(), queue.address(), queue.address(), queue.protection());
+  }
+
+  /**
+   * Requires the grants of the routes that get more messages after the change of a locked queue.
+   *
+   * @param uncovers whether the change removes a protection, which may have stopped the routes
+   */
+  public void requireForChange(
+      Caller caller, Routes.Source queue, PolicyChange change, boolean uncovers) {
+    String dead = change.after().deadLetterQueue();
+    String expired = PolicyChange.expiryTarget(change.after());
+    boolean movesParked = uncovers || change.movesParked();
+    if (movesParked || change.failsMore()) {
+      routes.requireGrants(caller, queue, dead, "This change");
+    }
+    if (movesParked || change.expiresMore()) {
+      routes.requireGrants(caller, queue, expired, "This change");
+    }
+    if (movesParked && (dead != null || expired != null)) {
+      routes.requireRedriver(caller, queue, "This change");
+    }
+  }
+
+  /** Requires the grants for an action that holds messages back, so that they may expire. */
+  public void requireForDelay(Caller caller, QueueEntry queue, QueuePolicy policy, String action) {
+    routes.requireGrants(caller, source(queue), PolicyChange.expiryTarget(policy), action);
+  }
+
+  /** Does the same with the policy that the caller's transaction reads. */
+  public void requireForDelay(Caller caller, QueueAddress address, String action) {
+    QueueEntry queue = queues.find(address).orElseThrow(NotFoundException::new);
+    requireForDelay(
+        caller, queue, queues.read(queue).orElseThrow(NotFoundException::new).policy(), action);
+  }
+}

@@ -1,0 +1,20 @@
+package io.restante.queue.route;
+
+import io.restante.access.Protection;
+import io.restante.queue.QueueAddress;
+import io.restante.queue.store.QueueEntry;
+import io.restante.queue.store.QueueStore;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.Optional;
+
+/** Reads the targets of routes from the table of queues, in the caller's transaction. */
+@ApplicationScoped
+class StoredRouteTargets implements RouteTargets {
+  @Inject private QueueStore queues;
+
+  @Override
+  public Optional<Protection> protection(QueueAddress target) {
+    return queues.find(target).map(QueueEntry::protection);
+  }
+}
