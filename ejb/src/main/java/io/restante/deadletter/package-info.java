@@ -1,6 +1,5 @@
 /**
  * Engine layer. The dead letters of a domain, counted by reason. Each kind of resource with dead
- * letters contributes a {@link io.restante.deadletter.DeadLetterSource}. This package also removes
- * their stale references from the broker.
+ * letters contributes a {@link io.restante.deadletter.DeadLetterSource}.
  */
 package io.restante.deadletter;

@@ -85,7 +85,7 @@ public final class GrantWarnings {
   }
 
   /** Returns a regular expression for {@code capability=resource} that only usable grants match. */
-  static String usualGrants() {
+  public static String usualGrants() {
     return Stream.of(Capability.values())
         .map(
             each ->

@@ -1,2 +1,2 @@
-/** Platform layer. The entities of hot tables: their inserts in bulk, and their reads. */
+/** Platform layer. Reads entities by their id, and inserts those of hot tables in bulk. */
 package io.restante.database.entity;

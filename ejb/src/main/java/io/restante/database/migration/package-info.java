@@ -1,5 +1,5 @@
 /**
- * Platform layer. What migrations need because they share their database with other nodes and
- * applications.
+ * Platform layer. Migrates the schema with Flyway, in a database that other nodes and applications
+ * share. Begin to read at {@code SchemaMigration}.
  */
 package io.restante.database.migration;
