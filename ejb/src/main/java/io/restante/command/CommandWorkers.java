@@ -34,7 +34,7 @@ import org.jboss.logging.Logger;
 @ConcurrencyManagement(ConcurrencyManagementType.BEAN)
 @TransactionManagement(TransactionManagementType.BEAN)
 public class CommandWorkers {
-  private static final Logger LOG = Logger.getLogger(CommandWorkers.class);
+  private static final Logger LOG = Logger.getLogger("io.restante.command.CommandWorkers");
 
   private final Map<ResourceKind, WritePipeline<Command<?>, Answer<?>>> pipelines =
       new EnumMap<>(ResourceKind.class);

@@ -19,7 +19,7 @@ import org.jboss.logging.Logger;
  * @param <T> a record of settings
  */
 public final class LiveConfig<T> {
-  private static final Logger LOG = Logger.getLogger(LiveConfig.class);
+  private static final Logger LOG = Logger.getLogger("io.restante.config.LiveConfig");
   private static final long INTERVAL = Duration.ofSeconds(2).toNanos();
 
   private final Supplier<T> reader;

@@ -13,7 +13,7 @@ import org.jboss.logging.Logger;
  * own class.
  */
 public final class ProcessState {
-  private static final Logger LOG = Logger.getLogger(ProcessState.class);
+  private static final Logger LOG = Logger.getLogger("io.restante.config.ProcessState");
   private static final Logger SUSPENSION_LOG =
       Logger.getLogger("io.restante.notification.Suspension");
   private static final String MBEAN = "jboss.root:type=state";

@@ -19,7 +19,7 @@ import org.jboss.logging.Logger;
  */
 @ApplicationScoped
 public class Settings {
-  private static final Logger LOG = Logger.getLogger(Settings.class);
+  private static final Logger LOG = Logger.getLogger("io.restante.config.Settings");
 
   private final Set<String> loggedFormerNames = ConcurrentHashMap.newKeySet();
   private Config config;

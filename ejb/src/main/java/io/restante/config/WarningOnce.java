@@ -7,7 +7,7 @@ import org.jboss.logging.Logger;
 /** Warnings that each message would repeat. The log has each text once, and at most 1,000 texts. */
 public final class WarningOnce {
 
-  private static final Logger LOG = Logger.getLogger(WarningOnce.class);
+  private static final Logger LOG = Logger.getLogger("io.restante.config.WarningOnce");
   private static final int MOST = 1_000;
   private static final Set<String> LOGGED = ConcurrentHashMap.newKeySet();
 

@@ -16,7 +16,7 @@ import org.jboss.logging.Logger;
 
 @ApplicationScoped
 class ConsistencyTasks {
-  private static final Logger LOG = Logger.getLogger(ConsistencyTasks.class);
+  private static final Logger LOG = Logger.getLogger("io.restante.consistency.ConsistencyTasks");
 
   private final Map<ResourceKind, AtomicLong> marked = new EnumMap<>(ResourceKind.class);
 

@@ -14,7 +14,7 @@ import org.jboss.logging.Logger;
  * contain data.
  */
 public final class FailureLog {
-  private static final Logger LOG = Logger.getLogger(FailureLog.class);
+  private static final Logger LOG = Logger.getLogger("io.restante.database.FailureLog");
   private static final Duration INTERVAL = Duration.ofSeconds(10);
 
   private static final Map<String, Kind> KINDS = new ConcurrentHashMap<>();

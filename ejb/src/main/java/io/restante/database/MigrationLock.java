@@ -12,7 +12,7 @@ import org.jboss.logging.Logger;
  * name, because locks are shared by all databases of the server.
  */
 final class MigrationLock {
-  private static final Logger LOG = Logger.getLogger(MigrationLock.class);
+  private static final Logger LOG = Logger.getLogger("io.restante.database.MigrationLock");
   private static final String NAME = "CONCAT('restante migration ', MD5(DATABASE()))";
   private static final int SECONDS_OF_A_TRY = 10;
   private static final int TRIES = 360;

@@ -25,7 +25,7 @@ import org.jboss.logging.Logger;
  * enough, because a node that waits for it has already read which migrations failed.
  */
 public final class Migrations {
-  private static final Logger LOG = Logger.getLogger(Migrations.class);
+  private static final Logger LOG = Logger.getLogger("io.restante.database.Migrations");
 
   private final DataSource dataSource;
   private final Flyway flyway;

@@ -18,7 +18,7 @@ import org.jboss.logging.Logger;
  */
 @ApplicationScoped
 public class MixedVersions {
-  private static final Logger LOG = Logger.getLogger(MixedVersions.class);
+  private static final Logger LOG = Logger.getLogger("io.restante.database.MixedVersions");
   private static final Duration RETRY_AFTER = Duration.ofSeconds(10);
 
   /**

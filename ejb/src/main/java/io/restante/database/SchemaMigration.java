@@ -15,7 +15,7 @@ import org.jboss.logging.Logger;
  */
 @ApplicationScoped
 public class SchemaMigration {
-  private static final Logger LOG = Logger.getLogger(SchemaMigration.class);
+  private static final Logger LOG = Logger.getLogger("io.restante.database.SchemaMigration");
 
   @Inject private Settings settings;
   @Inject private Keys keys;

@@ -36,7 +36,7 @@ public final class OpenCommit {
           Ending.Kind.NACK,
           "The message has lost its database connection again, although a new connection works. Its transaction may exceed a time limit of the database.");
 
-  private static final Logger LOG = Logger.getLogger(OpenCommit.class);
+  private static final Logger LOG = Logger.getLogger("io.restante.decision.OpenCommit");
 
   private final PreparedCommit commit;
   private final CompletableFuture<PreparedParts> prepared;

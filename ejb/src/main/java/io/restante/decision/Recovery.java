@@ -33,7 +33,7 @@ import org.jboss.logging.Logger;
  * a commit, so the nodes need no agreement. One thread calls {@link #run}, each second.
  */
 final class Recovery {
-  private static final Logger LOG = Logger.getLogger(Recovery.class);
+  private static final Logger LOG = Logger.getLogger("io.restante.decision.Recovery");
   private static final LimitedLog DOUBTS = new LimitedLog(LOG);
 
   /** A commit is probed when this many runs have seen it. That needs no common clock. */

@@ -23,7 +23,7 @@ import org.jboss.logging.Logger;
 /** Ends prepared commits in the shared batches of this node, and counts them. */
 @ApplicationScoped
 class SharedBatches implements Batches {
-  private static final Logger LOG = Logger.getLogger(SharedBatches.class);
+  private static final Logger LOG = Logger.getLogger("io.restante.decision.SharedBatches");
   static final int MOST_COMMITS = 100_000;
   private static final Metric ENDED =
       new Metric("restante_prepared_commits_total", "Prepared commits that this node has ended");

@@ -56,7 +56,7 @@ class DueEvents {
           STRAIGHT_JOIN queue_counter c ON c.queue_id = q.id WHERE c.stored_messages > c.dead_letter_messages
           """);
 
-  private static final Logger LOG = Logger.getLogger(DueEvents.class);
+  private static final Logger LOG = Logger.getLogger("io.restante.delay.DueEvents");
   private static final ReceiveRequest BATCH =
       new ReceiveRequest(null, 100, 4 << 20, null).allowingLarger();
   private static final String HOLDER =

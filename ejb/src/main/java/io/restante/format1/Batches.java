@@ -14,7 +14,7 @@ import org.jboss.logging.Logger;
  * @param size the most rows of a batch
  */
 record Batches(Database database, Progress progress, int size) {
-  private static final Logger LOG = Logger.getLogger(Batches.class);
+  private static final Logger LOG = Logger.getLogger("io.restante.format1.Batches");
   private static final int BATCHES_OF_A_LOG_LINE = 200;
 
   /** The condition that selects a batch from the table with the alias {@code t}. */

@@ -20,7 +20,7 @@ import org.jboss.logging.Logger;
 public final class Format1Upgrade {
   private static final String LIMIT_WAITS = "SET lock_wait_timeout = 60";
 
-  private static final Logger LOG = Logger.getLogger(Format1Upgrade.class);
+  private static final Logger LOG = Logger.getLogger("io.restante.format1.Format1Upgrade");
   private static final int BATCH_ROWS = 1_000;
 
   private final Configuration migrations;

@@ -23,7 +23,7 @@ import org.jboss.logging.Logger;
  */
 @ApplicationScoped
 public class RestoreWatch {
-  private static final Logger LOG = Logger.getLogger(RestoreWatch.class);
+  private static final Logger LOG = Logger.getLogger("io.restante.installation.RestoreWatch");
   private static final String SETTING = "restante.start-restored";
 
   @Inject private InstallationService installation;

@@ -23,7 +23,7 @@ import org.jboss.logging.Logger;
  */
 @ApplicationScoped
 public class TimerWatchdog {
-  private static final Logger LOG = Logger.getLogger(TimerWatchdog.class);
+  private static final Logger LOG = Logger.getLogger("io.restante.job.TimerWatchdog");
   private static final Duration TOLERATED = Duration.ofSeconds(30);
 
   /** As many as WildFly's pool has. They exist only while timers are late. */

@@ -16,7 +16,7 @@ import org.jboss.logging.Logger;
  */
 @ApplicationScoped
 class Discovery {
-  private static final Logger LOG = Logger.getLogger(Discovery.class);
+  private static final Logger LOG = Logger.getLogger("io.restante.jwt.Discovery");
   private static final Duration MAX_AGE = Duration.ofMinutes(5);
   private static final Duration PAUSE = Duration.ofSeconds(10);
 

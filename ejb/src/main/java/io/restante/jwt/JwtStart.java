@@ -13,7 +13,7 @@ import org.jboss.logging.Logger;
 @Startup
 @TransactionManagement(TransactionManagementType.BEAN)
 public class JwtStart {
-  private static final Logger LOG = Logger.getLogger(JwtStart.class);
+  private static final Logger LOG = Logger.getLogger("io.restante.jwt.JwtStart");
 
   @Inject private JwtVerifier verifier;
   @Inject private SignIn signIn;

@@ -26,7 +26,7 @@ import org.jboss.logging.Logger;
  */
 @ApplicationScoped
 public class SignIn {
-  private static final Logger LOG = Logger.getLogger(SignIn.class);
+  private static final Logger LOG = Logger.getLogger("io.restante.jwt.SignIn");
   private static final Duration LOG_INTERVAL = Duration.ofMinutes(1);
 
   /** Callers need no token, so only few of them may hold a thread. */

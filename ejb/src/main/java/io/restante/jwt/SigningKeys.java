@@ -19,7 +19,7 @@ import org.jose4j.lang.JoseException;
  * ones.
  */
 final class SigningKeys {
-  private static final Logger LOG = Logger.getLogger(SigningKeys.class);
+  private static final Logger LOG = Logger.getLogger("io.restante.jwt.SigningKeys");
   private static final long PAUSE = Duration.ofSeconds(10).toNanos();
   private static final long LONGEST = Duration.ofHours(1).toNanos();
   private static final long WAIT_MILLIS = 500;

@@ -29,7 +29,7 @@ import java.util.stream.IntStream;
  *
  * <p>The file must be the same on every node. It is as secret as the data that it protects, so it
  * has the mode 600, and belongs in another backup than the database. The server reads it at its
- * start, and {@link KeyFileCommand} changes it.
+ * start, and {@link KeyFileEditor} changes it.
  */
 final class KeyFile {
   private static final String SETTING = "restante.keys.file";

@@ -21,7 +21,7 @@ enum KeyPurpose {
     this.parameters = parameters;
   }
 
-  /** Returns the name in the key file and in {@link KeyFileCommand}. */
+  /** Returns the name in the key file and in {@link KeyFileEditor}. */
   String field() {
     return field;
   }

@@ -26,7 +26,7 @@ import org.jboss.logging.Logger;
  */
 @ApplicationScoped
 public class Keys {
-  private static final Logger LOG = Logger.getLogger(Keys.class);
+  private static final Logger LOG = Logger.getLogger("io.restante.keys.Keys");
   private static final int HASH_BYTES = 32;
 
   /** Encrypted data begins with this prefix of Tink: a format, and the id of the key. */

@@ -38,7 +38,7 @@ import org.jboss.logging.Logger;
  */
 @ApplicationScoped
 class Mover {
-  private static final Logger LOG = Logger.getLogger(Mover.class);
+  private static final Logger LOG = Logger.getLogger("io.restante.move.Mover");
 
   private static final int ROUTES = 200;
 

@@ -39,7 +39,7 @@ import org.jboss.logging.Logger;
  */
 @ApplicationScoped
 public class Arrivals {
-  private static final Logger LOG = Logger.getLogger(Arrivals.class);
+  private static final Logger LOG = Logger.getLogger("io.restante.notification.Arrivals");
   private static final Duration INTERVAL = Duration.ofMillis(40);
   private static final Duration AFTER_FAILURE = Duration.ofSeconds(1);
   private static final Duration SUSPENSION_CHECK = Duration.ofMillis(500);

@@ -21,7 +21,7 @@ import org.jboss.logging.Logger;
 @ApplicationScoped
 public class Outbox {
   private static final LimitedLog DEAD_LETTERS =
-      new LimitedLog(Logger.getLogger(DeadLetterReference.class));
+      new LimitedLog(Logger.getLogger("io.restante.outbox.DeadLetterReference"));
 
   @Inject private OutboxStore store;
   @Inject private OutboxDispatch dispatch;

@@ -23,7 +23,7 @@ import org.jboss.logging.Logger;
 @Stateless
 @TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
 public class OutboxService {
-  private static final Logger LOG = Logger.getLogger(OutboxService.class);
+  private static final Logger LOG = Logger.getLogger("io.restante.outbox.OutboxService");
 
   /**
    * The greatest number of published events of a type. If consumers carry out 50 in a second, all

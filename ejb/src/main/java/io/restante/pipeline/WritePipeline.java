@@ -30,7 +30,7 @@ import org.jboss.logging.Logger;
  * describes the handling of failures.
  */
 public final class WritePipeline<Q, R> {
-  private static final Logger LOG = Logger.getLogger(WritePipeline.class);
+  private static final Logger LOG = Logger.getLogger("io.restante.pipeline.WritePipeline");
 
   private final Admission admission;
   private final Function<Q, Collection<ResourceId>> lanes;

@@ -30,7 +30,7 @@ import org.jboss.logging.Logger;
  */
 @Stateless
 public class PushStore {
-  private static final Logger LOG = Logger.getLogger(PushStore.class);
+  private static final Logger LOG = Logger.getLogger("io.restante.push.PushStore");
   private static final LimitedLog CALLS = new LimitedLog(LOG);
   private static final String WITH_SOURCE =
       """

@@ -13,7 +13,7 @@ import org.jboss.logging.Logger;
 @Startup
 @TransactionManagement(TransactionManagementType.BEAN)
 public class RateLimitStart {
-  private static final Logger LOG = Logger.getLogger(RateLimitStart.class);
+  private static final Logger LOG = Logger.getLogger("io.restante.ratelimit.RateLimitStart");
 
   @Inject private RateLimits limits;
   @Inject private ClientAddresses addresses;

@@ -24,7 +24,7 @@ import org.jboss.logging.Logger;
  */
 @ApplicationScoped
 public class RetentionRunner {
-  private static final Logger LOG = Logger.getLogger(RetentionRunner.class);
+  private static final Logger LOG = Logger.getLogger("io.restante.retention.RetentionRunner");
 
   @Inject private RetentionBatchTransaction batches;
   @Inject private ConsistencyCheck check;

@@ -23,7 +23,7 @@ import org.jboss.logging.Logger;
  */
 @Stateless
 public class ForwardStore {
-  private static final Logger LOG = Logger.getLogger(ForwardStore.class);
+  private static final Logger LOG = Logger.getLogger("io.restante.transfer.ForwardStore");
   private static final Duration TRIAL = Duration.ofSeconds(60);
   private static final String SOURCE =
       """

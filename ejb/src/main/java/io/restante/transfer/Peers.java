@@ -25,7 +25,7 @@ import org.jboss.logging.Logger;
  */
 @ApplicationScoped
 class Peers {
-  private static final Logger LOG = Logger.getLogger(Peers.class);
+  private static final Logger LOG = Logger.getLogger("io.restante.transfer.Peers");
 
   private final Map<String, PeerClient> clients = new HashMap<>();
   private final Set<String> changed = new HashSet<>();

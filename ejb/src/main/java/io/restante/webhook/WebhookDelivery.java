@@ -29,7 +29,7 @@ import org.jboss.logging.Logger;
 @Stateless
 @TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
 public class WebhookDelivery {
-  private static final LimitedLog LOG = new LimitedLog(Logger.getLogger(WebhookDelivery.class));
+  private static final LimitedLog LOG = new LimitedLog(Logger.getLogger("io.restante.webhook.WebhookDelivery"));
 
   @Inject private WebhookStore store;
   @Inject private MailboxWebhooks mailboxes;

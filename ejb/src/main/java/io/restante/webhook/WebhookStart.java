@@ -19,7 +19,7 @@ import org.jboss.logging.Logger;
 @Startup
 @TransactionManagement(TransactionManagementType.BEAN)
 public class WebhookStart {
-  private static final Logger LOG = Logger.getLogger(WebhookStart.class);
+  private static final Logger LOG = Logger.getLogger("io.restante.webhook.WebhookStart");
 
   @Inject private WebhookSettings settings;
   @Inject private StreamLimits streams;

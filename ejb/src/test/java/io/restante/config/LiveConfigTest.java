@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class LiveConfigTest {
-  private static final Logger LOGGER = Logger.getLogger(LiveConfig.class.getName());
+  private static final Logger LOGGER = Logger.getLogger("io.restante.config.LiveConfig");
 
   private final Map<String, String> values = new HashMap<>(Map.of("a", "1"));
   private final Settings settings = MapConfig.settings(values);

@@ -43,7 +43,7 @@ final class PushRig {
   private static final int MAX_TASKS = 100_000;
 
   /** The field keeps the logger, and so its level. Tests cause thousands of back-offs. */
-  private static final Logger BACK_OFFS = Logger.getLogger(PushStore.class.getName());
+  private static final Logger BACK_OFFS = Logger.getLogger("io.restante.push.PushStore");
 
   static {
     BACK_OFFS.setLevel(Level.OFF);

@@ -31,7 +31,7 @@ import org.jboss.logging.Logger;
 @ApplicationScoped
 class Applications {
 
-  private static final Logger LOG = Logger.getLogger(Applications.class);
+  private static final Logger LOG = Logger.getLogger("io.restante.adapter.Applications");
   private static final String USUAL = "applications";
 
   private static final List<Grant> USUAL_GRANTS =

@@ -9,7 +9,7 @@ import org.jboss.logging.Logger;
 /** What the engine reads from the management model of WildFly. */
 final class ServerModel {
 
-  private static final Logger LOG = Logger.getLogger(ServerModel.class);
+  private static final Logger LOG = Logger.getLogger("io.restante.adapter.ServerModel");
 
   private ServerModel() {}
 

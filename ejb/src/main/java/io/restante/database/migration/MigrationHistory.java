@@ -20,7 +20,7 @@ import org.jboss.logging.Logger;
  * as deleted. Its {@code migrate()} adds rows.
  */
 public record MigrationHistory(Flyway flyway) {
-  private static final Logger LOG = Logger.getLogger(MigrationHistory.class);
+  private static final Logger LOG = Logger.getLogger("io.restante.database.migration.MigrationHistory");
 
   private static final String FOREIGN =
       "type = 'DELETE' OR type = 'SQL' AND script NOT REGEXP '^V[0-9]{3}__'" + " OR type = 'JDBC'";

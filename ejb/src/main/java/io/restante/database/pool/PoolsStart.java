@@ -15,7 +15,7 @@ import org.jboss.logging.Logger;
 @Startup
 @TransactionManagement(TransactionManagementType.BEAN)
 public class PoolsStart {
-  private static final Logger LOG = Logger.getLogger(PoolsStart.class);
+  private static final Logger LOG = Logger.getLogger("io.restante.database.pool.PoolsStart");
 
   /** Names the own pool. {@code 20-datasource.cli} sets it, and {@code jboss-ejb3.xml} reads it. */
   static final String OWN_POOL = "io.restante.own-pool";

@@ -37,7 +37,7 @@ import org.jboss.logging.Logger;
 public class ApplicationDatabases {
   public static final String RESTANTE_DS = Datasource.OfRestante.NAME;
 
-  private static final Logger LOG = Logger.getLogger(ApplicationDatabases.class);
+  private static final Logger LOG = Logger.getLogger("io.restante.decision.table.ApplicationDatabases");
 
   @Inject private Settings settings;
   @Inject private Clock clock;

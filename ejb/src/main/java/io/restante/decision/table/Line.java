@@ -23,7 +23,7 @@ import org.jboss.logging.Logger;
  * Thread and connection end when they are idle.
  */
 final class Line {
-  private static final Logger LOG = Logger.getLogger(Line.class);
+  private static final Logger LOG = Logger.getLogger("io.restante.decision.table.Line");
   private static final int WAITING_TASKS = 10_000;
   private static final int STATEMENT_SECONDS = 2;
   private static final Duration SILENCE = Duration.ofSeconds(5);

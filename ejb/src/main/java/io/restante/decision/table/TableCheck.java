@@ -19,7 +19,7 @@ import org.jboss.logging.Logger;
  * the transactions of the application, because on PostgreSQL a failed statement would end them.
  */
 final class TableCheck {
-  private static final Logger LOG = Logger.getLogger(TableCheck.class);
+  private static final Logger LOG = Logger.getLogger("io.restante.decision.table.TableCheck");
   private static final Duration FRESH = Duration.ofSeconds(10);
 
   /** The SQL states of rollbacks and of waits for locks. */

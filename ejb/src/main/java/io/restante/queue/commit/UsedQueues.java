@@ -28,7 +28,7 @@ import org.jboss.logging.Logger;
  */
 @ApplicationScoped
 class UsedQueues {
-  private static final Logger LOG = Logger.getLogger(UsedQueues.class);
+  private static final Logger LOG = Logger.getLogger("io.restante.queue.commit.UsedQueues");
 
   @Inject private QueueStore queues;
   @Inject private IntakeStore intake;

@@ -29,7 +29,7 @@ public record Intake(
   /** The greatest number of rows that are read at once. */
   public static final int PAGE = 256;
 
-  private static final Logger LOG = Logger.getLogger(Intake.class);
+  private static final Logger LOG = Logger.getLogger("io.restante.queue.intake.Intake");
 
   /** The most bytes of bodies that are read or written at once. */
   private static final int PAGE_BYTES = 4 << 20;

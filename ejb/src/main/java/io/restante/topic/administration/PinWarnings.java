@@ -20,7 +20,7 @@ import org.jboss.logging.Logger;
 @ApplicationScoped
 class PinWarnings {
 
-  private static final Logger LOG = Logger.getLogger(PinWarnings.class);
+  private static final Logger LOG = Logger.getLogger("io.restante.topic.administration.PinWarnings");
   private static final int TOPICS = 1_000;
 
   private final Set<Long> warned = ConcurrentHashMap.newKeySet();

@@ -24,7 +24,7 @@ import org.jboss.logging.Logger;
 @ApplicationScoped
 class SelectedArrivals {
 
-  private static final Logger LOG = Logger.getLogger(SelectedArrivals.class);
+  private static final Logger LOG = Logger.getLogger("io.restante.topic.group.SelectedArrivals");
 
   /** If there are more events, {@link Arrivals} notices this within 50 ms. */
   private static final int EVENTS = 2_000;

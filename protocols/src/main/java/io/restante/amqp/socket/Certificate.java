@@ -14,7 +14,7 @@ import org.jboss.logging.Logger;
 
 /** The certificate for TLS. A new connection gets the one that is in the file now. */
 final class Certificate {
-  private static final Logger LOG = Logger.getLogger(Certificate.class);
+  private static final Logger LOG = Logger.getLogger("io.restante.amqp.socket.Certificate");
 
   private final Path file;
   private final char[] password;

@@ -10,7 +10,7 @@ import org.jboss.logging.Logger;
 
 /** What both kinds of sockets do alike. */
 final class Chunks {
-  private static final Logger LOG = Logger.getLogger(Chunks.class);
+  private static final Logger LOG = Logger.getLogger("io.restante.amqp.socket.Chunks");
   private static final int SIZE = 16 << 10;
 
   /** A buffer of the JDK does not keep the classes of an undeployed EAR in the server's threads. */

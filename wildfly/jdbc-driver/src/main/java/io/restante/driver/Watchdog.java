@@ -34,7 +34,7 @@ final class Watchdog {
   /** Longer than a wait for a row lock, so that such waits cause no questions. */
   private static final Duration PATIENCE = Duration.ofSeconds(8);
 
-  private static final Logger LOG = System.getLogger(Watchdog.class.getName());
+  private static final Logger LOG = System.getLogger("io.restante.driver.Watchdog");
   private static final Duration INTERVAL = Duration.ofSeconds(1);
   private static final int QUESTION_MILLIS = 5_000;
   private static final Duration AFTER_REFUSAL = Duration.ofSeconds(10);

@@ -25,7 +25,7 @@ final class Endpoint {
   /** What WildFly throws instead of calling a bean, while it suspends or undeploys. */
   private static final String REFUSED = "EJBComponentUnavailableException";
 
-  private static final Logger LOG = Logger.getLogger(Endpoint.class);
+  private static final Logger LOG = Logger.getLogger("io.restante.jms.bean.Endpoint");
 
   private final MessageEndpointFactory endpoints;
   private final Lookup lookup;

@@ -26,7 +26,7 @@ import org.jboss.logging.Logger;
  */
 public final class Receiver implements Registry.Bean {
 
-  private static final Logger LOG = Logger.getLogger(Receiver.class);
+  private static final Logger LOG = Logger.getLogger("io.restante.jms.bean.Receiver");
   private static final int PAGE = 100;
 
   /** After this time, a new receive checks the grant again. */

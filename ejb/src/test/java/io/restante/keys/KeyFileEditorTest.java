@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class KeyFileCommandTest {
+class KeyFileEditorTest {
   private static final byte[] PLAIN = {1, 2, 3};
 
   @TempDir private Path directory;
@@ -175,7 +175,7 @@ class KeyFileCommandTest {
     List<String> line = new ArrayList<>(List.of(file.toString()));
     line.addAll(List.of(arguments));
     ByteArrayOutputStream out = new ByteArrayOutputStream();
-    int answer = KeyFileCommand.run(line, new PrintStream(out, true, StandardCharsets.UTF_8));
+    int answer = KeyFileEditor.run(line, new PrintStream(out, true, StandardCharsets.UTF_8));
     String text = out.toString(StandardCharsets.UTF_8);
     assertThat(answer).as(text).isEqualTo(status);
     return text;
